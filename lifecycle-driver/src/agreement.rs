@@ -12,7 +12,7 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::look::count;
-use crate::loss_limit::{LossLimit, PoolNow};
+use crate::loss_limit::{LossLimit, PoolSize};
 use crate::{NodeSeen, Problem, ResourceKind};
 
 /// The code of the error with which an operation ends that would need more than was agreed to.
@@ -63,16 +63,16 @@ pub struct Lost {
 }
 
 impl Place {
-    pub(crate) fn on_maas(maas: &maas_client::Client) -> Self {
+    pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
         Self {
-            maas: address(maas.base_url()),
+            maas: normalize_url(maas.base_url()),
             ..Self::default()
         }
     }
 }
 
 /// Without what differs although it leads to the same place, and without secrets.
-pub(crate) fn address(url: &url::Url) -> String {
+pub(crate) fn normalize_url(url: &url::Url) -> String {
     let mut url = url.clone();
     // A base address can have both.
     let _ = (url.set_username(""), url.set_password(None));
@@ -92,7 +92,7 @@ impl Lost {
     }
 
     /// Whether this is the same thing as it was then.
-    pub(crate) fn is(&self, now: &Self) -> bool {
+    pub(crate) fn is_same_resource(&self, now: &Self) -> bool {
         (self.kind, &self.uid, self.taken_ms) == (now.kind, &now.uid, now.taken_ms)
             && (self.installation.is_none() || self.installation == now.installation)
     }
@@ -148,7 +148,7 @@ impl Agreement {
     }
 
     /// An agreement to apply the document of a cluster, which takes and costs nothing yet.
-    pub(crate) fn to_apply(document: &ClusterDocument, place: Place) -> Self {
+    pub(crate) fn for_apply(document: &ClusterDocument, place: Place) -> Self {
         // It says what may be done, not what is wanted.
         let mut wanted = document.clone();
         wanted.max_lost = None;
@@ -156,7 +156,7 @@ impl Agreement {
     }
 
     /// An agreement to delete a cluster or a gateway, without its machines yet.
-    pub(crate) fn to_delete(kind: ResourceKind, name: &str, uid: &str, place: Place) -> Self {
+    pub(crate) fn for_delete(kind: ResourceKind, name: &str, uid: &str, place: Place) -> Self {
         Self {
             uid: Some(uid.to_owned()),
             lost: vec![Lost::new(kind, name, uid)],
@@ -165,7 +165,7 @@ impl Agreement {
     }
 
     /// The same for another purpose. What is deleted is named, so that its document makes no difference.
-    pub(crate) fn meant_to(self, purpose: Purpose) -> Self {
+    pub(crate) fn with_purpose(self, purpose: Purpose) -> Self {
         let document = match purpose {
             Purpose::Delete => String::new(),
             Purpose::Apply | Purpose::Service => self.document.clone(),
@@ -178,12 +178,12 @@ impl Agreement {
     }
 
     /// The same, said of a document that stands for another one.
-    pub(crate) fn about(self, document: String) -> Self {
-        Self { document, ..self }.sealed()
+    pub(crate) fn with_document(self, document: String) -> Self {
+        Self { document, ..self }.seal()
     }
 
     /// With a pool of a cluster: its nodes as they are, which of them are sure to go, and how many it is to have. Whoever keeps the cluster chooses the others.
-    pub(crate) fn with_pool<'a>(
+    pub(crate) fn add_pool<'a>(
         &mut self,
         pool: &str,
         nodes: impl Iterator<Item = &'a NodeSeen>,
@@ -191,7 +191,7 @@ impl Agreement {
         size: u32,
     ) {
         let (lost, stay): (Vec<_>, Vec<_>) = nodes.partition(|node| size == 0 || goes(node));
-        self.lose(lost);
+        self.add_lost_nodes(lost);
         let stay = count(stay.iter().filter(|node| !node.name.is_empty()));
         let counts = [
             (&mut self.chosen, stay.saturating_sub(size)),
@@ -203,7 +203,7 @@ impl Agreement {
     }
 
     /// With nodes of a cluster that are sure to go.
-    pub(crate) fn lose<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
+    pub(crate) fn add_lost_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
         // What never had a machine is no loss.
         for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
             let mut lost = Lost::new(ResourceKind::Machine, &node.name, &node.uid);
@@ -213,7 +213,7 @@ impl Agreement {
     }
 
     /// Complete, with its id.
-    pub(crate) fn sealed(mut self) -> Self {
+    pub(crate) fn seal(mut self) -> Self {
         self.lost.sort();
         self.unfinished.sort();
         self.staying.sort();
@@ -242,21 +242,21 @@ impl Agreement {
     }
 
     /// Whether this may be lost, installed or given back.
-    pub(crate) fn names(&self, now: &Lost) -> bool {
+    pub(crate) fn covers(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
-        named.any(|then| then.is(now))
+        named.any(|then| then.is_same_resource(now))
     }
 
     /// Whether this may be lost although it is in use.
     pub(crate) fn allows_loss_of(&self, now: &Lost) -> bool {
-        self.names(now) && !self.staying.contains(&now.uid)
+        self.covers(now) && !self.staying.contains(&now.uid)
     }
 
     /// Whether it is meant for what is about to be done.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) that says what does not fit.
-    pub(crate) fn check(&self, wanted: &Self) -> Result<(), Error> {
+    pub(crate) fn check_matches(&self, wanted: &Self) -> Result<(), Error> {
         let refused = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
         if self.version != VERSION {
             let message = format!(
@@ -269,7 +269,10 @@ impl Agreement {
             let message = "the plan was changed since it was made, or is not whole".to_owned();
             return refused(message, "make it anew");
         }
-        let mut facts = self.facts().into_iter().zip(wanted.facts());
+        let mut facts = self
+            .identity_fields()
+            .into_iter()
+            .zip(wanted.identity_fields());
         if let Some(((what, then), (_, now))) = facts.find(|(then, now)| then != now) {
             return refused(format!("the plan {what} {then}, not {now}"), "make it anew");
         }
@@ -284,7 +287,7 @@ impl Agreement {
     }
 
     /// What has to be the same when it is carried out, each with the words that an error has for it.
-    fn facts(&self) -> [(&'static str, &str); 6] {
+    fn identity_fields(&self) -> [(&'static str, &str); 6] {
         let purpose = match self.purpose {
             Purpose::Apply => "`apply`",
             Purpose::Delete => "`delete`",
@@ -304,7 +307,7 @@ impl Agreement {
     }
 
     /// What of this would be needed beyond `self`, in words.
-    pub(crate) fn lacks(&self, needed: &Self) -> Vec<String> {
+    pub(crate) fn describe_excess(&self, needed: &Self) -> Vec<String> {
         let mut more = Vec::new();
         let name = &self.name;
         match (&self.uid, &needed.uid) {
@@ -316,7 +319,7 @@ impl Agreement {
             _ => {}
         }
         let lost = needed.lost.iter().filter(|it| !self.allows_loss_of(it));
-        more.extend(lost.map(Lost::would_go));
+        more.extend(lost.map(Lost::describe_loss));
         for (pool, count) in &needed.chosen {
             let agreed = self.chosen.get(pool).copied().unwrap_or(0);
             if *count > agreed {
@@ -337,7 +340,7 @@ impl Agreement {
 
 impl Lost {
     /// `node07 of web would go`.
-    pub(crate) fn would_go(&self) -> String {
+    pub(crate) fn describe_loss(&self) -> String {
         match &self.pool {
             Some(pool) => format!("{} of {pool} would go", self.name),
             None => format!("the {} {} would go", self.kind, self.name),
@@ -346,11 +349,11 @@ impl Lost {
 }
 
 /// The error of an operation that ends since it would need more. `then` says what has become of it.
-pub(crate) fn plan_changed(name: &str, more: &[String], then: &str) -> Error {
-    const MOST: usize = 5;
-    let mut said = more[..more.len().min(MOST)].join(", ");
-    if more.len() > MOST {
-        said.push_str(&format!(" and {} more", more.len() - MOST));
+pub(crate) fn plan_changed_error(name: &str, more: &[String], then: &str) -> Error {
+    const MAX_LISTED: usize = 5;
+    let mut said = more[..more.len().min(MAX_LISTED)].join(", ");
+    if more.len() > MAX_LISTED {
+        said.push_str(&format!(" and {} more", more.len() - MAX_LISTED));
     }
     let message = format!("{name} needs more than was agreed to: {said}; {then}");
     Error::refused(PLAN_CHANGED, message)
@@ -360,16 +363,16 @@ pub(crate) fn plan_changed(name: &str, more: &[String], then: &str) -> Error {
 
 /// What the operations of a driver may do at most.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Bounds {
-    pub(crate) agreed: Option<Arc<Agreement>>,
+pub(crate) struct OperationLimits {
+    pub(crate) agreement: Option<Arc<Agreement>>,
     pub(crate) max_lost: Option<Pct>,
 }
 
-impl Bounds {
+impl OperationLimits {
     /// Whether an operation that would do this may begin. `in_use` machines are there; the document has a limit of its own.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`](crate::TOO_MANY_LOST); those of [`Agreement::check`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`](crate::TOO_MANY_LOST); those of [`Agreement::check_matches`].
     pub(crate) fn check(
         &self,
         needed: &Agreement,
@@ -380,35 +383,35 @@ impl Bounds {
         self.check_limit(needed, in_use, of_document)
     }
 
-    /// The part of [`Bounds::check`] that concerns the saved plan.
+    /// The part of [`OperationLimits::check`] that concerns the saved plan.
     pub(crate) fn check_saved_plan(&self, needed: &Agreement) -> Result<(), Error> {
-        let agreed = self.agreed.as_ref();
-        agreed.map_or(Ok(()), |agreed| agreed.check(needed))
+        let agreed = self.agreement.as_ref();
+        agreed.map_or(Ok(()), |agreed| agreed.check_matches(needed))
     }
 
-    /// The part of [`Bounds::check`] that concerns `max_lost`.
+    /// The part of [`OperationLimits::check`] that concerns `max_lost`.
     pub(crate) fn check_limit(
         &self,
         needed: &Agreement,
         in_use: u32,
         of_document: Option<Pct>,
     ) -> Result<(), Error> {
-        let excess = self.excess(needed, in_use, of_document, "nothing was changed");
+        let excess = self.limit_error(needed, in_use, of_document, "nothing was changed");
         excess.map_or(Ok(()), Err)
     }
 
     /// What a preview says of an operation that the limit would refuse. Its plan holds all the same: the call can raise the limit.
-    pub(crate) fn warning(
+    pub(crate) fn limit_warning(
         &self,
         needed: Option<&Agreement>,
         in_use: u32,
         of_document: Option<Pct>,
     ) -> Option<Problem> {
-        let excess = self.excess(needed?, in_use, of_document, "it will be refused")?;
-        Some(Problem::of_error(&excess).into_warning())
+        let excess = self.limit_error(needed?, in_use, of_document, "it will be refused")?;
+        Some(Problem::from_error(&excess).into_warning())
     }
 
-    fn excess(
+    fn limit_error(
         &self,
         needed: &Agreement,
         in_use: u32,
@@ -427,18 +430,18 @@ impl Bounds {
     }
 }
 
-impl PoolNow {
+impl PoolSize {
     /// Why more would go than was agreed to.
-    fn excess(&self, agreed: &Agreement) -> Option<String> {
+    fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
         let of_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
         let named = u32::try_from(agreed.lost.iter().filter(of_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
         let (taken, chosen) = (count(&agreed.taken), count(&agreed.chosen));
         let (goes, may_go) = match self.is_replaced {
-            true => (self.size, named.max(taken)),
+            true => (self.current, named.max(taken)),
             false => (
-                self.size.saturating_sub(self.wanted),
+                self.current.saturating_sub(self.desired),
                 named.saturating_sub(taken) + chosen,
             ),
         };
@@ -446,7 +449,7 @@ impl PoolNow {
     }
 }
 
-impl Bounds {
+impl OperationLimits {
     /// Whether whoever keeps a cluster may be asked for this. With the pools as they are `now` if an earlier request under the same agreement is being carried
     /// out: then their sizes count.
     ///
@@ -455,9 +458,9 @@ impl Bounds {
     pub(crate) fn permit(
         &self,
         needed: &Agreement,
-        now: Option<Vec<PoolNow>>,
+        now: Option<Vec<PoolSize>>,
     ) -> Result<Permit, Error> {
-        let Some(agreed) = &self.agreed else {
+        let Some(agreed) = &self.agreement else {
             return Ok(Permit(()));
         };
         let mut needed = needed.clone();
@@ -465,32 +468,35 @@ impl Bounds {
         let mut more = Vec::new();
         if let Some(pools) = now {
             then = "what was begun goes on by itself";
-            more.extend(pools.iter().filter_map(|pool| pool.excess(agreed)));
+            more.extend(pools.iter().filter_map(|pool| pool.describe_excess(agreed)));
             needed.lost.clear();
             needed.chosen.clear();
             if agreed.uid.is_none() {
                 needed.uid = None;
             }
         }
-        more.extend(agreed.lacks(&needed));
+        more.extend(agreed.describe_excess(&needed));
         match more.is_empty() {
             true => Ok(Permit(())),
-            false => Err(plan_changed(&agreed.name, &more, then)),
+            false => Err(plan_changed_error(&agreed.name, &more, then)),
         }
     }
 
     /// For templates that no machine uses any more.
-    pub(crate) fn permit_unused(&self) -> Permit {
+    pub(crate) fn permit_unused_templates(&self) -> Permit {
         Permit(())
     }
 
     /// For what an earlier deletion has left. The agreement to that deletion holds, although its cluster is gone.
     ///
     /// # Errors
-    /// As [`Bounds::check`] and [`Bounds::permit`].
-    pub(crate) fn permit_rest(&self, needed: &Agreement) -> Result<Permit, Error> {
+    /// As [`OperationLimits::check`] and [`OperationLimits::permit`].
+    pub(crate) fn permit_leftovers(&self, needed: &Agreement) -> Result<Permit, Error> {
         self.check(needed, 0, None)?;
-        let uid = self.agreed.as_ref().and_then(|agreed| agreed.uid.clone());
+        let uid = self
+            .agreement
+            .as_ref()
+            .and_then(|agreed| agreed.uid.clone());
         self.permit(
             &Agreement {
                 uid,
@@ -503,20 +509,20 @@ impl Bounds {
     /// For a server that somebody else asks for by a label: a plan has none of these.
     ///
     /// # Errors
-    /// As [`Bounds::permit`].
-    pub(crate) fn permit_asked(&self, name: &str) -> Result<Permit, Error> {
-        match self.agreed {
+    /// As [`OperationLimits::permit`].
+    pub(crate) fn permit_requested_replacement(&self, name: &str) -> Result<Permit, Error> {
+        match self.agreement {
             None => Ok(Permit(())),
             Some(_) => {
                 let more = ["a server would be replaced".to_owned()];
-                Err(plan_changed(name, &more, "it stays as it is"))
+                Err(plan_changed_error(name, &more, "it stays as it is"))
             }
         }
     }
 
     /// Whether somebody has agreed that nodes are replaced.
-    pub(crate) fn approve(&self) -> bool {
-        let agreed = self.agreed.as_ref();
+    pub(crate) fn approves_replacement(&self) -> bool {
+        let agreed = self.agreement.as_ref();
         agreed.is_some_and(|agreed| !agreed.lost.is_empty())
     }
 }
@@ -526,13 +532,13 @@ impl Bounds {
 pub(crate) struct Permit(());
 
 /// The methods that hold the operations of a driver to what was agreed to; it has `bounds`.
-macro_rules! bounds_setters {
+macro_rules! limit_setters {
     () => {
         /// The same driver, whose operations do no more than was agreed to: a preview has that in its `agreement`. What would need more ends with the code
         /// `PLAN_CHANGED`, once what was begun is finished.
         #[must_use]
         pub fn agreed(mut self, agreement: &$crate::Agreement) -> Self {
-            self.bounds.agreed = Some(std::sync::Arc::new(agreement.clone()));
+            self.limits.agreement = Some(std::sync::Arc::new(agreement.clone()));
             self
         }
 
@@ -540,10 +546,10 @@ macro_rules! bounds_setters {
         /// `max_lost` of a document.
         #[must_use]
         pub fn max_lost(mut self, limit: lifecycle_core::Pct) -> Self {
-            self.bounds.max_lost = Some(limit);
+            self.limits.max_lost = Some(limit);
             self
         }
     };
 }
 
-pub(crate) use bounds_setters;
+pub(crate) use limit_setters;

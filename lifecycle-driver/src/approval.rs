@@ -15,11 +15,11 @@ use crate::{APPROVAL_NEEDED, Problem};
 
 /// What the nodes of pools are replaced by: the pools' names, each with a name for what its nodes are made from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Replacement(BTreeMap<String, String>);
+pub(crate) struct ReplacementTargets(BTreeMap<String, String>);
 
-impl Replacement {
+impl ReplacementTargets {
     /// Of those pools of `wanted` that lose nodes. `profile` is the cluster profile that brings the packs, if there is one.
-    pub(crate) fn of(
+    pub(crate) fn new(
         wanted: &ClusterSpec,
         profile: Option<&str>,
         loses_nodes: impl Fn(&str) -> bool,
@@ -48,7 +48,7 @@ impl Replacement {
 }
 
 /// As a note: `control-plane=0f3a9c21 workers=77b1e0d4`.
-impl fmt::Display for Replacement {
+impl fmt::Display for ReplacementTargets {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pools = self.0.iter().map(|(pool, by)| format!("{pool}={by}"));
         write_escaped!(f, "{}", pools.collect::<Vec<_>>().join(" "))
@@ -57,51 +57,52 @@ impl fmt::Display for Replacement {
 
 /// What becomes of an operation that would replace nodes although nobody has approved it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Unapproved {
+pub(crate) enum ApprovalPolicy {
     /// It goes on. Where Palette asks, it waits for the answer.
     #[default]
-    GoesOn,
+    Proceed,
     /// It waits for the answer where Palette asks, and ends where Palette would not.
-    WaitsForPalette,
+    WaitForPalette,
     /// It ends.
-    Ends,
+    Fail,
 }
 
 /// Who would be asked about a change.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Asks {
+pub(crate) struct ApprovalNeeds {
     pub(crate) replaces_nodes: bool,
     /// Whether all that replaces nodes is a change of the cluster profile.
-    pub(crate) is_about_profile: bool,
-    pub(crate) palette_asks: bool,
+    pub(crate) is_profile_change_only: bool,
+    pub(crate) palette_requires_approval: bool,
 }
 
-impl Unapproved {
+impl ApprovalPolicy {
     /// Whether an operation may send the change.
-    pub(crate) const fn may_begin(self, asks: Asks) -> bool {
+    pub(crate) const fn allows(self, asks: ApprovalNeeds) -> bool {
         match self {
-            Self::GoesOn => true,
+            Self::Proceed => true,
             // Somebody answers before the first node goes.
-            Self::WaitsForPalette => {
-                !asks.replaces_nodes || (asks.is_about_profile && asks.palette_asks)
+            Self::WaitForPalette => {
+                !asks.replaces_nodes
+                    || (asks.is_profile_change_only && asks.palette_requires_approval)
             }
-            Self::Ends => !asks.replaces_nodes && !asks.palette_asks,
+            Self::Fail => !asks.replaces_nodes && !asks.palette_requires_approval,
         }
     }
 
     /// What to do if it may not.
     pub(crate) const fn hint(self) -> &'static str {
         match self {
-            Self::WaitsForPalette => {
+            Self::WaitForPalette => {
                 "approve it with `approve_repave`: Palette asks nobody about this change, so there is no answer to wait for"
             }
-            Self::GoesOn | Self::Ends => "approve it with `approve_repave`",
+            Self::Proceed | Self::Fail => "approve it with `approve_repave`",
         }
     }
 }
 
 /// `2 nodes of edge-lab are replaced: node01, node02`.
-pub(crate) fn in_words(cluster: &str, nodes: &[String]) -> String {
+pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
     match nodes {
         [] => format!("nodes of {cluster} are replaced"),
         [node] => format!("1 node of {cluster} is replaced: {node}"),
@@ -113,25 +114,28 @@ pub(crate) fn in_words(cluster: &str, nodes: &[String]) -> String {
 }
 
 /// The error of an operation that would replace these nodes although nobody has approved it.
-pub(crate) fn needed(cluster: &str, nodes: &[String], hint: &str) -> Error {
-    let message = format!("nobody has approved that {}", in_words(cluster, nodes));
+pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: &str) -> Error {
+    let message = format!(
+        "nobody has approved that {}",
+        describe_replacement(cluster, nodes)
+    );
     Error::refused(APPROVAL_NEEDED, message)
         .with_hint(hint)
         .with_details(json!({ "replaces": nodes }))
 }
 
 /// What to say if the note could not be written or taken away: the change itself goes on.
-pub(crate) fn not_noted(consequence: &str, error: &Error) -> Problem {
-    let mut problem = Problem::of_error(error).into_warning();
+pub(crate) fn annotation_warning(consequence: &str, error: &Error) -> Problem {
+    let mut problem = Problem::from_error(error).into_warning();
     problem.message = format!("{consequence}: {}", problem.message);
     problem
 }
 
-/// After [`not_noted`]: somebody has to approve the rest again.
-pub(crate) const ASKS_AGAIN: &str =
+/// After [`annotation_warning`]: somebody has to approve the rest again.
+pub(crate) const APPROVAL_NOT_SAVED: &str =
     "the approval was not noted on the cluster: after an interruption it is needed again";
-/// After [`not_noted`]: the same change could be repeated without an approval.
-pub(crate) const STILL_APPROVED: &str =
+/// After [`annotation_warning`]: the same change could be repeated without an approval.
+pub(crate) const APPROVAL_NOT_CLEARED: &str =
     "the approval is still noted on the cluster; the next call takes it away";
 
 #[cfg(test)]
@@ -149,10 +153,10 @@ mod tests {
 
     #[test]
     fn nobody_waits_for_an_answer_where_nobody_is_asked() {
-        let asks = |replaces_nodes, is_about_profile, palette_asks| Asks {
+        let asks = |replaces_nodes, is_about_profile, palette_asks| ApprovalNeeds {
             replaces_nodes,
-            is_about_profile,
-            palette_asks,
+            is_profile_change_only: is_about_profile,
+            palette_requires_approval: palette_asks,
         };
         for (change, asks, waits, ends) in [
             ("a larger pool", asks(false, true, false), true, true),
@@ -167,28 +171,28 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                Unapproved::WaitsForPalette.may_begin(asks),
+                ApprovalPolicy::WaitForPalette.allows(asks),
                 waits,
                 "{change}"
             );
-            assert_eq!(Unapproved::Ends.may_begin(asks), ends, "{change}");
-            assert!(Unapproved::GoesOn.may_begin(asks), "{change}");
+            assert_eq!(ApprovalPolicy::Fail.allows(asks), ends, "{change}");
+            assert!(ApprovalPolicy::Proceed.allows(asks), "{change}");
         }
     }
 
     #[test]
     fn what_is_left_of_an_approved_replacement_is_approved_and_nothing_else() {
-        let all = |spec: &ClusterSpec| Replacement::of(spec, Some("profile-1"), |_| true);
+        let all = |spec: &ClusterSpec| ReplacementTargets::new(spec, Some("profile-1"), |_| true);
         let note = all(&spec("a")).to_string();
         assert_eq!(note, "control-plane=cp-profile-1 workers=a-profile-1");
-        let left = Replacement::of(&spec("a"), Some("profile-1"), |pool| pool == "workers");
+        let left = ReplacementTargets::new(&spec("a"), Some("profile-1"), |pool| pool == "workers");
         assert!(left.is_approved_by(Some(&note)));
-        let of_another_version = Replacement::of(&spec("a"), Some("profile-2"), |_| true);
+        let of_another_version = ReplacementTargets::new(&spec("a"), Some("profile-2"), |_| true);
         for other in [all(&spec("b")), of_another_version] {
             assert!(!other.is_approved_by(Some(&note)));
         }
         assert!(!left.is_approved_by(None));
-        let nothing = Replacement::of(&spec("a"), None, |_| false);
+        let nothing = ReplacementTargets::new(&spec("a"), None, |_| false);
         assert!(!nothing.is_approved_by(Some(&note)));
     }
 }

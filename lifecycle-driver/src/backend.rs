@@ -4,22 +4,22 @@ use std::future::Future;
 
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use super::watch_options::may_pass;
+use super::watch_options::is_transient;
 use crate::WatchOptions;
 use crate::operation::Reporter;
 
 /// When it is looked at again after something was sent.
-pub(crate) enum Then {
+pub(crate) enum Requeue {
     /// At once: more may follow.
-    Look,
+    Now,
     /// After a pause.
-    Rest,
+    AfterInterval,
 }
 
 /// What comes next.
 pub(crate) enum Next<S> {
     /// This has to be sent.
-    Send(S),
+    Execute(S),
     /// The servers go on by themselves.
     Wait,
     /// All is as wanted.
@@ -28,9 +28,9 @@ pub(crate) enum Next<S> {
 
 /// One operation on one cluster. Each step follows from what is there: what this value keeps between two polls may be lost, so that any program can go on
 /// where another one ended, and several may work at the same time.
-pub(crate) trait Backend: Send {
+pub(crate) trait Reconciler: Send {
     /// What one poll shows.
-    type Seen: Send;
+    type Observation: Send;
     /// What can be sent.
     type Step: Send;
 
@@ -38,34 +38,34 @@ pub(crate) trait Backend: Send {
     fn observe(
         &mut self,
         report: &Reporter,
-    ) -> impl Future<Output = Result<Self::Seen, Error>> + Send;
+    ) -> impl Future<Output = Result<Self::Observation, Error>> + Send;
 
     /// What follows from that.
     ///
     /// # Errors
     /// Why it will never be as wanted.
-    fn next(&mut self, seen: Self::Seen) -> Result<Next<Self::Step>, Error>;
+    fn plan(&mut self, seen: Self::Observation) -> Result<Next<Self::Step>, Error>;
 
     /// Sends it. Each step can be repeated.
-    fn send(
+    fn execute(
         &mut self,
         step: Self::Step,
         report: &Reporter,
-    ) -> impl Future<Output = Result<Then, Error>> + Send;
+    ) -> impl Future<Output = Result<Requeue, Error>> + Send;
 
     /// Whether looking again may help after this error.
-    fn may_pass(&self, error: &Error) -> bool {
-        may_pass(error)
+    fn is_transient(&self, error: &Error) -> bool {
+        is_transient(error)
     }
 
     /// Pauses between two polls.
-    fn rest(
+    fn sleep(
         &mut self,
         clock: &Clock,
         options: &WatchOptions,
         _: &Reporter,
     ) -> impl Future<Output = ()> + Send {
-        clock.sleep(options.pause())
+        clock.sleep(options.poll_interval())
     }
 
     /// Percent, what is done and how much there is; nothing for what has no end. A hundred percent are reported at the end alone.
@@ -74,10 +74,10 @@ pub(crate) trait Backend: Send {
     }
 
     /// Says what is waited for, once for each step.
-    fn wait(&mut self, _: &Reporter) {}
+    fn report_waiting(&mut self, _: &Reporter) {}
 
     /// The error of an operation that takes too long: what it waits for. What has no end never does.
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         Error::new(ErrorKind::Timeout, "it takes too long")
     }
 }

@@ -69,7 +69,7 @@ impl Change {
 }
 
 /// The error of an operation whose changes were sent and differ again: that is somebody else's will.
-pub(crate) fn changed_by_others(cluster: &str, again: &[Change]) -> Error {
+pub(crate) fn concurrent_change_error(cluster: &str, again: &[Change]) -> Error {
     let again: Vec<String> = again.iter().map(ToString::to_string).collect();
     let message = format!(
         "somebody else has changed {cluster} meanwhile; to be as described it needs: {}",

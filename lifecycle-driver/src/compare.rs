@@ -46,20 +46,20 @@ pub struct Comparison {
 
 /// Gathers the figures of an operation from its looks.
 #[derive(Clone, Debug)]
-pub(crate) struct Recorder {
+pub(crate) struct FiguresRecorder {
     cluster: String,
     started_ms: Millis,
-    known: BTreeSet<String>,
+    known_node_uids: BTreeSet<String>,
     figures: Figures,
 }
 
-impl Recorder {
+impl FiguresRecorder {
     /// Begins with the look before anything was done.
     pub(crate) fn new(cluster: &str, before: &Look) -> Self {
         Self {
             cluster: cluster.to_owned(),
             started_ms: before.at_ms,
-            known: before.nodes.iter().map(|node| node.uid.clone()).collect(),
+            known_node_uids: before.nodes.iter().map(|node| node.uid.clone()).collect(),
             figures: Figures::default(),
         }
     }
@@ -88,7 +88,7 @@ impl Recorder {
                 .or_insert(available);
             *least = available.min(*least);
             for node in look.pool(pool) {
-                if self.known.insert(node.uid.clone()) {
+                if self.known_node_uids.insert(node.uid.clone()) {
                     *figures.new_nodes.entry(key.clone()).or_default() += 1;
                 }
             }
@@ -98,7 +98,7 @@ impl Recorder {
     }
 
     pub(crate) fn compare(&self, plan: &Plan) -> Comparison {
-        let planned = planned(plan);
+        let planned = planned_figures(plan);
         let observed = self.figures.clone();
         let mut differences = Vec::new();
         let figures = planned.by_pool().into_iter().zip(observed.by_pool());
@@ -139,7 +139,7 @@ fn is_held(status: MachineStatus) -> bool {
     !is_free(status) && !status.is_gone()
 }
 
-fn planned(plan: &Plan) -> Figures {
+fn planned_figures(plan: &Plan) -> Figures {
     let mut new_nodes: BTreeMap<String, u32> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         // Ids read "cluster/pool/node/verb".

@@ -6,7 +6,7 @@ use call_definitions::plain;
 use sdk_transport::write_escaped;
 use serde::Serialize;
 
-use crate::holder::{Holder, NODE};
+use crate::holder::{Holder, NODE_ANNOTATION};
 
 /// What kind of thing a [`Resource`] is.
 #[plain(Copy, Eq, PartialOrd, Ord)]
@@ -108,7 +108,7 @@ impl Resource {
         self
     }
 
-    pub(crate) fn held_by(mut self, holder: Holder) -> Self {
+    pub(crate) fn with_holder(mut self, holder: Holder) -> Self {
         self.holder = Some(holder).filter(Holder::is_known);
         self
     }
@@ -117,7 +117,10 @@ impl Resource {
     /// command is named which would take one away.
     #[must_use]
     pub fn how_to_remove(&self) -> String {
-        let mark = self.holder.as_ref().and_then(|it| it.annotations.get(NODE));
+        let mark = self
+            .holder
+            .as_ref()
+            .and_then(|it| it.annotations.get(NODE_ANNOTATION));
         if let Some(name) = mark.and_then(|mark| mark.split('/').next()) {
             return format!("it works for the pools of {name}, and goes back to MAAS with them");
         }
@@ -182,7 +185,7 @@ impl Resource {
         }
     }
 
-    fn is_same(&self, other: &Self) -> bool {
+    fn is_same_resource(&self, other: &Self) -> bool {
         self.kind == other.kind && self.name == other.name
     }
 }
@@ -221,20 +224,20 @@ impl Created {
         self.0.iter().find(|r| r.kind == kind)
     }
 
-    pub(crate) fn has(&self, resource: &Resource) -> bool {
-        self.0.iter().any(|r| r.is_same(resource))
+    pub(crate) fn contains(&self, resource: &Resource) -> bool {
+        self.0.iter().any(|r| r.is_same_resource(resource))
     }
 
     /// Adds a resource, or what is now known of it.
     pub fn put(&mut self, resource: Resource) {
-        self.0.retain(|r| !r.is_same(&resource));
+        self.0.retain(|r| !r.is_same_resource(&resource));
         self.0.push(resource);
         self.0.sort_by_key(|r| r.kind);
     }
 
     /// Takes a resource out.
     pub fn remove(&mut self, resource: &Resource) {
-        self.0.retain(|r| !r.is_same(resource));
+        self.0.retain(|r| !r.is_same_resource(resource));
     }
 }
 
@@ -261,8 +264,8 @@ mod tests {
     #[test]
     fn no_command_takes_a_machine_from_what_it_works_for() {
         let machine = || Resource::machine("node01", Some("p77gwg".to_owned()));
-        let note = BTreeMap::from([(NODE.to_owned(), "lab/storage/1".to_owned())]);
-        let of_pools = machine().held_by(Holder {
+        let note = BTreeMap::from([(NODE_ANNOTATION.to_owned(), "lab/storage/1".to_owned())]);
+        let of_pools = machine().with_holder(Holder {
             owner: None,
             annotations: note,
         });

@@ -9,7 +9,7 @@ use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind};
 use sdk_transport::{text::OneLine, write_escaped};
 
-use crate::backend::{Backend, Next, Then};
+use crate::backend::{Next, Reconciler, Requeue};
 use crate::facts::maas::is_being_released;
 use crate::follow::reconcile;
 use crate::look::{Look, MachineSeen, count};
@@ -18,10 +18,10 @@ use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions}
 
 /// How long machines may take to come back to MAAS once Palette calls the cluster deleted. Those that MAAS is releasing may take longer: erasing disks
 /// can last a day.
-const MACHINES_BACK_MS: Millis = 30 * 60_000;
+const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
 
 /// The setting of MAAS that has every machine erase its disks when it is released.
-pub(crate) const ERASES_DISKS: &str = "enable_disk_erasing_on_release";
+pub(crate) const ERASE_ON_RELEASE_SETTING: &str = "enable_disk_erasing_on_release";
 
 /// What deleting something would do.
 #[plain]
@@ -110,7 +110,7 @@ impl fmt::Display for DeletedCluster {
             self.name,
             duration_text(self.duration_s)
         )?;
-        let erased = self.machines.iter().filter(|it| comes_back(it));
+        let erased = self.machines.iter().filter(|it| is_releasing(it));
         match erased.count() {
             0 => {}
             1 => f.write_str("MAAS is still releasing 1 machine; ")?,
@@ -151,7 +151,7 @@ impl fmt::Display for Leftover {
 
 /// The names in MAAS's DNS under which the API server of a cluster that is gone was reached: the MAAS provider of Cluster API leaves them. Without
 /// `hosts` those are meant that look like it and lead nowhere.
-pub(crate) async fn names_left(
+pub(crate) async fn leftover_dns_names(
     maas: &maas_client::Client,
     cluster: &str,
     hosts: &[String],
@@ -160,7 +160,7 @@ pub(crate) async fn names_left(
     let names = match maas.dns_resources().list(&Default::default()).await {
         Ok(names) => names,
         Err(error) => {
-            report.tell(EventKind::LookFailed {
+            report.emit(EventKind::LookFailed {
                 code: error.code().to_owned(),
                 message: format!("whether a DNS name is left over is not known: {error}"),
             });
@@ -168,7 +168,7 @@ pub(crate) async fn names_left(
         }
     };
     let is_left = |name: &&DnsResource| match hosts {
-        [] => name.ip_addresses.is_empty() && is_endpoint(&name.fqdn, cluster),
+        [] => name.ip_addresses.is_empty() && is_api_server_name(&name.fqdn, cluster),
         hosts => hosts.contains(&name.fqdn),
     };
     let names = names.iter().filter(is_left);
@@ -181,7 +181,7 @@ pub(crate) async fn names_left(
 }
 
 /// Whether the provider gives the API server of this cluster such a name: `edge-lab-3f9a0c.maas`.
-fn is_endpoint(fqdn: &str, cluster: &str) -> bool {
+fn is_api_server_name(fqdn: &str, cluster: &str) -> bool {
     let name = fqdn.split('.').next().unwrap_or_default();
     let suffix = name
         .strip_prefix(cluster)
@@ -192,16 +192,18 @@ fn is_endpoint(fqdn: &str, cluster: &str) -> bool {
 }
 
 /// Whether MAAS is at work on giving the machine back.
-fn comes_back(machine: &MachineSeen) -> bool {
+fn is_releasing(machine: &MachineSeen) -> bool {
     !machine.back && is_being_released(machine.status)
 }
 
 /// The machines that MAAS does not have back, and will not have by itself.
-pub(crate) fn machines_left(
+pub(crate) fn leftover_machines(
     look: &Look,
     resource_of: impl Fn(&MachineSeen) -> Resource,
 ) -> Vec<Leftover> {
-    let machines = look.held().filter(|machine| !comes_back(machine));
+    let machines = look
+        .unreleased_machines()
+        .filter(|machine| !is_releasing(machine));
     let left = machines.map(|machine| Leftover {
         resource: resource_of(machine),
         detail: format!("MAAS calls it {}", machine.label),
@@ -210,52 +212,52 @@ pub(crate) fn machines_left(
 }
 
 /// Why nothing is done with a cluster that is on its way out.
-pub(crate) fn being_deleted(name: &str) -> Error {
+pub(crate) fn being_deleted_error(name: &str) -> Error {
     Error::new(ErrorKind::StateConflict, format!("{name} is being deleted"))
         .with_hint("apply the document again when it is gone, or choose another name")
 }
 
 /// A cluster that goes: what each back end has of its own.
-pub(crate) trait Leaving: Send {
+pub(crate) trait DeletionBackend: Send {
     /// The cluster as it is now, and the machines that it had. What is new is reported.
-    fn look(&mut self, report: &Reporter) -> impl Future<Output = Result<Look, Error>> + Send;
+    fn observe(&mut self, report: &Reporter) -> impl Future<Output = Result<Look, Error>> + Send;
 
     /// Has it deleted. That it is gone already is no failure.
     fn delete(&mut self) -> impl Future<Output = Result<(), Error>> + Send;
 
     /// The error of a deletion that takes too long.
-    fn late(&self) -> Error;
+    fn timeout_error(&self) -> Error;
 }
 
 /// The deletion of a cluster, until MAAS has its machines back.
-pub(crate) struct Deletion<'a, L> {
+pub(crate) struct DeletionReconciler<'a, L> {
     cluster: &'a mut L,
-    is_sent: bool,
+    is_requested: bool,
     /// Whether it ends as soon as the cluster is forgotten.
     is_forced: bool,
-    gone_ms: Option<Millis>,
-    last: Look,
+    deleted_at_ms: Option<Millis>,
+    last_status: Look,
 }
 
-impl<'a, L: Leaving> Deletion<'a, L> {
+impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
     pub(crate) fn new(cluster: &'a mut L, is_forced: bool) -> Self {
         Self {
             cluster,
-            is_sent: false,
+            is_requested: false,
             is_forced,
-            gone_ms: None,
-            last: Look::default(),
+            deleted_at_ms: None,
+            last_status: Look::default(),
         }
     }
 
     /// Only waits for a deletion that was sent.
-    pub(crate) fn sent(mut self) -> Self {
-        self.is_sent = true;
+    pub(crate) fn already_requested(mut self) -> Self {
+        self.is_requested = true;
         self
     }
 
     /// Deletes the cluster and waits. Gives what was seen last.
-    pub(crate) async fn finish(
+    pub(crate) async fn run(
         mut self,
         clock: &Clock,
         options: &WatchOptions,
@@ -264,62 +266,62 @@ impl<'a, L: Leaving> Deletion<'a, L> {
         let outcome = Box::pin(reconcile(&mut self, clock, options, report)).await;
         match outcome {
             // What is being released then comes back without anybody's help.
-            Err(error) if error.kind() == ErrorKind::Timeout && self.gone_ms.is_some() => {}
+            Err(error) if error.kind() == ErrorKind::Timeout && self.deleted_at_ms.is_some() => {}
             outcome => outcome?,
         }
-        Ok(self.last)
+        Ok(self.last_status)
     }
 }
 
-impl<L: Leaving> Backend for Deletion<'_, L> {
-    type Seen = Look;
+impl<L: DeletionBackend> Reconciler for DeletionReconciler<'_, L> {
+    type Observation = Look;
     type Step = ();
 
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
-        if !self.is_sent {
+        if !self.is_requested {
             return Ok(Look::default());
         }
-        self.last = self.cluster.look(report).await?;
-        let mut machines = self.last.machines.iter();
+        self.last_status = self.cluster.observe(report).await?;
+        let mut machines = self.last_status.machines.iter();
         // Also where the region's settings do not say so: the provider of a cluster may ask for it.
         if machines.any(|machine| machine.status == MachineStatus::DiskErasing) {
-            report.may_take_long();
+            report.clear_eta();
         }
-        Ok(self.last.clone())
+        Ok(self.last_status.clone())
     }
 
-    fn next(&mut self, look: Look) -> Result<Next<()>, Error> {
-        if !self.is_sent {
-            return Ok(Next::Send(()));
+    fn plan(&mut self, look: Look) -> Result<Next<()>, Error> {
+        if !self.is_requested {
+            return Ok(Next::Execute(()));
         }
         if !look.is("Deleted") {
             return Ok(Next::Wait);
         }
-        let gone_ms = *self.gone_ms.get_or_insert(look.at_ms);
+        let gone_ms = *self.deleted_at_ms.get_or_insert(look.at_ms);
         let are_back = look.machines.iter().all(|machine| machine.back);
-        let has_waited = look.at_ms.saturating_sub(gone_ms) >= MACHINES_BACK_MS
-            && !look.machines.iter().any(comes_back);
+        let has_waited = look.at_ms.saturating_sub(gone_ms) >= RELEASE_TIMEOUT_MS
+            && !look.machines.iter().any(is_releasing);
         Ok(match are_back || has_waited || self.is_forced {
             true => Next::Done,
             false => Next::Wait,
         })
     }
 
-    async fn send(&mut self, (): (), _: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, (): (), _: &Reporter) -> Result<Requeue, Error> {
         self.cluster.delete().await?;
-        self.is_sent = true;
-        Ok(Then::Look)
+        self.is_requested = true;
+        Ok(Requeue::Now)
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
-        let machines = &self.last.machines;
+        let machines = &self.last_status.machines;
         let back = count(machines.iter().filter(|machine| machine.back));
         let total = count(machines.iter());
         let percent = back * 95 / total.max(1);
         Some((u8::try_from(percent).unwrap_or(100), back, total))
     }
 
-    fn late(&self) -> Error {
-        self.cluster.late()
+    fn timeout_error(&self) -> Error {
+        self.cluster.timeout_error()
     }
 }

@@ -11,17 +11,17 @@ use crate::Problem;
 
 /// A field that the wanted document tells otherwise than the present one.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Differing {
+pub(crate) struct FieldDiff {
     /// Its JSON pointer.
     pub(crate) path: String,
-    pub(crate) now: Value,
-    pub(crate) wanted: Value,
+    pub(crate) current: Value,
+    pub(crate) desired: Value,
 }
 
 /// All fields that differ. What is left out, empty or false is the same, but for labels and annotations.
-pub(crate) fn differing(now: &Value, wanted: &Value) -> Vec<Differing> {
+pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
     let mut found = Vec::new();
-    compare(String::new(), now, wanted, &mut found);
+    collect_diffs(String::new(), now, wanted, &mut found);
     found
 }
 
@@ -31,7 +31,7 @@ fn is_label(path: &str) -> bool {
     group.ends_with("labels") || group.ends_with("annotations")
 }
 
-fn compare(path: String, now: &Value, wanted: &Value, found: &mut Vec<Differing>) {
+fn collect_diffs(path: String, now: &Value, wanted: &Value, found: &mut Vec<FieldDiff>) {
     let is_nothing = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
         Value::String(text) => text.is_empty() && !is_label(&path),
@@ -41,7 +41,7 @@ fn compare(path: String, now: &Value, wanted: &Value, found: &mut Vec<Differing>
     if now == wanted || (is_nothing(now) && is_nothing(wanted)) {
         return;
     }
-    match (parts(now), parts(wanted)) {
+    match (children(now), children(wanted)) {
         (Some(a), Some(b)) => {
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
             for name in names {
@@ -49,19 +49,19 @@ fn compare(path: String, now: &Value, wanted: &Value, found: &mut Vec<Differing>
                 let of = |parts: &BTreeMap<String, &Value>| {
                     parts.get(name).map_or(Value::Null, |part| (*part).clone())
                 };
-                compare(format!("{path}/{token}"), &of(&a), &of(&b), found);
+                collect_diffs(format!("{path}/{token}"), &of(&a), &of(&b), found);
             }
         }
-        _ => found.push(Differing {
+        _ => found.push(FieldDiff {
             path,
-            now: now.clone(),
-            wanted: wanted.clone(),
+            current: now.clone(),
+            desired: wanted.clone(),
         }),
     }
 }
 
 /// The fields of a group or the items of a list of groups; a list of plain values is one value.
-fn parts(value: &Value) -> Option<BTreeMap<String, &Value>> {
+fn children(value: &Value) -> Option<BTreeMap<String, &Value>> {
     match value {
         Value::Null => Some(BTreeMap::new()),
         Value::Object(fields) => Some(fields.iter().map(|(k, v)| (k.clone(), v)).collect()),
@@ -73,48 +73,49 @@ fn parts(value: &Value) -> Option<BTreeMap<String, &Value>> {
     }
 }
 
-impl Differing {
+impl FieldDiff {
     /// The warning that an edit of it has no effect.
-    pub(crate) fn only_read(&self, why: &str) -> Problem {
+    pub(crate) fn no_effect_warning(&self, why: &str) -> Problem {
         let message = format!("{} changes nothing on the cluster: {why}", self.name());
         Problem::new(Code::Unsupported, &self.path, message).into_warning()
     }
 
     /// The field as people call it.
     pub(crate) fn name(&self) -> String {
-        unescaped(self.path.trim_start_matches('/'))
+        unescape_pointer(self.path.trim_start_matches('/'))
     }
 
     /// Both values in a few words.
-    fn shown(&self) -> (String, String) {
+    fn format_values(&self) -> (String, String) {
         // A document leaves these out.
         let default = match self.path.rsplit('/').next() {
             Some("arch") => "amd64",
             Some("include_cluster_resources") => "auto",
             Some("managed_by") => "palette",
             Some("rolling_update") => "expand_first",
-            _ if self.now.is_boolean() || self.wanted.is_boolean() => "false",
+            _ if self.current.is_boolean() || self.desired.is_boolean() => "false",
             _ => "none",
         };
         let shown = |value: &Value| match value.as_str() {
             Some("") if is_label(&self.path) => value.to_string(),
-            _ => shown(value, default),
+            _ => format_value(value, default),
         };
-        (shown(&self.now), shown(&self.wanted))
+        (shown(&self.current), shown(&self.desired))
     }
 
     /// What becomes of it: `2 → 3`; of long lists only what comes and goes.
-    pub(crate) fn change(&self) -> String {
-        let (now, wanted) = self.shown();
-        let (Value::Array(before), Value::Array(after)) = (&self.now, &self.wanted) else {
-            return format!("{} → {}", shortened(&now), shortened(&wanted));
+    pub(crate) fn describe_change(&self) -> String {
+        let (now, wanted) = self.format_values();
+        let (Value::Array(before), Value::Array(after)) = (&self.current, &self.desired) else {
+            return format!("{} → {}", elide_middle(&now), elide_middle(&wanted));
         };
-        if now.chars().count().max(wanted.chars().count()) <= LONGEST {
+        if now.chars().count().max(wanted.chars().count()) <= MAX_VALUE_CHARS {
             return format!("{now} → {wanted}");
         }
         let only = |sign, items: &[Value], others: &[Value]| {
             let items = items.iter().filter(|item| !others.contains(item));
-            let items = items.map(|item| format!("{sign}{}", shortened(&shown(item, ""))));
+            let items =
+                items.map(|item| format!("{sign}{}", elide_middle(&format_value(item, ""))));
             items.collect::<Vec<_>>()
         };
         [only('−', before, after), only('+', after, before)]
@@ -124,26 +125,26 @@ impl Differing {
 }
 
 /// Longer values are shortened.
-const LONGEST: usize = 60;
+const MAX_VALUE_CHARS: usize = 60;
 
-impl fmt::Display for Differing {
+impl fmt::Display for FieldDiff {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (now, wanted) = self.shown();
+        let (now, wanted) = self.format_values();
         write_escaped!(
             f,
             "{}: the cluster has {}, the document says {}",
             self.name(),
-            shortened(&now),
-            shortened(&wanted)
+            elide_middle(&now),
+            elide_middle(&wanted)
         )
     }
 }
 
-pub(crate) fn unescaped(path: &str) -> String {
+pub(crate) fn unescape_pointer(path: &str) -> String {
     path.replace("~1", "/").replace("~0", "~")
 }
 
-fn shown(value: &Value, default: &str) -> String {
+fn format_value(value: &Value, default: &str) -> String {
     match value {
         Value::Null => default.to_owned(),
         Value::String(text) if text.is_empty() => default.to_owned(),
@@ -151,7 +152,7 @@ fn shown(value: &Value, default: &str) -> String {
         Value::Array(items) if items.is_empty() => default.to_owned(),
         Value::Array(items) => items
             .iter()
-            .map(|item| shown(item, default))
+            .map(|item| format_value(item, default))
             .collect::<Vec<_>>()
             .join(", "),
         other => other.to_string(),
@@ -159,12 +160,15 @@ fn shown(value: &Value, default: &str) -> String {
 }
 
 /// By its beginning and its end: keys of one kind begin alike.
-fn shortened(text: &str) -> String {
+fn elide_middle(text: &str) -> String {
     let text: Vec<char> = text.chars().collect();
     match text.len() {
-        0..=LONGEST => text.iter().collect(),
+        0..=MAX_VALUE_CHARS => text.iter().collect(),
         length => {
-            let (begin, end) = (&text[..LONGEST / 3], &text[length - LONGEST / 2..]);
+            let (begin, end) = (
+                &text[..MAX_VALUE_CHARS / 3],
+                &text[length - MAX_VALUE_CHARS / 2..],
+            );
             begin.iter().chain(&['…']).chain(end).collect()
         }
     }

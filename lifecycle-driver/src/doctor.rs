@@ -49,7 +49,7 @@ impl Calls {
     ) -> Option<T> {
         let started = Instant::now();
         let ended = call.await;
-        self.note(name, started, ended, BTreeSet::new())
+        self.record(name, started, ended, BTreeSet::new())
     }
 
     /// Makes the call of this class and function, such as `Clusters.list`, and looks through its answer. Of several pages it reads the first.
@@ -57,20 +57,20 @@ impl Calls {
         let started = Instant::now();
         let ended = match find::<A>(call) {
             Ok((_, entry)) => {
-                let answer = answer(client, call, keys).await;
+                let answer = invoke_as_json(client, call, keys).await;
                 answer.map(|it| (it, entry.definition.answer))
             }
             Err(error) => Err(error),
         };
         let mut unknown = BTreeSet::new();
         let ended = ended.map(|(answer, kind)| {
-            look_through(&kind, &answer, &mut unknown);
+            collect_unknown_fields(&kind, &answer, &mut unknown);
             answer
         });
-        self.note(&name_of::<A>(call), started, ended, unknown)
+        self.record(&display_name::<A>(call), started, ended, unknown)
     }
 
-    fn note<T>(
+    fn record<T>(
         &mut self,
         name: &str,
         started: Instant,
@@ -112,7 +112,7 @@ impl Calls {
 }
 
 /// `ClusterHandle.get` as people write it: `cluster.get`.
-fn name_of<A: Api>(call: &str) -> String {
+fn display_name<A: Api>(call: &str) -> String {
     let (class, function) = call.split_once('.').unwrap_or(("", call));
     let mut blocks = A::BLOCKS.iter().filter(|block| block.class == class);
     match blocks.find_map(|block| block.accessor) {
@@ -121,7 +121,7 @@ fn name_of<A: Api>(call: &str) -> String {
     }
 }
 
-async fn answer<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Error> {
+async fn invoke_as_json<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Error> {
     let keys = match keys {
         Value::Object(keys) => keys,
         _ => Map::new(),
@@ -141,23 +141,23 @@ async fn answer<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Er
 }
 
 /// Collects the fields that have no name in this version.
-fn look_through(kind: &Type, value: &Value, unknown: &mut BTreeSet<String>) {
+fn collect_unknown_fields(kind: &Type, value: &Value, unknown: &mut BTreeSet<String>) {
     match (kind.required().0, value) {
         (Type::List(inner) | Type::Elements(inner) | Type::Pages(inner), Value::Array(items)) => {
             items
                 .iter()
-                .for_each(|item| look_through(inner, item, unknown));
+                .for_each(|item| collect_unknown_fields(inner, item, unknown));
         }
         (Type::Map(inner), Value::Object(items)) => {
             items
                 .values()
-                .for_each(|item| look_through(inner, item, unknown));
+                .for_each(|item| collect_unknown_fields(inner, item, unknown));
         }
         (Type::Record(record), Value::Object(fields)) => {
             let record = record();
             for (name, value) in fields {
                 match record.fields.iter().find(|field| field.name == name) {
-                    Some(field) => look_through(&field.kind, value, unknown),
+                    Some(field) => collect_unknown_fields(&field.kind, value, unknown),
                     None => _ = unknown.insert(format!("{}.{name}", record.name)),
                 }
             }

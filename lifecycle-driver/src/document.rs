@@ -18,7 +18,7 @@ mod rest;
 mod several;
 mod yaml;
 
-pub(crate) use self::several::texts;
+pub(crate) use self::several::split_documents;
 pub use self::{encoding::decode, file::ClusterFile};
 pub(crate) use encoding::ReferencedFiles;
 pub(crate) use encoding::{looks_like_path, read_file};
@@ -107,7 +107,7 @@ impl fmt::Display for DocumentError {
 /// # Errors
 /// All findings at once: what is no YAML, or every unknown, missing and wrong field. The text may have 1 MiB, 32 levels and 20 000 values.
 pub fn read_cluster(text: &str) -> Result<(ClusterDocument, Positions), DocumentError> {
-    let root = read_document(text)?;
+    let root = parse_document_tree(text)?;
     let document = ClusterDocument::read(&root).map_err(DocumentError::new)?;
     Ok((document, Positions::of(&root)))
 }
@@ -120,7 +120,7 @@ pub fn cluster_of(
     fields: &serde_json::Value,
     positions: &Positions,
 ) -> Result<ClusterDocument, DocumentError> {
-    made_of(fields, positions, ClusterDocument::read)
+    document_from_json(fields, positions, ClusterDocument::read)
 }
 
 /// Makes a gateway document of plain values, as [`cluster_of`].
@@ -131,7 +131,7 @@ pub fn gateway_of(
     fields: &serde_json::Value,
     positions: &Positions,
 ) -> Result<GatewayDocument, DocumentError> {
-    made_of(fields, positions, GatewayDocument::read)
+    document_from_json(fields, positions, GatewayDocument::read)
 }
 
 /// Makes a document of machine pools of plain values, as [`cluster_of`].
@@ -142,10 +142,10 @@ pub fn pools_of(
     fields: &serde_json::Value,
     positions: &Positions,
 ) -> Result<PoolsDocument, DocumentError> {
-    made_of(fields, positions, PoolsDocument::read)
+    document_from_json(fields, positions, PoolsDocument::read)
 }
 
-fn made_of<D>(
+fn document_from_json<D>(
     fields: &serde_json::Value,
     positions: &Positions,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
@@ -161,12 +161,12 @@ fn made_of<D>(
 /// # Errors
 /// As [`read_cluster`].
 pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), DocumentError> {
-    let root = read_document(text)?;
+    let root = parse_document_tree(text)?;
     let document = GatewayDocument::read(&root).map_err(DocumentError::new)?;
     Ok((document, Positions::of(&root)))
 }
 
-fn read_document(text: &str) -> Result<Node, DocumentError> {
+fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
     yaml::read_document(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
@@ -244,9 +244,9 @@ fn read_checked<D>(
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Result<(D, Positions, Vec<Located<Finding>>), DocumentError> {
-    let root = read_document(text)?;
+    let root = parse_document_tree(text)?;
     let positions = Positions::of(&root);
-    let (document, mut findings) = judged(&root, read, check);
+    let (document, mut findings) = read_and_check(&root, read, check);
     match document {
         Some(document) if !findings.iter().any(|f| f.item.severity == Severity::Error) => {
             Ok((document, positions, findings))
@@ -259,16 +259,16 @@ fn read_checked<D>(
 }
 
 /// Everything that can be said about what a tree holds, also of one that cannot be read as a whole.
-pub(crate) fn findings_of<D>(
+pub(crate) fn collect_findings<D>(
     root: &Node,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let findings = judged(root, read, check).1.into_iter();
+    let findings = read_and_check(root, read, check).1.into_iter();
     findings.map(|finding| finding.item).collect()
 }
 
-fn judged<D>(
+fn read_and_check<D>(
     root: &Node,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,
@@ -280,7 +280,7 @@ fn judged<D>(
             (Some(document), findings)
         }
         Err(mut faults) => {
-            let rest = rest::findings(root, &faults, read, check);
+            let rest = rest::check_readable_part(root, &faults, read, check);
             faults.extend(locate(rest, &positions));
             (None, faults)
         }

@@ -21,24 +21,24 @@ struct RuleMetadata {
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 struct RuleSpec {
-    drain: Treatment,
+    drain: DrainPolicy,
     #[serde(default)]
-    machines: Vec<Selectors>,
+    machines: Vec<ScopedSelector>,
     #[serde(default)]
-    pods: Vec<Selectors>,
+    pods: Vec<ScopedSelector>,
 }
 
 /// What a rule has done with pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-pub(crate) struct Treatment {
-    pub(crate) behavior: Behavior,
+pub(crate) struct DrainPolicy {
+    pub(crate) behavior: DrainBehavior,
     /// Pods with a lower number leave first.
     #[serde(default)]
     pub(crate) order: i32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-pub(crate) enum Behavior {
+pub(crate) enum DrainBehavior {
     /// They are evicted.
     Drain,
     /// They are left alone.
@@ -50,16 +50,16 @@ pub(crate) enum Behavior {
 /// Selects objects by their labels, and by those of the cluster or the namespace that has them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
-struct Selectors {
-    selector: Selector,
+struct ScopedSelector {
+    selector: LabelSelector,
     #[serde(alias = "clusterSelector", alias = "namespaceSelector")]
-    outer: Selector,
+    outer: LabelSelector,
 }
 
 /// Without any condition it selects everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct Selector {
+struct LabelSelector {
     match_labels: Labels,
     match_expressions: Vec<Expression>,
 }
@@ -81,7 +81,7 @@ enum Operator {
 }
 
 impl Expression {
-    fn holds(&self, labels: &Labels) -> bool {
+    fn matches(&self, labels: &Labels) -> bool {
         let value = labels.get(&self.key);
         let is_named = value.is_some_and(|value| self.values.contains(value));
         match self.operator {
@@ -93,18 +93,18 @@ impl Expression {
     }
 }
 
-impl Selector {
-    fn selects(&self, labels: &Labels) -> bool {
+impl LabelSelector {
+    fn matches(&self, labels: &Labels) -> bool {
         let mut wanted = self.match_labels.iter();
         wanted.all(|(key, value)| labels.get(key) == Some(value))
-            && self.match_expressions.iter().all(|it| it.holds(labels))
+            && self.match_expressions.iter().all(|it| it.matches(labels))
     }
 }
 
 /// Whether one of them selects an object; none at all stand for every object.
-fn select(any_of: &[Selectors], labels: &Labels, outer: &Labels) -> bool {
+fn matches_any(any_of: &[ScopedSelector], labels: &Labels, outer: &Labels) -> bool {
     let mut each = any_of.iter();
-    any_of.is_empty() || each.any(|it| it.selector.selects(labels) && it.outer.selects(outer))
+    any_of.is_empty() || each.any(|it| it.selector.matches(labels) && it.outer.matches(outer))
 }
 
 impl DrainRule {
@@ -112,13 +112,17 @@ impl DrainRule {
         &self.metadata.name
     }
 
-    pub(crate) fn concerns_machine(&self, labels: &Labels, of_cluster: &Labels) -> bool {
-        select(&self.spec.machines, labels, of_cluster)
+    pub(crate) fn applies_to_machine(&self, labels: &Labels, of_cluster: &Labels) -> bool {
+        matches_any(&self.spec.machines, labels, of_cluster)
     }
 
     /// What becomes of a pod, if this rule is about it.
-    pub(crate) fn treatment(&self, labels: &Labels, of_namespace: &Labels) -> Option<Treatment> {
-        select(&self.spec.pods, labels, of_namespace).then_some(self.spec.drain)
+    pub(crate) fn policy_for_pod(
+        &self,
+        labels: &Labels,
+        of_namespace: &Labels,
+    ) -> Option<DrainPolicy> {
+        matches_any(&self.spec.pods, labels, of_namespace).then_some(self.spec.drain)
     }
 }
 
@@ -173,7 +177,7 @@ mod tests {
         for (selector, expected) in cases {
             let rule = rule(&json!([selector]), &json!([]));
             let machines = [&[("os", "linux")][..], &[("os", "windows")], &[]];
-            let found = machines.map(|it| rule.concerns_machine(&labels(it), &of_cluster));
+            let found = machines.map(|it| rule.applies_to_machine(&labels(it), &of_cluster));
             assert_eq!(found, expected, "{selector}");
         }
     }
@@ -185,11 +189,11 @@ mod tests {
         of_namespace["namespaceSelector"] = json!({"matchLabels": {"team": "storage"}});
         let rule = rule(&json!([]), &json!([app("web"), of_namespace]));
         let treats = |app: &str, team: &str| {
-            let found = rule.treatment(&labels(&[("app", app)]), &labels(&[("team", team)]));
+            let found = rule.policy_for_pod(&labels(&[("app", app)]), &labels(&[("team", team)]));
             found.is_some()
         };
         assert!(treats("web", "shop") && treats("db", "storage"));
         assert!(!treats("db", "shop") && !treats("batch", "storage"));
-        assert!(rule.concerns_machine(&labels(&[]), &labels(&[])));
+        assert!(rule.applies_to_machine(&labels(&[]), &labels(&[])));
     }
 }

@@ -2,21 +2,23 @@
 
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use crate::backend::{Backend, Next, Then};
+use crate::backend::{Next, Reconciler, Requeue};
 use crate::operation::Reporter;
 use crate::watch_options::WatchOptions;
 
-pub(crate) use crate::watch_options::{may_pass, without_end};
+pub(crate) use crate::watch_options::{is_transient, without_timeout};
 
 /// So many steps in a row may fail for a passing reason, or because somebody else was quicker.
-pub(crate) const MOST_FAILURES: u32 = 5;
+pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;
 
 /// How often in a row a step may fail like this. A refusal may mean that somebody else was quicker: another look says what is left to do.
-fn most_failures(error: &Error, may_pass: bool) -> u32 {
+fn allowed_failures(error: &Error, may_pass: bool) -> u32 {
     match error.kind() {
-        _ if may_pass => MOST_FAILURES,
+        _ if may_pass => MAX_CONSECUTIVE_FAILURES,
         _ if error.status().is_none() => 0,
-        ErrorKind::AlreadyExists | ErrorKind::NotFound | ErrorKind::StateConflict => MOST_FAILURES,
+        ErrorKind::AlreadyExists | ErrorKind::NotFound | ErrorKind::StateConflict => {
+            MAX_CONSECUTIVE_FAILURES
+        }
         // The servers say the same of what was never possible.
         ErrorKind::BadRequest => 1,
         _ => 0,
@@ -27,7 +29,7 @@ fn most_failures(error: &Error, may_pass: bool) -> u32 {
 ///
 /// # Errors
 /// Those of the backend that do not pass; [`Timeout`](ErrorKind::Timeout) with what is waited for.
-pub(crate) async fn reconcile<B: Backend>(
+pub(crate) async fn reconcile<B: Reconciler>(
     backend: &mut B,
     clock: &Clock,
     options: &WatchOptions,
@@ -39,38 +41,39 @@ pub(crate) async fn reconcile<B: Backend>(
     loop {
         let failure = match backend.observe(report).await {
             Ok(seen) => {
-                let next = backend.next(seen)?;
-                has_begun |= !matches!(next, Next::Send(_));
+                let next = backend.plan(seen)?;
+                has_begun |= !matches!(next, Next::Execute(_));
                 // What there is before anything is sent is no progress.
                 let progress = backend.progress().filter(|_| has_begun);
                 if let Some((percent, done, total)) = progress {
                     let percent = match next {
                         Next::Done => 100,
-                        Next::Send(_) | Next::Wait => percent.min(99),
+                        Next::Execute(_) | Next::Wait => percent.min(99),
                     };
                     report.progress(&mut reported, (percent, done, total));
                 }
                 match next {
                     Next::Done => return Ok(()),
                     Next::Wait => {
-                        backend.wait(report);
+                        backend.report_waiting(report);
                         None
                     }
-                    Next::Send(step) => match backend.send(step, report).await {
+                    Next::Execute(step) => match backend.execute(step, report).await {
                         Ok(then) => {
                             has_begun = true;
                             failures = 0;
                             match then {
-                                Then::Look => continue,
-                                Then::Rest => None,
+                                Requeue::Now => continue,
+                                Requeue::AfterInterval => None,
                             }
                         }
                         Err(error) => {
                             failures += 1;
                             // A step that has waited until the end says what for.
                             let is_over =
-                                error.kind() == ErrorKind::Timeout && report.is_late(options);
-                            if is_over || failures > most_failures(&error, backend.may_pass(&error))
+                                error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
+                            if is_over
+                                || failures > allowed_failures(&error, backend.is_transient(&error))
                             {
                                 return Err(error);
                             }
@@ -79,15 +82,15 @@ pub(crate) async fn reconcile<B: Backend>(
                     },
                 }
             }
-            Err(error) if backend.may_pass(&error) => Some(error),
+            Err(error) if backend.is_transient(&error) => Some(error),
             Err(error) => return Err(error),
         };
         if let Some(error) = failure {
-            report.look_failed(&error);
+            report.poll_failed(&error);
         }
-        if report.is_late(options) {
-            return Err(backend.late());
+        if report.is_timed_out(options) {
+            return Err(backend.timeout_error());
         }
-        backend.rest(clock, options, report).await;
+        backend.sleep(clock, options, report).await;
     }
 }

@@ -5,7 +5,7 @@ use call_definitions::plain;
 use std::collections::BTreeMap;
 
 /// The annotation that names a machine of machine pools: `document/pool/node`.
-pub(crate) const NODE: &str = "palette-maas.node";
+pub(crate) const NODE_ANNOTATION: &str = "palette-maas.node";
 
 /// Who holds a machine, as MAAS tells it. Two clusters may use one MAAS user, and not everybody annotates: each part may be missing, and only
 /// two that contradict each other say that a machine has changed hands.
@@ -21,7 +21,7 @@ pub struct Holder {
 
 impl Holder {
     /// The holder of a machine, by its owner and all of its annotations, of which only those are kept that name the cluster by one of `ids`.
-    pub(crate) fn of(
+    pub(crate) fn from_machine(
         owner: Option<&str>,
         annotations: &BTreeMap<String, String>,
         ids: &[&str],
@@ -37,7 +37,7 @@ impl Holder {
     }
 
     /// Whether a machine that this one held is somebody else's by now.
-    pub(crate) fn has_lost_it_to(
+    pub(crate) fn conflicts_with(
         &self,
         owner: Option<&str>,
         annotations: &BTreeMap<String, String>,
@@ -59,7 +59,7 @@ impl Holder {
     }
 
     /// Takes in what is now known of the same holder.
-    pub(crate) fn learn(&mut self, more: Self) {
+    pub(crate) fn merge(&mut self, more: Self) {
         self.owner = self.owner.take().or(more.owner);
         self.annotations.extend(more.annotations);
     }

@@ -6,7 +6,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::look::Look;
 
 /// Says how far it has come, how the cluster was seen last, and why it is not there; `why` is the end of a sentence.
-pub(crate) fn late(
+pub(crate) fn cluster_timeout_error(
     cluster: &str,
     passed_ms: Millis,
     how_far: &str,

@@ -87,7 +87,7 @@ pub use holder::Holder;
 pub use look::{ConditionSeen, Look, MachineSeen, NodeSeen};
 pub use loss_limit::TOO_MANY_LOST;
 pub use maintenance::IN_MAINTENANCE;
-pub use operation::{Left, Operation};
+pub use operation::{Operation, Remainder};
 pub use palette::gateway;
 pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster};
 pub use pools::{PoolDriver, PoolsFile};
@@ -95,4 +95,8 @@ pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use preview::{ClusterPreview, Unfinished};
 pub use problem::Problem;
 pub use watch_options::WatchOptions;
-pub use written::Written;
+pub use written::DocumentRef;
+
+// Former names, which existing code may still use.
+#[doc(hidden)]
+pub use {DocumentRef as Written, Remainder as Left};

@@ -5,7 +5,7 @@ use lifecycle_core::{MachineStatus, Millis};
 use serde::Serialize;
 
 use crate::EventKind;
-use crate::facts::maas::{MachineBrief, status};
+use crate::facts::maas::{MachineSummary, to_engine_status};
 
 /// A cluster as Palette and MAAS show it at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -112,7 +112,7 @@ impl Look {
     }
 
     /// The machines that MAAS does not have back.
-    pub(crate) fn held(&self) -> impl Iterator<Item = &MachineSeen> {
+    pub(crate) fn unreleased_machines(&self) -> impl Iterator<Item = &MachineSeen> {
         self.machines.iter().filter(|machine| !machine.back)
     }
 
@@ -193,8 +193,8 @@ impl Look {
 
 impl MachineSeen {
     /// A machine as MAAS lists it now; `before` is the poll before.
-    pub(crate) fn of(
-        machine: MachineBrief,
+    pub(crate) fn from_summary(
+        machine: MachineSummary,
         pool: String,
         back: bool,
         (before, at_ms): (&Look, Millis),
@@ -206,7 +206,7 @@ impl MachineSeen {
             pool,
             back,
             since_ms: known.map_or(at_ms, |it| it.since_ms),
-            status: status(machine.status),
+            status: to_engine_status(machine.status),
             label: machine.status_name,
             system_id: machine.system_id,
             hostname: machine.hostname,

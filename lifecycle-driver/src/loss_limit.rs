@@ -9,11 +9,11 @@ use sdk_transport::Error;
 pub const TOO_MANY_LOST: &str = "TOO_MANY_LOST";
 
 /// A pool of a cluster after something was asked for: nodes come then that nobody could name before.
-pub(crate) struct PoolNow {
+pub(crate) struct PoolSize {
     pub(crate) name: String,
     /// How many nodes it was asked to have, whoever asked.
-    pub(crate) size: u32,
-    pub(crate) wanted: u32,
+    pub(crate) current: u32,
+    pub(crate) desired: u32,
     /// Whether what is left to do replaces its nodes.
     pub(crate) is_replaced: bool,
 }
@@ -67,7 +67,7 @@ pub(crate) struct ClusterLosses {
     planned: u32,
     in_use: u32,
     /// By pool: the larger of its size at the start and its size in the document.
-    largest: BTreeMap<String, u32>,
+    max_pool_sizes: BTreeMap<String, u32>,
 }
 
 impl ClusterLosses {
@@ -75,14 +75,16 @@ impl ClusterLosses {
         limit: Option<LossLimit>,
         planned: u32,
         in_use: u32,
-        pools: Vec<PoolNow>,
+        pools: Vec<PoolSize>,
     ) -> Self {
         let pools = pools.into_iter();
         Self {
             limit,
             planned,
             in_use,
-            largest: pools.map(|it| (it.name, it.size.max(it.wanted))).collect(),
+            max_pool_sizes: pools
+                .map(|it| (it.name, it.current.max(it.desired)))
+                .collect(),
         }
     }
 
@@ -90,18 +92,20 @@ impl ClusterLosses {
     ///
     /// # Errors
     /// As [`LossLimit::check`].
-    pub(crate) fn check(&self, name: &str, pools: &[PoolNow]) -> Result<(), Error> {
+    pub(crate) fn check(&self, name: &str, pools: &[PoolSize]) -> Result<(), Error> {
         let Some(limit) = self.limit else {
             return Ok(());
         };
         let (mut lost, mut in_use) = (self.planned, self.in_use);
         for pool in pools {
-            let expected = self.largest.get(&pool.name).copied();
-            let added = pool.size.saturating_sub(expected.unwrap_or(pool.wanted));
+            let expected = self.max_pool_sizes.get(&pool.name).copied();
+            let added = pool
+                .current
+                .saturating_sub(expected.unwrap_or(pool.desired));
             in_use = in_use.saturating_add(added);
             lost = lost.saturating_add(match pool.is_replaced {
                 true => added,
-                false => added.min(pool.size.saturating_sub(pool.wanted)),
+                false => added.min(pool.current.saturating_sub(pool.desired)),
             });
         }
         limit.check(name, lost, in_use, "no further change was requested")

@@ -15,38 +15,38 @@ use crate::look::{Look, MachineSeen};
 const FAILED_DEPLOYMENT: &str = "Failed deployment";
 
 /// So many lines of a failed script are reported.
-const LAST_LINES: usize = 5;
+const SCRIPT_TAIL_LINES: usize = 5;
 
 /// The machines that have failed since an operation began.
 pub(crate) struct MachineFailures {
     maas: Client,
     /// What becomes of the machine with this host name that MAAS could not deploy, as the end of a sentence.
-    what_follows: fn(&str) -> String,
+    describe_consequence: fn(&str) -> String,
     /// How often each has failed, by host name, and why the last time.
-    known: BTreeMap<String, (u32, String)>,
+    failures: BTreeMap<String, (u32, String)>,
 }
 
 impl MachineFailures {
     pub(crate) fn new(maas: &Client, what_follows: fn(&str) -> String) -> Self {
         Self {
             maas: maas.clone(),
-            what_follows,
-            known: BTreeMap::new(),
+            describe_consequence: what_follows,
+            failures: BTreeMap::new(),
         }
     }
 
     /// What has changed since the poll before. Machines that have failed come with the reason, also if they were given back between the two.
-    pub(crate) async fn explain(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
+    pub(crate) async fn explain_changes(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
         let mut events = Vec::new();
-        for (was, machine, since_ms) in given_back(before, now) {
+        for (was, machine, since_ms) in released_while_deploying(before, now) {
             if let Some(reason) = self.latest_error(&machine.system_id, since_ms).await {
-                self.note(machine, &reason);
+                self.record(machine, &reason);
                 events.push(EventKind::Machine {
                     system_id: machine.system_id.clone(),
                     hostname: machine.hostname.clone(),
                     from: Some(was.label.clone()),
                     to: FAILED_DEPLOYMENT.to_owned(),
-                    reason: Some(reason + &(self.what_follows)(&machine.hostname)),
+                    reason: Some(reason + &(self.describe_consequence)(&machine.hostname)),
                 });
             }
         }
@@ -68,8 +68,8 @@ impl MachineFailures {
     }
 
     /// The machines that failed and why, as the end of a sentence; empty if none has.
-    pub(crate) fn because(&self) -> String {
-        let known = self.known.iter();
+    pub(crate) fn summary(&self) -> String {
+        let known = self.failures.iter();
         let told = known.map(|(machine, (times, reason))| match times {
             1 => format!("; {machine} failed: {reason}"),
             times => format!("; {machine} failed {times} times: {reason}"),
@@ -77,8 +77,8 @@ impl MachineFailures {
         told.collect()
     }
 
-    fn note(&mut self, machine: &MachineSeen, reason: &str) {
-        let known = self.known.entry(machine.hostname.clone()).or_default();
+    fn record(&mut self, machine: &MachineSeen, reason: &str) {
+        let known = self.failures.entry(machine.hostname.clone()).or_default();
         *known = (known.0 + 1, reason.to_owned());
     }
 
@@ -91,13 +91,13 @@ impl MachineFailures {
                 let reason = error.unwrap_or_else(|| "MAAS no longer says why".to_owned());
                 (reason, String::new())
             }
-            Ok(diagnosis) => (diagnosis.to_string(), last_lines(&diagnosis)),
+            Ok(diagnosis) => (diagnosis.to_string(), script_output_tail(&diagnosis)),
             Err(error) => (format!("MAAS does not say why: {error}"), String::new()),
         };
         let reason = one_line(&reason).into_owned();
-        self.note(machine, &reason);
+        self.record(machine, &reason);
         let follows = match machine.status {
-            MachineStatus::FailedDeployment => (self.what_follows)(&machine.hostname),
+            MachineStatus::FailedDeployment => (self.describe_consequence)(&machine.hostname),
             _ => String::new(),
         };
         reason + &follows + &output
@@ -144,7 +144,7 @@ fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
 
 /// The machines that were being deployed and that their nodes have lost since, as they were and as they are, each with the moment since when its node was
 /// wanted. Those that still show a failure are not among them.
-fn given_back<'l>(
+fn released_while_deploying<'l>(
     before: &'l Look,
     now: &'l Look,
 ) -> Vec<(&'l MachineSeen, &'l MachineSeen, Millis)> {
@@ -164,12 +164,12 @@ fn given_back<'l>(
 }
 
 /// The end of what failed scripts wrote, if that is more than the line that a diagnosis shows.
-fn last_lines(diagnosis: &Diagnosis) -> String {
+fn script_output_tail(diagnosis: &Diagnosis) -> String {
     let mut text = String::new();
     for script in &diagnosis.failed_scripts {
         let lines: Vec<&str> = script.output.trim_end().lines().collect();
         if lines.len() > 1 {
-            for line in &lines[lines.len().saturating_sub(LAST_LINES)..] {
+            for line in &lines[lines.len().saturating_sub(SCRIPT_TAIL_LINES)..] {
                 text.push_str(SCRIPT_OUTPUT_LINE);
                 text.push_str(&one_line(&format!("{}: {line}", script.name)));
             }
@@ -217,7 +217,7 @@ mod tests {
         let before = look(MachineStatus::Deploying, vec![node("node22")]);
         let since = |status, nodes| {
             let now = look(status, nodes);
-            let machines = given_back(&before, &now).into_iter();
+            let machines = released_while_deploying(&before, &now).into_iter();
             machines.map(|it| it.2).collect::<Vec<_>>()
         };
         assert_eq!(since(MachineStatus::Ready, vec![node("node13")]), [7]);

@@ -10,7 +10,10 @@ use sdk_transport::{Error, ErrorKind};
 pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
 
 /// Why something is refused, if there are any of these host names; `then` is what cannot be.
-pub(crate) fn refusal(mut hostnames: Vec<&str>, then: &str) -> Result<(), Error> {
+pub(crate) fn reject_machines_in_maintenance(
+    mut hostnames: Vec<&str>,
+    then: &str,
+) -> Result<(), Error> {
     hostnames.sort_unstable();
     let are = match &*hostnames {
         [] => return Ok(()),
@@ -24,7 +27,7 @@ pub(crate) fn refusal(mut hostnames: Vec<&str>, then: &str) -> Result<(), Error>
 }
 
 /// The system ids of all machines in maintenance.
-pub(crate) async fn in_maintenance(
+pub(crate) async fn list_ids_in_maintenance(
     maas: &Client,
     policy: &Policy,
 ) -> Result<BTreeSet<String>, Error> {

@@ -50,7 +50,7 @@ impl Manifests {
     ) -> Result<Self, Error> {
         let document = with_addons(document, file)?;
         let written = cluster_api::manifests(&document, options);
-        let written = written.map_err(|refused| refused_in(file, refused, positions))?;
+        let written = written.map_err(|refused| to_input_error(file, refused, positions))?;
         let warnings = written.warnings.iter().cloned().map(Problem::from);
         Ok(Self {
             yaml: written.to_yaml(),
@@ -125,13 +125,13 @@ pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
 pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Problem>), Error> {
     let objects = objects_of(text, file)?;
     let described = cluster_api::document(&objects)
-        .map_err(|refused| refused_in(file, refused, &Positions::default()))?;
+        .map_err(|refused| to_input_error(file, refused, &Positions::default()))?;
     let warnings = described.warnings.into_iter().map(Problem::from).collect();
     Ok((described.document, warnings))
 }
 
 /// All findings in the message, line by line, and under `problems` of the details.
-fn refused_in(file: &str, refused: Refused, positions: &Positions) -> Error {
+fn to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
     let problems = refused.findings.into_iter().map(Problem::from);
     let problems: Vec<Problem> = problems.map(|problem| problem.located(positions)).collect();
     let lines = problems.iter().map(|problem| match problem.position {

@@ -25,7 +25,7 @@ type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 /// [`Operation::finish`]. If you do not need the events, `.await` it.
 ///
 /// The operation only makes progress while it is polled, so you can still prevent a step that an event announces.
-/// Dropping it stops it immediately. [`Operation::left`] lists the resources that would be left behind.
+/// Dropping it stops it immediately. [`Operation::remainder`] lists the resources that would be left behind.
 ///
 /// ```
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, sdk_transport::Error}; }
@@ -62,13 +62,13 @@ pub struct Operation<T> {
     work: Option<Work<T>>,
     outcome: Option<Result<T, Error>>,
     events: mpsc::UnboundedReceiver<Event>,
-    left: Arc<Mutex<Left>>,
+    remainder: Arc<Mutex<Remainder>>,
 }
 
 /// What an operation leaves if it is stopped now.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Left {
+pub struct Remainder {
     /// What exists because of it, or may exist because a call was sent whose answer is not known.
     pub created: Created,
     /// What the servers go on with by themselves, and how to wait for it; nothing before they were asked for anything.
@@ -76,7 +76,7 @@ pub struct Left {
 }
 
 /// A line for each thing with how to remove it, and one for what goes on; empty if nothing is left.
-impl fmt::Display for Left {
+impl fmt::Display for Remainder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.created.fmt(f)?;
         let Some(goes_on) = &self.goes_on else {
@@ -94,48 +94,61 @@ impl<T> Operation<T> {
         W: Future<Output = Result<T, Error>> + Send + 'static,
     {
         let (sender, events) = mpsc::unbounded_channel();
-        let left = Arc::new(Mutex::new(Left::default()));
+        let left = Arc::new(Mutex::new(Remainder::default()));
         let reporter = Reporter {
             clock,
-            began: Arc::default(),
-            end_ms: Arc::default(),
+            started: Arc::default(),
+            eta_ms: Arc::default(),
             sender,
-            left: Arc::clone(&left),
+            remainder: Arc::clone(&left),
         };
         let began = reporter.clone();
         let work = work(reporter);
         let ledger = Arc::clone(&left);
         let naming = async move {
-            began.began_ms();
+            began.started_ms();
             drop(began);
             let outcome = work.await;
             lock(&ledger).goes_on = None;
-            outcome.map_err(|error| naming(error, &lock(&ledger).created))
+            outcome.map_err(|error| attach_created(error, &lock(&ledger).created))
         };
         Self {
             work: Some(Box::pin(naming)),
             outcome: None,
             events,
-            left,
+            remainder: left,
         }
     }
 
     /// What exists by now because of this operation, or may exist because a call was sent whose answer is not known.
     #[must_use]
     pub fn created(&self) -> Created {
-        self.left().created
+        self.remainder().created
     }
 
     /// What it leaves if it is stopped now.
     #[must_use]
-    pub fn left(&self) -> Left {
-        lock(&self.left).clone()
+    pub fn remainder(&self) -> Remainder {
+        lock(&self.remainder).clone()
     }
 
-    /// What [`Operation::left`] says, also for those who do not hold the operation.
-    pub fn ledger(&self) -> impl Fn() -> Left + Send + Sync + 'static {
-        let left = Arc::clone(&self.left);
+    /// What [`Operation::remainder`] says, also for those who do not hold the operation.
+    pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
+        let left = Arc::clone(&self.remainder);
         move || lock(&left).clone()
+    }
+
+    /// Former name of [`Operation::remainder`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn left(&self) -> Remainder {
+        self.remainder()
+    }
+
+    /// Former name of [`Operation::remainder_handle`].
+    #[doc(hidden)]
+    pub fn ledger(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
+        self.remainder_handle()
     }
 
     /// What happens next; nothing at the end.
@@ -158,12 +171,12 @@ impl<T> Operation<T> {
     }
 }
 
-fn lock(left: &Mutex<Left>) -> MutexGuard<'_, Left> {
+fn lock(left: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
     left.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// The same error, in whose details stands what exists by now.
-fn naming(error: Error, created: &Created) -> Error {
+fn attach_created(error: Error, created: &Created) -> Error {
     if created.is_empty() {
         return error;
     }
@@ -185,7 +198,7 @@ impl<T: 'static> Operation<T> {
                 .map(|work| -> Work<U> { Box::pin(async move { into(work.await?) }) }),
             outcome: self.outcome.map(|outcome| into(outcome?)),
             events: self.events,
-            left: self.left,
+            remainder: self.remainder,
         }
     }
 
@@ -246,18 +259,18 @@ impl<T: Send + 'static> IntoFuture for Operation<T> {
 
 /// A moment of the host's clock, which may be wrong.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Moment(Timestamp);
+pub(crate) struct LocalTimestamp(Timestamp);
 
 /// Where an operation tells what happens and what exists.
 #[derive(Clone)]
 pub(crate) struct Reporter {
     clock: Clock,
     /// When the operation began, which is when somebody first polled it.
-    began: Arc<OnceLock<Moment>>,
+    started: Arc<OnceLock<LocalTimestamp>>,
     /// When the operation ends if all goes as usual.
-    end_ms: Arc<Mutex<Option<Millis>>>,
+    eta_ms: Arc<Mutex<Option<Millis>>>,
     sender: mpsc::UnboundedSender<Event>,
-    left: Arc<Mutex<Left>>,
+    remainder: Arc<Mutex<Remainder>>,
 }
 
 impl Reporter {
@@ -266,60 +279,60 @@ impl Reporter {
     }
 
     /// This moment, for times that are told once the server has said what time it is.
-    pub(crate) fn moment(&self) -> Moment {
-        Moment(self.clock.uncorrected())
+    pub(crate) fn local_timestamp(&self) -> LocalTimestamp {
+        LocalTimestamp(self.clock.uncorrected())
     }
 
     /// When that was, by all that is known now.
-    pub(crate) fn ms_at(&self, moment: Moment) -> Millis {
+    pub(crate) fn corrected_ms(&self, moment: LocalTimestamp) -> Millis {
         self.clock.put_right(moment.0).as_millisecond()
     }
 
-    fn began_ms(&self) -> Millis {
-        self.ms_at(*self.began.get_or_init(|| self.moment()))
+    fn started_ms(&self) -> Millis {
+        self.corrected_ms(*self.started.get_or_init(|| self.local_timestamp()))
     }
 
-    fn passed_ms(&self) -> u64 {
-        let passed_ms = self.now_ms().saturating_sub(self.began_ms());
+    fn elapsed_ms(&self) -> u64 {
+        let passed_ms = self.now_ms().saturating_sub(self.started_ms());
         u64::try_from(passed_ms).unwrap_or(0)
     }
 
     /// How long the operation has been running, in seconds.
     pub(crate) fn duration_s(&self) -> u32 {
-        u32::try_from(self.passed_ms() / 1000).unwrap_or(u32::MAX)
+        u32::try_from(self.elapsed_ms() / 1000).unwrap_or(u32::MAX)
     }
 
     /// Notes how long what is left takes as a rule.
-    pub(crate) fn will_take(&self, seconds: u32) {
+    pub(crate) fn set_eta(&self, seconds: u32) {
         let end_ms = self.now_ms().saturating_add(ms_of(seconds));
-        *self.end_ms.lock().unwrap_or_else(PoisonError::into_inner) = Some(end_ms);
+        *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = Some(end_ms);
     }
 
     /// Notes that nobody knows any more how long what is left takes.
-    pub(crate) fn may_take_long(&self) {
-        *self.end_ms.lock().unwrap_or_else(PoisonError::into_inner) = None;
+    pub(crate) fn clear_eta(&self) {
+        *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
     /// How long the operation may still take, all of its parts together. By default one that is planned to take long may do so.
     pub(crate) fn time_left(&self, options: &WatchOptions) -> Duration {
-        let began_ms = self.began_ms();
-        let end_ms = *self.end_ms.lock().unwrap_or_else(PoisonError::into_inner);
+        let began_ms = self.started_ms();
+        let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let planned_ms = end_ms.map_or(0, |end_ms| end_ms.saturating_sub(began_ms));
         let mut most_ms = options.timeout_ms;
         if most_ms == WatchOptions::default().timeout_ms {
             most_ms = most_ms.max(planned_ms.max(0).unsigned_abs().saturating_mul(2));
         }
-        Duration::from_millis(most_ms.saturating_sub(self.passed_ms()))
+        Duration::from_millis(most_ms.saturating_sub(self.elapsed_ms()))
     }
 
     /// Whether the operation takes too long.
-    pub(crate) fn is_late(&self, options: &WatchOptions) -> bool {
+    pub(crate) fn is_timed_out(&self, options: &WatchOptions) -> bool {
         self.time_left(options).is_zero()
     }
 
-    pub(crate) fn tell(&self, kind: EventKind) {
+    pub(crate) fn emit(&self, kind: EventKind) {
         let at_ms = self.now_ms();
-        let end_ms = *self.end_ms.lock().unwrap_or_else(PoisonError::into_inner);
+        let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
         // Nobody listens any more: the operation is about to be dropped.
         let _ = self.sender.send(Event {
@@ -341,7 +354,7 @@ impl Reporter {
         let percent = told.0.max(percent);
         if *told != (percent, done, total) {
             *told = (percent, done, total);
-            self.tell(EventKind::Progress {
+            self.emit(EventKind::Progress {
                 percent,
                 done,
                 total,
@@ -350,69 +363,69 @@ impl Reporter {
     }
 
     pub(crate) fn warn(&self, problem: Problem) {
-        self.tell(EventKind::Warning { problem });
+        self.emit(EventKind::Warning { problem });
     }
 
     /// Tells why a look failed that is repeated, or left out.
-    pub(crate) fn look_failed(&self, error: &Error) {
-        self.tell(EventKind::LookFailed {
+    pub(crate) fn poll_failed(&self, error: &Error) {
+        self.emit(EventKind::LookFailed {
             code: error.code().to_owned(),
             message: error.to_string(),
         });
     }
 
     pub(crate) fn step(&self, message: impl Into<String>) {
-        self.tell(EventKind::Step {
+        self.emit(EventKind::Step {
             message: message.into(),
         });
     }
 
     /// Tells what is changed next. Whoever listens hears it before it is done.
-    pub(crate) async fn begin(&self, message: impl Into<String>) {
+    pub(crate) async fn announce(&self, message: impl Into<String>) {
         self.step(message);
         tokio::task::yield_now().await;
     }
 
     /// Notes that the servers go on by themselves from here, and how to wait for it.
-    pub(crate) fn goes_on(&self, how: impl Into<String>) {
-        lock(&self.left).goes_on = Some(how.into());
+    pub(crate) fn set_resume_hint(&self, how: impl Into<String>) {
+        lock(&self.remainder).goes_on = Some(how.into());
     }
 
     /// Notes, before a call is sent, what it will create.
-    pub(crate) fn asked(&self, resource: &Resource) {
-        self.ledger(|created| created.put(resource.clone()));
+    pub(crate) fn record_pending(&self, resource: &Resource) {
+        self.update_created(|created| created.put(resource.clone()));
     }
 
     /// Notes that it exists.
-    pub(crate) fn exists(&self, resource: Resource) {
-        self.ledger(|created| created.put(resource.clone()));
-        self.tell(EventKind::Created { resource });
+    pub(crate) fn record_created(&self, resource: Resource) {
+        self.update_created(|created| created.put(resource.clone()));
+        self.emit(EventKind::Created { resource });
     }
 
     /// Reports that it was there already, and is used.
-    pub(crate) fn reused(&self, resource: Resource) {
-        self.tell(EventKind::Reused { resource });
+    pub(crate) fn report_reused(&self, resource: Resource) {
+        self.emit(EventKind::Reused { resource });
     }
 
     /// Notes that it does not exist (any more).
-    pub(crate) fn removed(&self, resource: &Resource) {
-        self.not_created(resource);
-        self.tell(EventKind::Removed {
+    pub(crate) fn record_removed(&self, resource: &Resource) {
+        self.discard_pending(resource);
+        self.emit(EventKind::Removed {
             resource: resource.clone(),
         });
     }
 
     /// Notes that the call proved to have created nothing.
-    pub(crate) fn not_created(&self, resource: &Resource) {
-        self.ledger(|created| created.remove(resource));
+    pub(crate) fn discard_pending(&self, resource: &Resource) {
+        self.update_created(|created| created.remove(resource));
     }
 
     pub(crate) fn created(&self) -> Created {
-        lock(&self.left).created.clone()
+        lock(&self.remainder).created.clone()
     }
 
-    pub(crate) fn ledger(&self, change: impl FnOnce(&mut Created)) {
-        change(&mut lock(&self.left).created);
+    pub(crate) fn update_created(&self, change: impl FnOnce(&mut Created)) {
+        change(&mut lock(&self.remainder).created);
     }
 }
 
@@ -450,7 +463,7 @@ mod tests {
         let resource = Resource::cluster("prod", None);
         let asked = resource.clone();
         let mut operation = Operation::<()>::start(clock(), move |report| async move {
-            report.asked(&asked);
+            report.record_pending(&asked);
             report.step("sending");
             std::future::pending().await
         });

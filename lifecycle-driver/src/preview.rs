@@ -7,7 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
 use sdk_transport::{write_escaped, write_line};
 
-use crate::preview_text::{Note, duration, names, share, write_notes};
+use crate::preview_text::{Notice, format_estimate, format_names, format_share, write_notices};
 use crate::turnover::Turnover;
 use crate::{Agreement, Change, NodeSeen, Problem};
 
@@ -50,7 +50,7 @@ pub struct ClusterPreview {
 
 impl ClusterPreview {
     /// Names nodes that leave as the document has it, and whose machines may be taken again: their pool takes new ones for the same change.
-    pub(crate) fn warn_of_return(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
+    pub(crate) fn warn_of_reallocation(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
         for (index, pool) in document.workers.iter().enumerate() {
             let own: Vec<&str> = nodes
                 .iter()
@@ -100,25 +100,25 @@ impl fmt::Display for ClusterPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{}", self.headline())?;
         if self.feasible {
-            f.write_str(&duration(&self.plan))?;
+            f.write_str(&format_estimate(&self.plan))?;
         }
         writeln!(f)?;
         self.write_replaced(f)?;
         if let Some(place) = self.place() {
             write_line!(f, "  In Palette: {place}")?;
         }
-        write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
+        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
         if self.needs_approval {
             writeln!(f, "  This needs an approval: `approve_repave`")?;
         }
-        write_notes(f, '!', self.plan.risks.iter().map(Note::from))?;
+        write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
         // The rules' own warnings are among the risks.
         let is_risk = |warning: &Problem| {
             let mut risks = self.plan.risks.iter();
             risks.any(|risk| risk.message == warning.message)
         };
         let warnings = self.warnings.iter().filter(|it| !is_risk(it));
-        write_notes(f, '!', warnings.map(Note::from))?;
+        write_notices(f, '!', warnings.map(Notice::from))?;
         for change in &self.changes {
             write_line!(f, "  {change}")?;
         }
@@ -137,7 +137,7 @@ impl ClusterPreview {
     /// Where the cluster is in Palette, or is to be: `in the project Default`.
     #[must_use]
     pub fn place(&self) -> Option<String> {
-        self.project.as_deref().map(place)
+        self.project.as_deref().map(describe_project)
     }
 
     /// What will happen, in one sentence: first how many nodes go.
@@ -148,7 +148,7 @@ impl ClusterPreview {
             (false, false, _) => format!("{name} cannot be changed like this"),
             (true, true, _) => format!("{name} will be created"),
             (true, false, []) if !self.changes.is_empty() => self
-                .removed()
+                .describe_removed()
                 .unwrap_or_else(|| format!("No node of {name} will be replaced")),
             (true, false, []) => match self.unfinished {
                 Some(Unfinished::Creation) => format!("{name} is still being created"),
@@ -158,33 +158,36 @@ impl ClusterPreview {
                 None => format!("{name} is as described"),
             },
             (true, false, _) => {
-                let parts = [Some(self.replaced()), self.removed()];
+                let parts = [Some(self.describe_replaced()), self.describe_removed()];
                 parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
             }
         }
     }
 
-    fn replaced(&self) -> String {
-        let turnover = Turnover::of(&self.plan);
+    fn describe_replaced(&self) -> String {
+        let turnover = Turnover::from_plan(&self.plan);
         let count = match turnover.replaced() {
             // The plan begins with what was begun before, or is not known.
             0 => self.replaces.len(),
             // Nodes of pools that shrink are among those that differ.
             planned => planned.min(self.replaces.len()),
         };
-        let (nodes, name) = (share(count, self.in_use, "node"), &self.name);
-        format!("{nodes} of {name} will be replaced{}", turnover.at_a_time())
+        let (nodes, name) = (format_share(count, self.in_use, "node"), &self.name);
+        format!(
+            "{nodes} of {name} will be replaced{}",
+            turnover.describe_parallelism()
+        )
     }
 
     /// How many nodes go without others in their place, and of which pools.
-    fn removed(&self) -> Option<String> {
-        let turnover = Turnover::of(&self.plan);
-        let count = turnover.shrinking().map(|(_, count)| count).sum();
-        let pools = turnover.shrinking();
+    fn describe_removed(&self) -> Option<String> {
+        let turnover = Turnover::from_plan(&self.plan);
+        let count = turnover.shrinking_pools().map(|(_, count)| count).sum();
+        let pools = turnover.shrinking_pools();
         let pools: Vec<String> = pools
             .map(|(pool, count)| format!("{count} of {pool}"))
             .collect();
-        let (nodes, name) = (share(count, self.in_use, "node"), &self.name);
+        let (nodes, name) = (format_share(count, self.in_use, "node"), &self.name);
         let pools = pools.join(", ");
         (count > 0).then(|| format!("{nodes} of {name} will be removed: {pools}"))
     }
@@ -194,9 +197,9 @@ impl ClusterPreview {
         if !self.feasible || self.replaces.is_empty() {
             return Ok(());
         }
-        let nodes = names(&self.replaces, f.alternate());
+        let nodes = format_names(&self.replaces, f.alternate());
         write_line!(f, "  Nodes that will go: {nodes}")?;
-        if let Some(hint) = Turnover::of(&self.plan).hint() {
+        if let Some(hint) = Turnover::from_plan(&self.plan).parallelism_hint() {
             write_line!(f, "  {hint}")?;
         }
         match (self.plan.duration_p90_s, self.without_workers_s) {
@@ -218,7 +221,7 @@ impl ClusterPreview {
 }
 
 /// A project of Palette as a place; an empty name is none.
-pub(crate) fn place(project: &str) -> String {
+pub(crate) fn describe_project(project: &str) -> String {
     match project {
         "" => "outside all projects".to_owned(),
         name => format!("in the project {name}"),
@@ -226,7 +229,7 @@ pub(crate) fn place(project: &str) -> String {
 }
 
 /// How long no node that takes workloads is ready, at most: as long as the pool that is without for the shortest time.
-pub(crate) fn without_workers_s(document: &ClusterDocument, plan: &Plan) -> u32 {
+pub(crate) fn worker_outage_s(document: &ClusterDocument, plan: &Plan) -> u32 {
     let control_plane = &document.control_plane;
     let workers = document.workers.iter().map(|pool| &pool.name);
     let takes_workloads =

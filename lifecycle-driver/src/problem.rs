@@ -38,7 +38,7 @@ impl Problem {
     }
 
     /// An error of a client.
-    pub(crate) fn of_error(error: &Error) -> Self {
+    pub(crate) fn from_error(error: &Error) -> Self {
         let mut message = String::new();
         if let Some(operation) = error.operation() {
             message = format!("{operation}: ");
@@ -64,7 +64,7 @@ impl Problem {
 
     /// Something that should be known, with a code that the rules do not have.
     pub(crate) fn warning(code: &'static str, message: impl Into<String>) -> Self {
-        Self::of_error(&Error::refused(code, message.into())).into_warning()
+        Self::from_error(&Error::refused(code, message.into())).into_warning()
     }
 
     /// The same about this place in the document.
@@ -143,7 +143,7 @@ impl fmt::Display for Problem {
 }
 
 /// The refusal of a request as an error: same code, hint and values.
-pub(crate) fn refused(refusal: Refusal) -> Error {
+pub(crate) fn refusal_to_error(refusal: Refusal) -> Error {
     let details =
         serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
     let mut error = Error::refused(refusal.code.as_str(), refusal.message)
@@ -157,15 +157,15 @@ pub(crate) fn refused(refusal: Refusal) -> Error {
 }
 
 /// The findings that an error was made of, or itself as one.
-pub(crate) fn problems_of(error: &Error) -> Vec<Problem> {
+pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     let listed = error.details().and_then(|details| details.get("problems"));
     listed
         .and_then(|problems| serde_json::from_value(problems.clone()).ok())
-        .unwrap_or_else(|| vec![Problem::of_error(error)])
+        .unwrap_or_else(|| vec![Problem::from_error(error)])
 }
 
 /// Several findings as one error: the kind and code of the first, all of them in its message and under `problems`.
-pub(crate) fn refused_all(problems: &[Problem]) -> Error {
+pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     let errors: Vec<&Problem> = problems.iter().filter(|p| p.is_error()).collect();
     let Some(first) = errors.first() else {
         return Error::refused(Code::Invalid.as_str(), "nothing can be done");
@@ -194,7 +194,7 @@ pub(crate) fn refused_all(problems: &[Problem]) -> Error {
 }
 
 /// Why a plan can never end by itself.
-pub(crate) fn blockers_of(plan: &Plan) -> Vec<Problem> {
+pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
     if plan.feasible {
         return Vec::new();
     }

@@ -6,7 +6,7 @@ use lifecycle_core::{Plan, Verb};
 use maas_client::{Client, MachineFilter};
 use sdk_transport::Error;
 
-use crate::facts::maas::machines_by;
+use crate::facts::maas::list_machines_by;
 
 /// What only the planner needs to know of.
 const BOOKKEEPING: [&str; 4] = [
@@ -20,7 +20,7 @@ const BOOKKEEPING: [&str; 4] = [
 ///
 /// # Errors
 /// Those of the client of MAAS, which knows the host names.
-pub(crate) async fn named(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
+pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let ids = actions.clone().filter_map(|action| action.verb.system_id());
     let mut ids: BTreeSet<&str> = ids.filter(|id| !id.is_empty()).collect();
@@ -29,13 +29,13 @@ pub(crate) async fn named(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
         ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
     }
     let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
-    let machines = machines_by(MachineFilter::system_id, &ids, maas).await?;
+    let machines = list_machines_by(MachineFilter::system_id, &ids, maas).await?;
     let hostnames = machines.into_iter().map(|it| (it.system_id, it.hostname));
-    Ok(in_words(plan, &hostnames.collect()))
+    Ok(describe_actions(plan, &hostnames.collect()))
 }
 
 /// `hostnames` are known by system ids, and by the names of nodes that are there.
-pub(crate) fn in_words(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
+pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
     let mut plan = plan.clone();
     let mut hosts = BTreeMap::new();
     for action in plan.steps.iter_mut().flat_map(|step| &mut step.actions) {

@@ -25,7 +25,7 @@ pub enum Readers {
 /// # Errors
 /// Those of the file system; the old file is then as it was, unless it had to be written itself.
 pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
-    match descriptor(file).as_deref() {
+    match descriptor_number(file).as_deref() {
         Some("1") => {
             return io::stdout()
                 .write_all(bytes)
@@ -43,8 +43,8 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         Err(error) => return Err(error),
     };
-    let file = &followed(file)?;
-    let replaced = beside(file, bytes, readers, there.as_ref())
+    let file = &resolve_symlinks(file)?;
+    let replaced = write_sibling_temp_file(file, bytes, readers, there.as_ref())
         .and_then(|new| new.persist(file).map_err(|error| error.error));
     match replaced {
         Ok(_) => Ok(()),
@@ -70,7 +70,7 @@ pub fn create(file: &Path, bytes: &[u8]) -> io::Result<()> {
     if fs::symlink_metadata(file).is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
-    let new = beside(file, bytes, Readers::Usual, None)?;
+    let new = write_sibling_temp_file(file, bytes, Readers::Usual, None)?;
     new.persist_noclobber(file).map_err(|error| error.error)?;
     Ok(())
 }
@@ -78,13 +78,13 @@ pub fn create(file: &Path, bytes: &[u8]) -> io::Result<()> {
 /// Returns whether the path leads to a regular file that [`replace`] would replace, and not to a pipe or descriptor.
 #[must_use]
 pub fn is_regular(file: &Path) -> bool {
-    file.is_file() && descriptor(file).is_none()
+    file.is_file() && descriptor_number(file).is_none()
 }
 
 /// Returns the number of the open descriptor that a path such as `/dev/stdout` or `/dev/fd/3` refers to.
 ///
 /// Such a path can lead to a regular file. Replacing that file would detach it from the descriptor.
-fn descriptor(file: &Path) -> Option<String> {
+fn descriptor_number(file: &Path) -> Option<String> {
     let links = std::iter::successors(Some(file.to_owned()), |link| {
         Some(link.parent()?.join(fs::read_link(link).ok()?))
     });
@@ -97,7 +97,7 @@ fn descriptor(file: &Path) -> Option<String> {
 }
 
 /// Where symbolic links lead to, whether there is something or not.
-fn followed(file: &Path) -> io::Result<PathBuf> {
+fn resolve_symlinks(file: &Path) -> io::Result<PathBuf> {
     let mut file = file.to_owned();
     for _ in 0..MAX_LINKS {
         let Ok(to) = fs::read_link(&file) else {
@@ -109,7 +109,7 @@ fn followed(file: &Path) -> io::Result<PathBuf> {
 }
 
 /// A file in the same folder with this content.
-fn beside(
+fn write_sibling_temp_file(
     file: &Path,
     bytes: &[u8],
     readers: Readers,
@@ -176,7 +176,7 @@ pub struct Lock {
 /// # Errors
 /// Those of the file system.
 pub fn lock(file: &Path) -> io::Result<Lock> {
-    let file = followed(file)?;
+    let file = resolve_symlinks(file)?;
     let mut name = file.clone().into_os_string();
     name.push(".lock");
     let opened = match open_lock(Path::new(&name)) {

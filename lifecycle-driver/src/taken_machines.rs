@@ -7,22 +7,22 @@ use crate::look::{Look, MachineSeen};
 use crate::operation::Reporter;
 
 #[derive(Default)]
-pub(crate) struct TakenMachines {
+pub(crate) struct AllocationTracker {
     /// The system ids of those that the cluster had before. The operation answers for them only if it said so itself.
-    had_before: BTreeSet<String>,
+    initial_machines: BTreeSet<String>,
 }
 
-impl TakenMachines {
+impl AllocationTracker {
     /// Begins with what there is before anything is done.
-    pub(crate) fn since(before: &Look) -> Self {
+    pub(crate) fn new(before: &Look) -> Self {
         let machines = before.machines.iter();
         Self {
-            had_before: machines.map(|it| it.system_id.clone()).collect(),
+            initial_machines: machines.map(|it| it.system_id.clone()).collect(),
         }
     }
 
     /// Notes what has become of the machines.
-    pub(crate) fn note(
+    pub(crate) fn record(
         &self,
         look: &Look,
         resource_of: impl Fn(&MachineSeen) -> Resource,
@@ -30,10 +30,12 @@ impl TakenMachines {
     ) {
         for machine in &look.machines {
             let resource = resource_of(machine);
-            report.ledger(|created| {
+            report.update_created(|created| {
                 if machine.back {
                     created.remove(&resource);
-                } else if !self.had_before.contains(&machine.system_id) || created.has(&resource) {
+                } else if !self.initial_machines.contains(&machine.system_id)
+                    || created.contains(&resource)
+                {
                     created.put(resource);
                 }
             });

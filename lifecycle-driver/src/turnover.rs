@@ -20,7 +20,7 @@ impl PoolTurnover {
         self.released.min(self.deployed)
     }
 
-    fn at_a_time(&self) -> usize {
+    fn parallelism(&self) -> usize {
         self.released_at_once.min(self.deployed_at_once)
     }
 }
@@ -29,7 +29,7 @@ impl PoolTurnover {
 pub(crate) struct Turnover(BTreeMap<String, PoolTurnover>);
 
 impl Turnover {
-    pub(crate) fn of(plan: &Plan) -> Self {
+    pub(crate) fn from_plan(plan: &Plan) -> Self {
         let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
         let mut moments: BTreeMap<(&str, &str, Millis), usize> = BTreeMap::new();
         for step in &plan.steps {
@@ -67,16 +67,16 @@ impl Turnover {
     }
 
     /// Pools that get smaller or go, each with how many machines it loses for good.
-    pub(crate) fn shrinking(&self) -> impl Iterator<Item = (&str, usize)> {
+    pub(crate) fn shrinking_pools(&self) -> impl Iterator<Item = (&str, usize)> {
         let pools = self.0.iter();
         let pools = pools.map(|(name, pool)| (&**name, pool.released - pool.replaced()));
         pools.filter(|(_, lost)| *lost > 0)
     }
 
     /// `, 1 at a time`; empty where no more than one is replaced.
-    pub(crate) fn at_a_time(&self) -> String {
+    pub(crate) fn describe_parallelism(&self) -> String {
         let pools = self.0.values().filter(|pool| pool.replaced() > 0);
-        let counts: Vec<usize> = pools.map(PoolTurnover::at_a_time).collect();
+        let counts: Vec<usize> = pools.map(PoolTurnover::parallelism).collect();
         let most = counts.iter().max().copied().unwrap_or(0);
         match &*counts {
             _ if self.replaced() < 2 => String::new(),
@@ -89,9 +89,9 @@ impl Turnover {
     }
 
     /// Which field lets more machines be replaced at a time, where several are replaced one at a time.
-    pub(crate) fn hint(&self) -> Option<&'static str> {
+    pub(crate) fn parallelism_hint(&self) -> Option<&'static str> {
         let is_slow = |pool: &PoolTurnover| {
-            pool.replaced() > 1 && pool.at_a_time() == 1 && !pool.is_control_plane
+            pool.replaced() > 1 && pool.parallelism() == 1 && !pool.is_control_plane
         };
         let hint = "`max_parallel` of a pool sets how many are replaced at a time";
         self.0.values().any(is_slow).then_some(hint)
@@ -99,7 +99,7 @@ impl Turnover {
 }
 
 /// Whether a plan has an action of this name, such as `deploy`, for a pool.
-pub(crate) fn does(plan: &Plan, verb: &str, pool: &str) -> bool {
+pub(crate) fn has_action(plan: &Plan, verb: &str, pool: &str) -> bool {
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     actions.any(|action| action.verb.name() == verb && action.pool() == Some(pool))
 }

@@ -7,15 +7,15 @@ use lifecycle_core::Millis;
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use crate::WatchOptions;
-use crate::backend::{Backend, Next, Then};
-use crate::follow::{MOST_FAILURES, may_pass, reconcile};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::follow::{MAX_CONSECUTIVE_FAILURES, is_transient, reconcile};
 use crate::operation::Reporter;
 
 /// Nobody waits longer than this for servers that do not answer at all.
-const SILENT_MS: Millis = 3_600_000;
+const MAX_UNREACHABLE_MS: Millis = 3_600_000;
 
 /// Looks until there is what is waited for. A look that goes on says why, which is told once unless it is empty; one that gives up has an error.
-pub(crate) async fn until<T: Send, F>(
+pub(crate) async fn poll_until<T: Send, F>(
     clock: &Clock,
     options: &WatchOptions,
     report: &Reporter,
@@ -24,90 +24,99 @@ pub(crate) async fn until<T: Send, F>(
 where
     F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
 {
-    let mut wait = Wait {
-        look,
+    let mut wait = PollReconciler {
+        poll: look,
         report,
-        answered_ms: report.now_ms(),
-        found: None,
-        why: String::new(),
-        told: String::new(),
+        last_response_ms: report.now_ms(),
+        result: None,
+        reason: String::new(),
+        reported_reason: String::new(),
     };
     Box::pin(reconcile(&mut wait, clock, options, report)).await?;
     let missing = || Error::new(ErrorKind::Internal, "a wait has ended without its result");
-    wait.found.ok_or_else(missing)
+    wait.result.ok_or_else(missing)
 }
 
-struct Wait<'a, T, L> {
-    look: L,
+struct PollReconciler<'a, T, L> {
+    poll: L,
     report: &'a Reporter,
     /// When a look was answered last.
-    answered_ms: Millis,
-    found: Option<T>,
-    why: String,
-    told: String,
+    last_response_ms: Millis,
+    result: Option<T>,
+    reason: String,
+    reported_reason: String,
 }
 
-impl<T: Send, L, F> Backend for Wait<'_, T, L>
+impl<T: Send, L, F> Reconciler for PollReconciler<'_, T, L>
 where
     L: FnMut() -> F + Send,
     F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
 {
-    type Seen = ControlFlow<T, String>;
+    type Observation = ControlFlow<T, String>;
     type Step = Infallible;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Self::Seen, Error> {
-        let seen = (self.look)().await?;
-        self.answered_ms = report.now_ms();
+    async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
+        let seen = (self.poll)().await?;
+        self.last_response_ms = report.now_ms();
         Ok(seen)
     }
 
-    fn next(&mut self, seen: Self::Seen) -> Result<Next<Infallible>, Error> {
+    fn plan(&mut self, seen: Self::Observation) -> Result<Next<Infallible>, Error> {
         Ok(match seen {
             ControlFlow::Break(found) => {
-                self.found = Some(found);
+                self.result = Some(found);
                 Next::Done
             }
             ControlFlow::Continue(why) => {
-                self.why = why;
+                self.reason = why;
                 Next::Wait
             }
         })
     }
 
-    async fn send(&mut self, step: Infallible, _: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
         match step {}
     }
 
-    fn may_pass(&self, error: &Error) -> bool {
-        may_pass(error) && self.report.now_ms().saturating_sub(self.answered_ms) < SILENT_MS
+    fn is_transient(&self, error: &Error) -> bool {
+        is_transient(error)
+            && self.report.now_ms().saturating_sub(self.last_response_ms) < MAX_UNREACHABLE_MS
     }
 
-    fn wait(&mut self, report: &Reporter) {
-        if !self.why.is_empty() && self.told != self.why {
-            report.step(self.why.clone());
-            self.told.clone_from(&self.why);
+    fn report_waiting(&mut self, report: &Reporter) {
+        if !self.reason.is_empty() && self.reported_reason != self.reason {
+            report.step(self.reason.clone());
+            self.reported_reason.clone_from(&self.reason);
         }
     }
 
-    fn late(&self) -> Error {
-        let message = format!("the time is over: {}", self.why);
+    fn timeout_error(&self) -> Error {
+        let message = format!("the time is over: {}", self.reason);
         Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
     }
 }
 
 /// Sends one request again after a pause while its outcome asks for that, as often as a step of an operation may fail in a row.
-pub(crate) async fn repeat<T, F: Future<Output = Result<T, Error>>>(
+pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     clock: &Clock,
     options: &WatchOptions,
     report: Option<&Reporter>,
     is_passing: fn(&Result<T, Error>) -> bool,
     request: impl FnMut() -> F,
 ) -> Result<T, Error> {
-    repeat_for(MOST_FAILURES, clock, options, report, is_passing, request).await
+    retry_up_to(
+        MAX_CONSECUTIVE_FAILURES,
+        clock,
+        options,
+        report,
+        is_passing,
+        request,
+    )
+    .await
 }
 
 /// The same for so many pauses.
-pub(crate) async fn repeat_for<T, F: Future<Output = Result<T, Error>>>(
+pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
     pauses: u32,
     clock: &Clock,
     options: &WatchOptions,
@@ -121,9 +130,9 @@ pub(crate) async fn repeat_for<T, F: Future<Output = Result<T, Error>>>(
             return outcome;
         }
         if let (Err(error), Some(report)) = (&outcome, report) {
-            report.look_failed(error);
+            report.poll_failed(error);
         }
-        clock.sleep(options.pause()).await;
+        clock.sleep(options.poll_interval()).await;
     }
     request().await
 }

@@ -6,13 +6,13 @@ use lifecycle_core::{
     ClusterSpec, Plan, PreviewOptions, Request, World, cluster_pool_key, preview,
 };
 
-use crate::problem::blockers_of;
-use crate::{Problem, Written};
+use crate::problem::plan_blockers;
+use crate::{DocumentRef, Problem};
 
 /// How the cluster of this world becomes as wanted, or what is missing for it.
 ///
 /// A pool that goes keeps its machines until all else runs: what takes its place needs others, although the rules alone would have it wait for these.
-pub(crate) fn update_plan(world: &World, target: ClusterSpec) -> Plan {
+pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
     let planned = |target| {
         let request = Request::update(target);
         preview(world, Some(&request), &PreviewOptions::default())
@@ -34,7 +34,7 @@ pub(crate) fn update_plan(world: &World, target: ClusterSpec) -> Plan {
 }
 
 /// Why the plan can never end by itself. What a pool lacks has the pool's place in the document.
-pub(crate) fn blockers_in(written: Written<'_>, plan: &Plan) -> Vec<Problem> {
+pub(crate) fn located_blockers(written: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
     let document = written.document();
     let workers = document.workers.iter().enumerate();
     let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
@@ -42,7 +42,7 @@ pub(crate) fn blockers_in(written: Written<'_>, plan: &Plan) -> Vec<Problem> {
     let places = workers.chain([control_plane]);
     let places = places.map(|(pool, place)| (cluster_pool_key(&document.name, pool), place));
     let places: BTreeMap<String, String> = places.collect();
-    let blockers = blockers_of(plan).into_iter().map(|mut problem| {
+    let blockers = plan_blockers(plan).into_iter().map(|mut problem| {
         if let Some(place) = places.get(&problem.path) {
             problem.path.clone_from(place);
         }

@@ -49,13 +49,13 @@ impl WatchOptions {
         self
     }
 
-    pub(crate) fn pause(&self) -> Duration {
+    pub(crate) fn poll_interval(&self) -> Duration {
         Duration::from_millis(self.interval_ms.max(1))
     }
 }
 
 /// The same pauses for what has no end.
-pub(crate) fn without_end(options: &WatchOptions) -> WatchOptions {
+pub(crate) fn without_timeout(options: &WatchOptions) -> WatchOptions {
     WatchOptions {
         timeout_ms: u64::MAX,
         ..options.clone()
@@ -63,7 +63,7 @@ pub(crate) fn without_end(options: &WatchOptions) -> WatchOptions {
 }
 
 /// Whether looking again may work: a look does no harm, so more is repeated than a client would.
-pub(crate) fn may_pass(error: &Error) -> bool {
+pub(crate) fn is_transient(error: &Error) -> bool {
     error.is_retryable()
         || matches!(
             error.kind(),

@@ -12,7 +12,7 @@ use crate::look::Look;
 
 /// A cluster as it is at present, told as its document tells it: the engine sees only what differs. `workers` are the pools that it has, and `as_it_is` puts
 /// what it has of a pool in the place of what is wanted.
-pub(crate) fn at_present(
+pub(crate) fn current_spec(
     target: &ClusterSpec,
     workers: Vec<PoolSpec>,
     is_replaced: impl Fn(&str) -> bool,
@@ -35,7 +35,7 @@ pub(crate) fn at_present(
 
 /// What a world is made of.
 #[derive(Default)]
-pub(crate) struct Parts<'a> {
+pub(crate) struct EngineInput<'a> {
     /// The cluster as it is wanted at present; absent if there is none.
     pub(crate) spec: Option<&'a ClusterSpec>,
     /// The cluster as it was seen.
@@ -46,8 +46,8 @@ pub(crate) struct Parts<'a> {
     pub(crate) gateways: &'a [Gateway],
 }
 
-impl Parts<'_> {
-    pub(crate) fn world(self, now_ms: Millis, policy: &Policy) -> World {
+impl EngineInput<'_> {
+    pub(crate) fn into_world(self, now_ms: Millis, policy: &Policy) -> World {
         let mut world = World::new(now_ms);
         world.policy = policy.clone();
         world.observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
@@ -78,8 +78,8 @@ impl Parts<'_> {
             world
                 .observed
                 .clusters
-                .insert(spec.id.clone(), cluster(look));
-            let owners = owners(&spec.id, look);
+                .insert(spec.id.clone(), to_engine_cluster(look));
+            let owners = owners_by_hostname(&spec.id, look);
             for machine in &mut world.observed.machines {
                 machine.owner = owners.get(&machine.hostname).cloned();
                 // What runs on a VM host makes room for its successor there.
@@ -88,14 +88,14 @@ impl Parts<'_> {
                     machine.reservation.clone_from(&pool.reservation);
                 }
             }
-            world.observed.nodes = nodes(spec, look);
+            world.observed.nodes = to_engine_nodes(spec, look);
         }
         world
     }
 }
 
 /// Whose machine carries which host name.
-pub(crate) fn owners(cluster: &str, look: &Look) -> BTreeMap<String, Owner> {
+pub(crate) fn owners_by_hostname(cluster: &str, look: &Look) -> BTreeMap<String, Owner> {
     look.nodes
         .iter()
         .filter(|node| !node.name.is_empty())
@@ -110,7 +110,7 @@ pub(crate) fn owners(cluster: &str, look: &Look) -> BTreeMap<String, Owner> {
         .collect()
 }
 
-fn cluster(look: &Look) -> ClusterObs {
+fn to_engine_cluster(look: &Look) -> ClusterObs {
     let running = look.is("Running");
     ClusterObs {
         state: look.state.clone(),
@@ -134,7 +134,7 @@ fn cluster(look: &Look) -> ClusterObs {
     }
 }
 
-fn nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
+fn to_engine_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
     look.nodes
         .iter()
         .filter(|node| !node.name.is_empty())

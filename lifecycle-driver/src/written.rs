@@ -7,12 +7,12 @@ use crate::problem::Problem;
 
 /// A document, and where its fields stand if it was text: pass `&document`, or `(&document, &positions)` so that findings have a line.
 #[derive(Clone, Copy, Debug)]
-pub struct Written<'a> {
+pub struct DocumentRef<'a> {
     pub(crate) document: &'a ClusterDocument,
     pub(crate) positions: Option<&'a Positions>,
 }
 
-impl<'a> From<&'a ClusterDocument> for Written<'a> {
+impl<'a> From<&'a ClusterDocument> for DocumentRef<'a> {
     fn from(document: &'a ClusterDocument) -> Self {
         Self {
             document,
@@ -21,7 +21,7 @@ impl<'a> From<&'a ClusterDocument> for Written<'a> {
     }
 }
 
-impl<'a> From<(&'a ClusterDocument, &'a Positions)> for Written<'a> {
+impl<'a> From<(&'a ClusterDocument, &'a Positions)> for DocumentRef<'a> {
     fn from((document, positions): (&'a ClusterDocument, &'a Positions)) -> Self {
         Self {
             document,
@@ -30,7 +30,7 @@ impl<'a> From<(&'a ClusterDocument, &'a Positions)> for Written<'a> {
     }
 }
 
-impl<'a> Written<'a> {
+impl<'a> DocumentRef<'a> {
     pub(crate) fn document(&self) -> &'a ClusterDocument {
         self.document
     }
@@ -48,7 +48,7 @@ impl<'a> Written<'a> {
     }
 
     /// The same for an operation, which outlives it.
-    pub(crate) fn owned(self) -> (ClusterDocument, Positions) {
+    pub(crate) fn into_owned(self) -> (ClusterDocument, Positions) {
         let positions = self.positions.cloned().unwrap_or_default();
         (self.document.clone(), positions)
     }

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::document::{
     cluster_of, gateway_of, pools_of, read_checked_cluster, read_checked_gateway,
-    read_checked_pools, read_tree, texts,
+    read_checked_pools, read_tree, split_documents,
 };
 use crate::pools::PoolsFile;
 use crate::{ClusterFile, Problem};
@@ -73,7 +73,7 @@ macro_rules! kinds {
                 Ok(Self { described, positions, warnings: Vec::new(), file: file.to_owned() })
             }
 
-            const fn in_words(&self) -> &'static str {
+            const fn describe_kind(&self) -> &'static str {
                 match &self.described { $(Described::$kind(_) => $words,)* }
             }
 
@@ -96,7 +96,7 @@ kinds! {
 }
 
 /// Fields of a gateway's document that a cluster's does not have.
-const OF_GATEWAYS: [&str; 5] = [
+const GATEWAY_FIELDS: [&str; 5] = [
     "maas",
     "machines",
     "image_registry",
@@ -106,10 +106,10 @@ const OF_GATEWAYS: [&str; 5] = [
 
 impl DocumentKind {
     /// The kind of a document with these fields.
-    pub(crate) fn with_fields(has: impl Fn(&str) -> bool) -> Self {
+    pub(crate) fn detect(has: impl Fn(&str) -> bool) -> Self {
         if has("pools") {
             Self::Pools
-        } else if !has("control_plane") && OF_GATEWAYS.into_iter().any(has) {
+        } else if !has("control_plane") && GATEWAY_FIELDS.into_iter().any(has) {
             Self::Gateway
         } else {
             Self::Cluster
@@ -145,13 +145,13 @@ impl AnyDocument {
             _ => Vec::new(),
         };
         let has = |name: &str| entries.iter().any(|entry| entry.key == name);
-        Self::parse_as(DocumentKind::with_fields(has), text, file)
+        Self::parse_as(DocumentKind::detect(has), text, file)
     }
 
     /// Reads each document of a text in which several stand, with `---` between them. Mistakes have their places in the whole text.
     #[must_use]
     pub fn parse_all(text: &str, file: &str) -> Vec<Result<Self, Error>> {
-        match texts(text) {
+        match split_documents(text) {
             Ok(texts) => texts.iter().map(|text| Self::parse(text, file)).collect(),
             Err(error) => vec![Err(error.in_file(file).into())],
         }
@@ -175,7 +175,7 @@ impl AnyDocument {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if it describes something else.
     pub fn cluster(&self) -> Result<ClusterFile, Error> {
         let Described::Cluster(document) = &self.described else {
-            return Err(self.is_no("cluster"));
+            return Err(self.wrong_kind_error("cluster"));
         };
         Ok(ClusterFile {
             document: (**document).clone(),
@@ -191,7 +191,7 @@ impl AnyDocument {
     pub fn gateway(&self) -> Result<&GatewayDocument, Error> {
         match &self.described {
             Described::Gateway(document) => Ok(document),
-            _ => Err(self.is_no("gateway")),
+            _ => Err(self.wrong_kind_error("gateway")),
         }
     }
 
@@ -201,14 +201,14 @@ impl AnyDocument {
     /// As [`AnyDocument::cluster`].
     pub fn pools(&self) -> Result<PoolsFile, Error> {
         let Described::Pools(document) = &self.described else {
-            return Err(self.is_no("document of machine pools"));
+            return Err(self.wrong_kind_error("document of machine pools"));
         };
         let (document, positions) = ((**document).clone(), self.positions.clone());
         Ok(PoolsFile::new(document, positions, &self.file))
     }
 
-    fn is_no(&self, wanted: &str) -> Error {
-        let (name, kind) = (self.name(), self.in_words());
+    fn wrong_kind_error(&self, wanted: &str) -> Error {
+        let (name, kind) = (self.name(), self.describe_kind());
         Error::invalid_input(format!("{name} is {kind}, no {wanted}"))
     }
 }

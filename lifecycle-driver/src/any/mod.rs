@@ -17,7 +17,7 @@ use sdk_transport::Error;
 pub use answers::{AnyOutcome, AnyPreview};
 pub use document::{AnyDocument, Described, DocumentKind};
 
-use crate::agreement::Bounds;
+use crate::agreement::OperationLimits;
 use crate::cluster_api::without_management;
 use crate::manifests::with_addons;
 use crate::pools::{PoolDriver, Servers};
@@ -38,7 +38,7 @@ pub enum AnyDriver {
 }
 
 /// The same call of both drivers of clusters.
-macro_rules! of_clusters {
+macro_rules! with_cluster_driver {
     ($any:expr, $driver:ident => $call:expr) => {
         match $any {
             AnyDriver::Clusters($driver) => $call,
@@ -63,16 +63,16 @@ impl AnyDriver {
 
     /// The same driver, whose operations do no more than was agreed to, and do not begin if more machines in use would be lost than `max_lost`.
     #[must_use]
-    pub fn bounded(mut self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
-        let bounds = match &mut self {
-            Self::Clusters(driver) => &mut driver.bounds,
-            Self::ClusterApi(driver) => &mut driver.bounds,
-            Self::Pools(driver) => &mut driver.bounds,
+    pub fn with_limits(mut self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
+        let limits = match &mut self {
+            Self::Clusters(driver) => &mut driver.limits,
+            Self::ClusterApi(driver) => &mut driver.limits,
+            Self::Pools(driver) => &mut driver.limits,
         };
         let agreed = agreed.map(|agreed| Arc::new(agreed.clone()));
-        *bounds = Bounds {
-            agreed: agreed.or(bounds.agreed.take()),
-            max_lost: max_lost.or(bounds.max_lost),
+        *limits = OperationLimits {
+            agreement: agreed.or(limits.agreement.take()),
+            max_lost: max_lost.or(limits.max_lost),
         };
         self
     }
@@ -88,7 +88,7 @@ impl AnyDriver {
                 driver.preflight_gateway(gateway, &document.positions).await
             }
             (Self::Clusters(driver), _) => driver.check(&document.cluster()?).await,
-            (Self::ClusterApi(driver), _) => driver.check(&with_texts(document)?).await,
+            (Self::ClusterApi(driver), _) => driver.check(&cluster_with_addons(document)?).await,
             (Self::Pools(driver), _) => driver.check(&document.pools()?).await,
         })
     }
@@ -104,7 +104,10 @@ impl AnyDriver {
                 preview.await?.into()
             }
             (Self::Clusters(driver), _) => driver.preview(&document.cluster()?).await?.into(),
-            (Self::ClusterApi(driver), _) => driver.preview(&with_texts(document)?).await?.into(),
+            (Self::ClusterApi(driver), _) => driver
+                .preview(&cluster_with_addons(document)?)
+                .await?
+                .into(),
             (Self::Pools(driver), _) => driver.preview(&document.pools()?).await?.into(),
         })
     }
@@ -113,12 +116,25 @@ impl AnyDriver {
     ///
     /// # Errors
     /// Those of the client of MAAS, which knows the host names.
-    pub async fn plan_in_words(&self, plan: &Plan) -> Result<Plan, Error> {
+    pub async fn describe_plan(&self, plan: &Plan) -> Result<Plan, Error> {
         match self {
             Self::Clusters(driver) => driver.plan_in_words(plan).await,
             Self::ClusterApi(_) => Ok(plan.clone()),
-            Self::Pools(driver) => steps::named(plan, &driver.maas).await,
+            Self::Pools(driver) => steps::describe_plan(plan, &driver.maas).await,
         }
+    }
+
+    /// Former name of [`AnyDriver::with_limits`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bounded(self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
+        self.with_limits(agreed, max_lost)
+    }
+
+    /// Former name of [`AnyDriver::describe_plan`].
+    #[doc(hidden)]
+    pub async fn plan_in_words(&self, plan: &Plan) -> Result<Plan, Error> {
+        self.describe_plan(plan).await
     }
 
     /// Creates what a document describes, makes it as described, or goes on with what an earlier run left. The options are for clusters and gateways;
@@ -139,7 +155,7 @@ impl AnyDriver {
                 return Ok(installing.map(|it| Ok(it.into())));
             }
             (Self::Clusters(driver), _) => driver.apply(&document.cluster()?, options),
-            (Self::ClusterApi(driver), _) => driver.apply(&with_texts(document)?, options),
+            (Self::ClusterApi(driver), _) => driver.apply(&cluster_with_addons(document)?, options),
             (Self::Pools(driver), _) => {
                 return Ok(driver.apply(&document.pools()?).map(|it| Ok(it.into())));
             }
@@ -251,7 +267,7 @@ impl AnyDriver {
     /// # Errors
     /// Those of the driver; [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for pools, whose documents nobody else keeps.
     pub async fn describe(&self, cluster: &str) -> Result<ClusterDocument, Error> {
-        of_clusters!(self, driver => driver.describe(cluster).await)
+        with_cluster_driver!(self, driver => driver.describe(cluster).await)
     }
 
     /// The kubeconfig of the cluster of this name.
@@ -259,7 +275,7 @@ impl AnyDriver {
     /// # Errors
     /// Those of the driver; [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for pools, which have none.
     pub async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
-        of_clusters!(self, driver => driver.kubeconfig(cluster).await)
+        with_cluster_driver!(self, driver => driver.kubeconfig(cluster).await)
     }
 
     /// The driver of calls that only Palette has. `what` is called so in the error.
@@ -301,12 +317,12 @@ pub async fn check_without_management(
     document: &AnyDocument,
     why: &Error,
 ) -> Result<Preflight, Error> {
-    let cluster = with_texts(document)?;
+    let cluster = cluster_with_addons(document)?;
     Ok(without_management(maas, (&cluster).into(), why).await)
 }
 
 /// A cluster's document with the texts of its addons, which lie beside its file.
-fn with_texts(document: &AnyDocument) -> Result<ClusterFile, Error> {
+fn cluster_with_addons(document: &AnyDocument) -> Result<ClusterFile, Error> {
     let mut cluster = document.cluster()?;
     cluster.document = with_addons(&cluster, &document.file)?;
     Ok(cluster)

@@ -10,7 +10,7 @@ impl Driver {
     #[must_use]
     pub fn workers(&self, cluster: &str) -> Servers {
         let manager = Arc::new(self.clone());
-        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.bounds)
+        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.limits)
     }
 }
 
@@ -19,6 +19,6 @@ impl ClusterApiDriver {
     #[must_use]
     pub fn workers(&self, cluster: &str) -> Servers {
         let manager = Arc::new(self.clone());
-        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.bounds)
+        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.limits)
     }
 }

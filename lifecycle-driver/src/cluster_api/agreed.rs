@@ -8,7 +8,7 @@ use super::object::Object;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
 use crate::agreement::{Agreement, Place};
-use crate::loss_limit::PoolNow;
+use crate::loss_limit::PoolSize;
 use crate::tolerated::tolerate;
 use crate::{NodeSeen, ResourceKind};
 
@@ -21,20 +21,20 @@ impl ClusterApiDriver {
         let uid = found.as_ref().map_or(self.api.address(), Object::uid);
         Ok(Place {
             management_cluster: Some(format!("{uid}/{}", self.namespace)),
-            ..Place::on_maas(&self.maas)
+            ..Place::for_maas(&self.maas)
         })
     }
 }
 
 impl Work {
     /// The pools as Cluster API was asked to have them.
-    pub(super) fn pools_now(&self, document: &ClusterDocument) -> Vec<PoolNow> {
+    pub(super) fn pools_now(&self, document: &ClusterDocument) -> Vec<PoolSize> {
         let (plan, replaced) = (document.plan(), self.replaced());
         let owners = self.seen.owners().map(|owner| {
             let name = pool_of(owner).to_owned();
-            PoolNow {
-                size: owner.size(),
-                wanted: plan.pool(&name).map_or(0, |it| it.size),
+            PoolSize {
+                current: owner.size(),
+                desired: plan.pool(&name).map_or(0, |it| it.size),
                 is_replaced: replaced.contains(&*name),
                 name,
             }
@@ -44,7 +44,7 @@ impl Work {
 
     /// What makes the cluster as described takes and costs.
     pub(super) fn needed(&self, document: &ClusterDocument, place: Place) -> Agreement {
-        let mut needed = Agreement::to_apply(document, place);
+        let mut needed = Agreement::for_apply(document, place);
         needed.uid = self.seen.cluster.as_ref().map(|it| it.uid().to_owned());
         let nodes = self.seen.in_use();
         let outdated = self.seen.outdated();
@@ -52,10 +52,10 @@ impl Work {
         let plan = document.plan();
         for pool in plan.pools() {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
-            needed.with_pool(&pool.id, of_pool, goes, pool.size);
+            needed.add_pool(&pool.id, of_pool, goes, pool.size);
         }
-        needed.lose(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
-        needed.sealed()
+        needed.add_lost_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
+        needed.seal()
     }
 }
 
@@ -69,8 +69,8 @@ impl Observed {
 
     /// What the deletion of the cluster costs.
     pub(super) fn needed_to_delete(&self, name: &str, cluster: &Object, place: Place) -> Agreement {
-        let mut needed = Agreement::to_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-        needed.lose(&self.in_use());
-        needed.sealed()
+        let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
+        needed.add_lost_nodes(&self.in_use());
+        needed.seal()
     }
 }

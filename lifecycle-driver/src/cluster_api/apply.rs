@@ -7,12 +7,15 @@ use sdk_transport::Error;
 use super::ClusterApiDriver;
 use super::rollout::ClusterApiRollout;
 use super::stages::Work;
-use crate::approval::{ASKS_AGAIN, STILL_APPROVED, Unapproved, in_words, needed, not_noted};
+use crate::approval::{
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_warning,
+    approval_needed_error, describe_replacement,
+};
 use crate::look::count;
 use crate::loss_limit::ClusterLosses;
 use crate::operation::{Operation, Reporter};
-use crate::problem::refused_all;
-use crate::{AppliedCluster, ApplyOptions, Written};
+use crate::problem::problems_to_error;
+use crate::{AppliedCluster, ApplyOptions, DocumentRef};
 
 impl ClusterApiDriver {
     /// Creates the cluster that a document describes, makes the one that there is as described, or goes on with what an earlier run left. It can
@@ -31,10 +34,10 @@ impl ClusterApiDriver {
     /// those of the clients.
     pub fn apply<'a>(
         &self,
-        document: impl Into<Written<'a>>,
+        document: impl Into<DocumentRef<'a>>,
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
-        self.begin_apply(document.into().owned(), options.clone())
+        self.begin_apply(document.into().into_owned(), options.clone())
     }
 
     fn begin_apply(
@@ -44,14 +47,14 @@ impl ClusterApiDriver {
     ) -> Operation<AppliedCluster> {
         let driver = self.clone();
         Operation::start(self.clock.clone(), move |report| async move {
-            let written = Written::from((&document, &positions));
+            let written = DocumentRef::from((&document, &positions));
             driver.carry_out(written, &options, &report).await
         })
     }
 
     async fn carry_out(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         options: &ApplyOptions,
         report: &Reporter,
     ) -> Result<AppliedCluster, Error> {
@@ -62,22 +65,22 @@ impl ClusterApiDriver {
         let blockers = blockers.filter(|it| !(options.despite_blockers && it.is_about_capacity()));
         let blockers: Vec<_> = blockers.cloned().collect();
         if !blockers.is_empty() {
-            return Err(refused_all(&blockers));
+            return Err(problems_to_error(&blockers));
         }
         let place = self.place().await?;
         let document = written.document();
         let needed = work.needed(document, place.clone());
         let in_use = count(work.seen.in_use().iter());
-        self.bounds.check(&needed, in_use, document.max_lost)?;
+        self.limits.check(&needed, in_use, document.max_lost)?;
         let (replacement, _) = work.replacement(document);
         let is_begun = replacement.is_approved_by(work.seen.approved());
         let now = is_begun.then(|| work.pools_now(document));
-        self.bounds.permit(&needed, now)?;
+        self.limits.permit(&needed, now)?;
         let is_noted = self.approve(written, &work, options, report).await?;
         if work.seen.cluster.is_none() || !work.changes.is_empty() {
             let plan = self.plan(written.document(), &work).await?;
             if plan.feasible {
-                report.will_take(plan.duration_p50_s);
+                report.set_eta(plan.duration_p50_s);
             }
         }
         let (is_new, at_ms) = (work.seen.cluster.is_none(), work.seen.at_ms);
@@ -88,7 +91,7 @@ impl ClusterApiDriver {
         let (changes, warnings) = (work.changes.clone(), work.warnings.clone());
         let approved = work.replacement(written.document()).0.to_string();
         let (limit, planned) = (
-            self.bounds.loss_limit(document.max_lost),
+            self.limits.loss_limit(document.max_lost),
             needed.machines_lost(),
         );
         let losses = ClusterLosses::new(limit, planned, in_use, work.pools_now(document));
@@ -101,7 +104,7 @@ impl ClusterApiDriver {
         if is_noted {
             let forgotten = self.note_approval(name, None).await;
             if let Err(error) = forgotten {
-                report.warn(not_noted(STILL_APPROVED, &error));
+                report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
             }
         }
         Ok(AppliedCluster {
@@ -118,7 +121,7 @@ impl ClusterApiDriver {
     /// Says which nodes go, and notes on the cluster that this is approved, before anything is changed. Whether there is such a note now.
     async fn approve(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         work: &Work,
         options: &ApplyOptions,
         report: &Reporter,
@@ -129,15 +132,19 @@ impl ClusterApiDriver {
             return Ok(note.is_some());
         }
         let is_approved = replacement.is_approved_by(note);
-        if !is_approved && !options.approve_repave && !self.bounds.approve() {
-            return Err(needed(name, &nodes, Unapproved::Ends.hint()));
+        if !is_approved && !options.approve_repave && !self.limits.approves_replacement() {
+            return Err(approval_needed_error(
+                name,
+                &nodes,
+                ApprovalPolicy::Fail.hint(),
+            ));
         }
-        report.begin(in_words(name, &nodes)).await;
+        report.announce(describe_replacement(name, &nodes)).await;
         if !is_approved {
             let note = replacement.to_string();
             let noted = self.note_approval(name, Some(&note)).await;
             if let Err(error) = noted {
-                report.warn(not_noted(ASKS_AGAIN, &error));
+                report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
             }
         }
         Ok(true)

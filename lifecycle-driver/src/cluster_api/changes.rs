@@ -11,7 +11,7 @@ use super::kinds::REFERENCES;
 use super::object::Object;
 use super::observed::{is_on_delete, pool_of};
 use crate::Change;
-use crate::differing::differing;
+use crate::differing::diff_fields;
 
 /// An object as it is, and as it would be.
 #[derive(Clone, Debug)]
@@ -26,7 +26,7 @@ impl Pair {
         let labels = |object: &Object| object.0.pointer("/metadata/labels").cloned();
         self.before.as_ref().is_none_or(|before| {
             labels(before) != labels(&self.after)
-                || !differing(&own(before), &own(&self.after)).is_empty()
+                || !diff_fields(&own(before), &own(&self.after)).is_empty()
         })
     }
 }
@@ -133,18 +133,18 @@ fn of_pool(pair: &Pair, templates: &BTreeMap<String, Object>) -> (BTreeSet<Strin
         return (fields, replaces);
     };
     let mut places = Vec::new();
-    for difference in differing(&own(before), &own(&pair.after)) {
+    for difference in diff_fields(&own(before), &own(&pair.after)) {
         if REFERENCES.iter().all(|(_, at)| *at != difference.path) {
             places.push(difference.path);
             continue;
         }
         replaces = true;
         let (now, wanted) = (
-            content(templates, &difference.now),
-            content(templates, &difference.wanted),
+            content(templates, &difference.current),
+            content(templates, &difference.desired),
         );
         let is_of_kubeadm = difference.path.contains("configRef");
-        let parts = differing(&now, &wanted).into_iter();
+        let parts = diff_fields(&now, &wanted).into_iter();
         places.extend(parts.map(|part| match is_of_kubeadm {
             true => "/spec/kubeadmConfigSpec".to_owned(),
             false => format!("/template{}", part.path),
@@ -205,7 +205,7 @@ pub(super) fn changes(
             continue;
         }
         let before = pair.before.as_ref().map(own).unwrap_or_default();
-        for difference in differing(&before, &own(&pair.after)) {
+        for difference in diff_fields(&before, &own(&pair.after)) {
             let mut known = SETTINGS.iter();
             let known = known.find(|(start, _)| difference.path.starts_with(start));
             settings.insert(match known {

@@ -4,20 +4,20 @@ use futures_util::future::BoxFuture;
 use sdk_transport::{Error, ErrorKind};
 
 use super::{ClusterApiDriver, preflight};
-use crate::{Check, CheckName, Preflight, Written};
+use crate::{Check, CheckName, DocumentRef, Preflight};
 
 impl ClusterApiDriver {
     /// Whether [`ClusterApiDriver::apply`] could carry this document out: whether MAAS has what the provider asks for, and whether the management cluster would
     /// take the objects. Changes nothing, and says everything that it found at once.
     ///
     /// It never fails: what cannot be read is a finding. What a management cluster would say that does not answer is skipped.
-    pub async fn check<'a>(&self, document: impl Into<Written<'a>>) -> Preflight {
+    pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
         self.check_of(document.into()).await
     }
 
-    fn check_of<'a>(&'a self, written: Written<'a>) -> BoxFuture<'a, Preflight> {
+    fn check_of<'a>(&'a self, written: DocumentRef<'a>) -> BoxFuture<'a, Preflight> {
         Box::pin(async move {
-            let (document, positions) = written.owned();
+            let (document, positions) = written.into_owned();
             let (in_maas, preview) = tokio::join!(
                 preflight::check(&self.maas, &document, &positions),
                 self.preview(written),
@@ -33,16 +33,16 @@ impl ClusterApiDriver {
 /// The same where no kubeconfig leads to a management cluster: the check says why.
 pub(crate) async fn without_management(
     maas: &maas_client::Client,
-    written: Written<'_>,
+    written: DocumentRef<'_>,
     why: &Error,
 ) -> Preflight {
-    let (document, positions) = written.owned();
+    let (document, positions) = written.into_owned();
     skipped(preflight::check(maas, &document, &positions).await, why)
 }
 
 fn skipped(in_maas: Preflight, why: &Error) -> Preflight {
     let because = format!("no management cluster was asked: {}", why.message());
-    in_maas.with(Check::skipped(CheckName::Plan, &because))
+    in_maas.with_check(Check::skipped(CheckName::Plan, &because))
 }
 
 fn does_not_answer(error: &Error) -> bool {

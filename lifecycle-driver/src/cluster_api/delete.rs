@@ -13,11 +13,11 @@ use super::observed::{Observed, in_one_line};
 use super::server::MANAGER;
 use super::watch::{Watch, machine};
 use crate::agreement::Permit;
-use crate::delete::{Deletion, Leaving, machines_left, names_left};
-use crate::facts::guests::check_guests;
+use crate::delete::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
+use crate::facts::guests::check_no_guests;
 use crate::look::Look;
 use crate::operation::{Operation, Reporter};
-use crate::taken_machines::TakenMachines;
+use crate::taken_machines::AllocationTracker;
 use crate::tolerated::tolerate;
 use crate::{DeletedCluster, DeletionPreview, Leftover, Problem, Resource};
 
@@ -54,15 +54,18 @@ impl ClusterApiDriver {
         Box::pin(async move {
             let (seen, cluster) = &self.existing(name).await?;
             let before = self.look(seen, &Look::default()).await?;
-            let held = before.held().map(|it| &*it.system_id).collect();
+            let held = before
+                .unreleased_machines()
+                .map(|it| &*it.system_id)
+                .collect();
             let then = format!("{name} is not deleted");
             let outcomes = [
                 self.may_delete(name, cluster, seen).await,
                 self.check_maintenance(seen, &held, &then).await,
-                check_guests(&self.maas, &held, &then).await,
+                check_no_guests(&self.maas, &held, &then).await,
             ];
             let blockers = outcomes.into_iter().filter_map(Result::err);
-            let blockers = blockers.map(|error| Problem::of_error(&error)).collect();
+            let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
             let needed = seen.needed_to_delete(name, cluster, self.place().await?);
             Ok(DeletionPreview::new(needed, blockers))
         })
@@ -76,21 +79,24 @@ impl ClusterApiDriver {
         }
         let before = self.look(seen, &Look::default()).await?;
         if cluster.leaving_since_ms().is_none() {
-            let held = before.held().map(|it| &*it.system_id).collect();
+            let held = before
+                .unreleased_machines()
+                .map(|it| &*it.system_id)
+                .collect();
             let then = format!("{name} is not deleted");
             self.check_maintenance(seen, &held, &then).await?;
-            check_guests(&self.maas, &held, &then).await?;
+            check_no_guests(&self.maas, &held, &then).await?;
         }
         let needed = seen.needed_to_delete(name, cluster, self.place().await?);
-        self.bounds.check(&needed, needed.machines_lost(), None)?;
-        let permit = self.bounds.permit(&needed, None)?;
+        self.limits.check(&needed, needed.machines_lost(), None)?;
+        let permit = self.limits.permit(&needed, None)?;
         let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
         let resource = resource.in_namespace(&self.namespace);
-        report.ledger(|created| created.put(resource.clone()));
-        TakenMachines::default().note(&before, machine, report);
-        report.begin(format!("deleting {name}")).await;
+        report.update_created(|created| created.put(resource.clone()));
+        AllocationTracker::default().record(&before, machine, report);
+        report.announce(format!("deleting {name}")).await;
         self.end_service(seen).await?;
-        report.goes_on(format!(
+        report.set_resume_hint(format!(
             "Cluster API goes on deleting {name}: `delete` again waits for it"
         ));
         let mut leaving = Removed {
@@ -99,16 +105,16 @@ impl ClusterApiDriver {
             permit,
             stages: BTreeSet::new(),
         };
-        let deletion = Deletion::new(&mut leaving, false);
-        let look = deletion.finish(&self.clock, &self.watch, report).await?;
-        report.removed(&resource);
+        let deletion = DeletionReconciler::new(&mut leaving, false);
+        let look = deletion.run(&self.clock, &self.watch, report).await?;
+        report.record_removed(&resource);
         report.step(format!("the namespace {} stays", self.namespace));
         let host = cluster.text("/spec/controlPlaneEndpoint/host");
         Ok(DeletedCluster {
             name: name.to_owned(),
             uid: Some(cluster.uid().to_owned()),
             duration_s: report.duration_s(),
-            leftovers: machines_left(&look, machine),
+            leftovers: leftover_machines(&look, machine),
             machines: look.machines.clone(),
             dns_names: self.dns_names_left(name, host, report).await,
             objects: self.objects_left(name).await?,
@@ -119,9 +125,9 @@ impl ClusterApiDriver {
     async fn dns_names_left(&self, cluster: &str, host: &str, report: &Reporter) -> Vec<Leftover> {
         let mut names = Vec::new();
         if !host.is_empty() {
-            names = names_left(&self.maas, cluster, &[host.to_owned()], report).await;
+            names = leftover_dns_names(&self.maas, cluster, &[host.to_owned()], report).await;
         }
-        let mut alike = names_left(&self.maas, cluster, &[], report).await;
+        let mut alike = leftover_dns_names(&self.maas, cluster, &[], report).await;
         alike.retain(|name| !names.contains(name));
         [names, alike].concat()
     }
@@ -197,8 +203,8 @@ struct Removed<'a> {
     stages: BTreeSet<String>,
 }
 
-impl Leaving for Removed<'_> {
-    async fn look(&mut self, report: &Reporter) -> Result<Look, Error> {
+impl DeletionBackend for Removed<'_> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
         let seen = self.watch.poll(report).await?;
         // The reason is the stage of the deletion, the message what it waits for.
         let cluster = seen.cluster.as_ref();
@@ -221,7 +227,7 @@ impl Leaving for Removed<'_> {
         self.watch.driver.remove(self.cluster, self.permit).await
     }
 
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         self.watch.late()
     }
 }

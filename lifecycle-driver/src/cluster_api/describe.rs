@@ -17,7 +17,7 @@ use super::object::Object;
 use super::observed::Observed;
 use crate::Problem;
 use crate::look::Look;
-use crate::problem::refused_all;
+use crate::problem::problems_to_error;
 
 impl ClusterApiDriver {
     /// A cluster that exists: all of its objects, and the `Cluster` among them.
@@ -58,7 +58,7 @@ impl ClusterApiDriver {
             let described = document(&objects).map_err(|refused| {
                 let problems: Vec<Problem> =
                     refused.findings.into_iter().map(Problem::from).collect();
-                refused_all(&problems)
+                problems_to_error(&problems)
             })?;
             Ok(described.document)
         })

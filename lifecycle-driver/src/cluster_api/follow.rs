@@ -6,8 +6,8 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::ClusterApiDriver;
 use super::watch::Watch;
-use crate::backend::{Backend, Next, Then};
-use crate::follow::{reconcile, without_end};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::follow::{reconcile, without_timeout};
 use crate::operation::Reporter;
 use crate::{Look, Operation};
 
@@ -24,7 +24,7 @@ impl ClusterApiDriver {
             let mut following = Following(Watch::new(&driver, &name, there));
             // What is there is the first news.
             following.0.last = Look::default();
-            let options = without_end(&driver.watch);
+            let options = without_timeout(&driver.watch);
             Box::pin(reconcile(&mut following, &driver.clock, &options, &report)).await
         })
     }
@@ -32,9 +32,9 @@ impl ClusterApiDriver {
 
 struct Following<'a>(Watch<'a>);
 
-impl Backend for Following<'_> {
+impl Reconciler for Following<'_> {
     /// Whether the cluster is there.
-    type Seen = bool;
+    type Observation = bool;
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<bool, Error> {
@@ -45,11 +45,11 @@ impl Backend for Following<'_> {
         }
     }
 
-    fn next(&mut self, is_there: bool) -> Result<Next<Infallible>, Error> {
+    fn plan(&mut self, is_there: bool) -> Result<Next<Infallible>, Error> {
         Ok(if is_there { Next::Wait } else { Next::Done })
     }
 
-    async fn send(&mut self, step: Infallible, _: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
         match step {}
     }
 }

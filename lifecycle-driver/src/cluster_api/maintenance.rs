@@ -10,7 +10,7 @@ use super::observed::{Observed, pool_of};
 use super::stages::Work;
 use crate::facts::guests::Guests;
 use crate::look::count;
-use crate::maintenance::{IN_MAINTENANCE, in_maintenance, refusal};
+use crate::maintenance::{IN_MAINTENANCE, list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::{Change, Problem};
 
 impl ClusterApiDriver {
@@ -27,13 +27,13 @@ impl ClusterApiDriver {
         if system_ids.is_empty() {
             return Ok(());
         }
-        let worked_on = in_maintenance(&self.maas, &self.policy).await?;
+        let worked_on = list_ids_in_maintenance(&self.maas, &self.policy).await?;
         let machines = seen.maas_machines.iter().filter(|machine| {
             let id = machine.text("/spec/systemID");
             system_ids.contains(id) && worked_on.contains(id)
         });
         let hostnames = machines.map(|machine| machine.text("/status/hostname"));
-        refusal(hostnames.collect(), then)
+        reject_machines_in_maintenance(hostnames.collect(), then)
     }
 
     /// What is to be said of the servers that would go with a change, or might: somebody works on one, or virtual machines run on it.
@@ -59,11 +59,11 @@ impl ClusterApiDriver {
         }
         let then = "Cluster API would give it back";
         let worked_on = match self.check_maintenance(seen, &going, then).await {
-            Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::of_error(&error)),
+            Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
             checked => checked.map(|()| None)?,
         };
-        let guests = Guests::on(&self.maas, &going).await?;
-        let guests = guests.of_change(leaving, going);
+        let guests = Guests::list(&self.maas, &going).await?;
+        let guests = guests.check_change(leaving, going);
         Ok(worked_on.into_iter().chain(guests).collect())
     }
 }

@@ -46,7 +46,7 @@ use lifecycle_core::{Millis, Policy};
 use sdk_transport::{Clock, Error};
 use serde::Serialize;
 
-use crate::agreement::{Bounds, bounds_setters};
+use crate::agreement::{OperationLimits, limit_setters};
 use crate::kubernetes::ApiServer;
 use crate::{Driver, WatchOptions};
 
@@ -95,7 +95,7 @@ pub struct ClusterApiDriver {
     clock: Clock,
     policy: Policy,
     pub(crate) watch: WatchOptions,
-    pub(crate) bounds: Bounds,
+    pub(crate) limits: OperationLimits,
 }
 
 impl Driver {
@@ -118,8 +118,8 @@ impl ClusterApiDriver {
     fn open(management: &ManagementCluster, maas: maas_client::Client) -> Result<Self, Error> {
         let context = management.context.as_deref();
         let api = match &management.kubeconfig {
-            Some(path) => ApiServer::read(path, context),
-            None => ApiServer::find(context),
+            Some(path) => ApiServer::from_kubeconfig(path, context),
+            None => ApiServer::discover(context),
         }?;
         let namespace = management.namespace.as_ref().or(api.namespace.as_ref());
         Ok(Self {
@@ -129,7 +129,7 @@ impl ClusterApiDriver {
             api,
             policy: Policy::default(),
             watch: WatchOptions::default(),
-            bounds: Bounds::default(),
+            limits: OperationLimits::default(),
         })
     }
 
@@ -147,7 +147,7 @@ impl ClusterApiDriver {
         self
     }
 
-    bounds_setters!();
+    limit_setters!();
 
     fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()

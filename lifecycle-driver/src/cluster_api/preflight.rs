@@ -9,9 +9,9 @@ use lifecycle_core::{
 };
 
 use crate::facts::vm_hosts::is_virtual;
-use crate::facts::{MaasFacts, in_memory};
-use crate::preflight::vm_hosts::no_room;
-use crate::preflight::{maas, no_entry};
+use crate::facts::{MaasInventory, in_memory};
+use crate::preflight::vm_hosts::check_vm_host_capacity;
+use crate::preflight::{access_failure_checks, maas};
 use crate::{Check, CheckName, Preflight, Problem};
 
 /// Whether MAAS has what a cluster needs that Cluster API carries out: the image, enough free machines by what the provider asks for, zones, resource
@@ -30,19 +30,23 @@ pub async fn check(
         image.insert_str(0, "custom/");
     }
     let mut checks = vec![of_document(&document)];
-    match MaasFacts::gather(client, &document).await {
+    match MaasInventory::fetch(client, &document).await {
         Ok(facts) => {
             checks.push(key(&facts));
-            checks.extend(maas::named_resources(&document, &facts));
+            checks.extend(maas::check_named_resources(&document, &facts));
             let now_ms = client.clock().now().as_millisecond();
             checks.push(machines(&document, &facts, now_ms));
         }
         Err(error) => {
-            checks.extend(no_entry(CheckName::MaasServer, CheckName::MaasKey, &error));
-            checks.extend(maas::unasked());
+            checks.extend(access_failure_checks(
+                CheckName::MaasServer,
+                CheckName::MaasKey,
+                &error,
+            ));
+            checks.extend(maas::skipped_maas_checks());
         }
     }
-    Preflight::of(checks, None).located(positions)
+    Preflight::from_checks(checks, None).located(positions)
 }
 
 /// What keeps the document from becoming manifests. What these leave out is said when they are written.
@@ -59,9 +63,9 @@ fn of_document(document: &ClusterDocument) -> Check {
     )
 }
 
-fn key(facts: &MaasFacts) -> Check {
+fn key(facts: &MaasInventory) -> Check {
     if !facts.user.is_no_administrator() {
-        return Check::passed(CheckName::MaasKey, facts.accepted());
+        return Check::passed(CheckName::MaasKey, facts.describe_user());
     }
     let message = format!(
         "{} is no administrator of MAAS: the provider could not make the cluster's DNS record",
@@ -69,7 +73,7 @@ fn key(facts: &MaasFacts) -> Check {
     );
     let hint = "use an administrator's key here, and in the provider's Secret capmaas-manager-bootstrap-credentials";
     let problem = Problem::new(Code::ForbiddenRole, "", message).hint(hint);
-    Check::failed(CheckName::MaasKey, facts.accepted(), problem)
+    Check::failed(CheckName::MaasKey, facts.describe_user(), problem)
 }
 
 /// Machines of one pool in one zone: a MachineDeployment, or a part of the control plane.
@@ -116,11 +120,11 @@ fn groups(plan: &ClusterSpec) -> Vec<Group> {
     groups
 }
 
-fn machines(document: &ClusterDocument, facts: &MaasFacts, now_ms: i64) -> Check {
+fn machines(document: &ClusterDocument, facts: &MaasInventory, now_ms: i64) -> Check {
     const NAME: CheckName = CheckName::Machines;
     let machines = match &facts.machines {
         Ok(machines) => machines,
-        Err(error) => return Check::error(NAME, "cannot be read", error),
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let groups = groups(&document.plan());
     let mut wanted = ClusterSpec::new(document.name.clone());
@@ -134,7 +138,7 @@ fn machines(document: &ClusterDocument, facts: &MaasFacts, now_ms: i64) -> Check
         .clone()
         .filter_map(|(group, found)| group.shortage(found, facts))
         .collect();
-    problems.extend(maas::not_chosen_by(document, machines));
+    problems.extend(maas::ignored_constraint_warnings(document, machines));
     let control_plane = &document.control_plane;
     let pools = document
         .workers
@@ -142,9 +146,10 @@ fn machines(document: &ClusterDocument, facts: &MaasFacts, now_ms: i64) -> Check
         .map(|pool| (&pool.name, pool.in_memory));
     let mut pools = pools.chain([(&control_plane.name, control_plane.in_memory)]);
     let from_memory = pools.find(|(_, in_memory)| *in_memory);
-    let too_old = from_memory.and_then(|(pool, _)| in_memory::check(&facts.version, pool).err());
-    problems.extend(too_old.as_ref().map(Problem::of_error));
-    problems.extend(maas::unfit(facts));
+    let too_old = from_memory
+        .and_then(|(pool, _)| in_memory::check_in_memory_support(&facts.version, pool).err());
+    problems.extend(too_old.as_ref().map(Problem::from_error));
+    problems.extend(maas::undeployable_warnings(facts));
     let unseen = machines.iter().filter(|machine| {
         machine.power == Power::Unknown
             && machine.status == MachineStatus::Ready
@@ -175,9 +180,9 @@ impl Group {
         }
     }
 
-    fn shortage(&self, found: &PoolCapacity, facts: &MaasFacts) -> Option<Problem> {
+    fn shortage(&self, found: &PoolCapacity, facts: &MaasInventory) -> Option<Problem> {
         if is_virtual(&self.spec) {
-            return no_room(&self.spec, found, facts, &self.path);
+            return check_vm_host_capacity(&self.spec, found, facts, &self.path);
         }
         let (min_cpu, min_mem_mib) = (self.spec.min_cpu, self.spec.min_mem_mib);
         let tags = match self.spec.tags.as_slice() {

@@ -10,13 +10,13 @@ use sdk_transport::{Error, ErrorKind};
 use super::ClusterApiDriver;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
-use crate::approval::Replacement;
-use crate::facts::maas::{machines_of, subnets};
+use crate::approval::ReplacementTargets;
+use crate::facts::maas::{list_candidates, list_subnets};
 use crate::look::count;
-use crate::preview::without_workers_s;
-use crate::update_plan::update_plan;
-use crate::world::{Parts, at_present};
-use crate::{Change, ClusterPreview, NodeSeen, Problem, Unfinished, Written};
+use crate::preview::worker_outage_s;
+use crate::update_plan::plan_update;
+use crate::world::{EngineInput, current_spec};
+use crate::{Change, ClusterPreview, DocumentRef, NodeSeen, Problem, Unfinished};
 
 impl ClusterApiDriver {
     /// What [`ClusterApiDriver::apply`] would do with this document: whether it can be done, what differs, which nodes are replaced, and how long that
@@ -26,14 +26,14 @@ impl ClusterApiDriver {
     /// Those of the clients, and a management cluster that is none. What stands in the way is in [`ClusterPreview::blockers`].
     pub async fn preview<'a>(
         &self,
-        document: impl Into<Written<'a>>,
+        document: impl Into<DocumentRef<'a>>,
     ) -> Result<ClusterPreview, Error> {
         self.preview_of(document.into()).await
     }
 
     fn preview_of<'a>(
         &'a self,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
         Box::pin(async move {
             let document = written.document();
@@ -42,7 +42,7 @@ impl ClusterApiDriver {
                 Err(error)
                     if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) =>
                 {
-                    preview.blockers = crate::problem::problems_of(&error);
+                    preview.blockers = crate::problem::problems_from_error(&error);
                     return Ok(preview);
                 }
                 work => work?,
@@ -57,7 +57,7 @@ impl ClusterApiDriver {
                 let missing = missing.map(Problem::into_warning);
                 preview.warnings = missing.filter(Problem::is_about_capacity).collect();
                 preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
-                preview.without_workers_s = without_workers_s(document, &preview.plan);
+                preview.without_workers_s = worker_outage_s(document, &preview.plan);
             }
             let nodes = work.seen.nodes().into_iter();
             // An earlier change may still be going on: `apply` waits for it.
@@ -85,10 +85,10 @@ impl ClusterApiDriver {
             preview.warnings.extend(work.detour);
             let needed = preview.agreement.as_ref();
             let too_many = self
-                .bounds
-                .warning(needed, preview.in_use, document.max_lost);
+                .limits
+                .limit_warning(needed, preview.in_use, document.max_lost);
             preview.warnings.extend(too_many);
-            preview.warn_of_return(document, &work.seen.nodes());
+            preview.warn_of_reallocation(document, &work.seen.nodes());
             Ok(preview)
         })
     }
@@ -106,8 +106,8 @@ impl ClusterApiDriver {
         let pools = target.pools().map(|pool| pool.resource_pool.clone());
         let pools: Vec<String> = pools.collect();
         let (machines, subnets) = tokio::try_join!(
-            machines_of(&self.maas, &target, &pools),
-            subnets(&self.maas, document),
+            list_candidates(&self.maas, &target, &pools),
+            list_subnets(&self.maas, document),
         )?;
         let seen = &work.seen;
         let mut look = seen.look(self.now_ms());
@@ -115,14 +115,14 @@ impl ClusterApiDriver {
         look.nodes.retain(|node| seen.has_machine(&node.uid));
         let present = seen.cluster.as_ref();
         let present = present.map(|_| as_it_is(&target, &work.replaced(), seen));
-        let parts = Parts {
+        let parts = EngineInput {
             spec: present.as_ref(),
             look: present.as_ref().map(|_| &look),
             machines: Some(machines),
             subnets,
-            ..Parts::default()
+            ..EngineInput::default()
         };
-        let mut world = parts.world(self.now_ms(), &self.policy);
+        let mut world = parts.into_world(self.now_ms(), &self.policy);
         let outdated = seen.outdated();
         let nodes = world.observed.nodes.iter_mut();
         for node in nodes.filter(|node| outdated.contains(&node.id)) {
@@ -136,7 +136,7 @@ impl ClusterApiDriver {
             workers: present.workers,
             ..target.clone()
         };
-        let mut plan = update_plan(&world, target);
+        let mut plan = plan_update(&world, target);
         if work.versions_between > 0 {
             let once = planned(Request::update(control_plane_only));
             plan.duration_p50_s += work.versions_between * once.duration_p50_s;
@@ -166,10 +166,13 @@ impl Work {
     }
 
     /// What replaces nodes, and their names. Those that never had a machine are no loss.
-    pub(super) fn replacement(&self, document: &ClusterDocument) -> (Replacement, Vec<String>) {
+    pub(super) fn replacement(
+        &self,
+        document: &ClusterDocument,
+    ) -> (ReplacementTargets, Vec<String>) {
         let mut nodes = self.seen.nodes();
         nodes.retain(|node| self.replaces(node) && self.seen.has_machine(&node.uid));
-        let replacement = Replacement::of(&document.plan(), None, |pool| {
+        let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
             nodes.iter().any(|node| node.pool == pool)
         });
         (
@@ -189,7 +192,7 @@ fn as_it_is(target: &ClusterSpec, replaced: &BTreeSet<&str>, seen: &Observed) ->
     let workers = workers.filter(|(name, size)| **size > 0 || target.pool(name).is_none());
     let workers = workers.map(|(name, size)| PoolSpec::worker(*name, *size));
     let is_replaced = |pool: &str| replaced.contains(pool);
-    at_present(target, workers.collect(), is_replaced, |pool| {
+    current_spec(target, workers.collect(), is_replaced, |pool| {
         pool.size = sizes.get(&*pool.id).copied().unwrap_or(0);
     })
 }

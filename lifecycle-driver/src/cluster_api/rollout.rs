@@ -12,16 +12,16 @@ use super::stages::Stage;
 use super::stages::Work;
 use super::watch::Watch;
 use crate::agreement::{Permit, Place};
-use crate::approval::{Unapproved, needed};
-use crate::backend::{Backend, Next, Then};
-use crate::changes::changed_by_others;
-use crate::delete::being_deleted;
+use crate::approval::{ApprovalPolicy, approval_needed_error};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::changes::concurrent_change_error;
+use crate::delete::being_deleted_error;
 use crate::follow::reconcile;
 use crate::look::Look;
 use crate::loss_limit::ClusterLosses;
 use crate::operation::Reporter;
-use crate::problem::refused_all;
-use crate::{Resource, Written};
+use crate::problem::problems_to_error;
+use crate::{DocumentRef, Resource};
 
 /// A controller may need a moment to begin: then one poll that finds all well says nothing.
 const SETTLED_POLLS: u32 = 2;
@@ -29,7 +29,7 @@ const SETTLED_POLLS: u32 = 2;
 /// A cluster that is being made as described.
 pub(super) struct ClusterApiRollout<'a> {
     driver: &'a ClusterApiDriver,
-    written: Written<'a>,
+    written: DocumentRef<'a>,
     pub(super) watch: Watch<'a>,
     /// How it was seen before anything is applied.
     first: Option<Observed>,
@@ -42,7 +42,7 @@ pub(super) struct ClusterApiRollout<'a> {
     /// So many polls running all was as asked for, and how many it takes.
     settled: u32,
     enough: u32,
-    /// What is approved: see [`Replacement`](crate::approval::Replacement).
+    /// What is approved: see [`ReplacementTargets`](crate::plan::approval::ReplacementTargets).
     pub(super) approved: String,
     /// Where the cluster is, for what somebody has agreed to.
     pub(super) place: Place,
@@ -64,7 +64,7 @@ pub(super) enum Step {
 impl<'a> ClusterApiRollout<'a> {
     pub(super) fn new(
         driver: &'a ClusterApiDriver,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
         work: Work,
         before: Look,
     ) -> Self {
@@ -103,8 +103,8 @@ fn deleted(name: &str) -> Error {
     Error::new(ErrorKind::StateConflict, message)
 }
 
-impl Backend for ClusterApiRollout<'_> {
-    type Seen = Observed;
+impl Reconciler for ClusterApiRollout<'_> {
+    type Observation = Observed;
     type Step = Step;
 
     async fn observe(&mut self, report: &Reporter) -> Result<Observed, Error> {
@@ -122,21 +122,21 @@ impl Backend for ClusterApiRollout<'_> {
             let mut blockers = work.blockers.clone();
             blockers.retain(|it| !it.is_about_capacity());
             if !blockers.is_empty() {
-                return Err(refused_all(&blockers));
+                return Err(problems_to_error(&blockers));
             }
             self.work = Some(work);
         }
         Ok(seen)
     }
 
-    fn next(&mut self, seen: Observed) -> Result<Next<Step>, Error> {
+    fn plan(&mut self, seen: Observed) -> Result<Next<Step>, Error> {
         let name = self.written.name();
         if !self.stages.is_empty() {
             let Some(cluster) = &seen.cluster else {
                 return Err(deleted(name));
             };
             if cluster.leaving_since_ms().is_some() {
-                return Err(being_deleted(name));
+                return Err(being_deleted_error(name));
             }
             cluster.uid().clone_into(&mut self.uid);
         }
@@ -151,7 +151,7 @@ impl Backend for ClusterApiRollout<'_> {
                 true => Next::Done,
                 false => {
                     let permit = permit()?;
-                    Next::Send(Step::Remove(work.surplus, permit))
+                    Next::Execute(Step::Remove(work.surplus, permit))
                 }
             });
         };
@@ -165,21 +165,25 @@ impl Backend for ClusterApiRollout<'_> {
         }
         let (replacement, nodes) = work.replacement(self.written.document());
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
-            return Err(needed(name, &nodes, Unapproved::Ends.hint()));
+            return Err(approval_needed_error(
+                name,
+                &nodes,
+                ApprovalPolicy::Fail.hint(),
+            ));
         }
         let permit = permit()?;
         let stage = work.stages.swap_remove(at);
         // What was applied and differs again is somebody else's will.
         if self.stages.contains(&stage.objects) {
-            return Err(changed_by_others(name, &work.changes));
+            return Err(concurrent_change_error(name, &work.changes));
         }
         let pools: BTreeSet<&str> = stage.objects.iter().map(pool_of).collect();
         let leaving = work.leaving.iter().filter(|it| pools.contains(&*it.pool));
         let leaving = leaving.map(|it| it.machine.clone()).collect();
-        Ok(Next::Send(Step::Apply(stage, leaving, permit)))
+        Ok(Next::Execute(Step::Apply(stage, leaving, permit)))
     }
 
-    async fn send(&mut self, step: Step, report: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Step, report: &Reporter) -> Result<Requeue, Error> {
         (self.settled, self.enough) = (0, SETTLED_POLLS);
         self.is_broken_off = true;
         match step {
@@ -188,21 +192,23 @@ impl Backend for ClusterApiRollout<'_> {
             }
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
-                report.begin(format!("removing {}", names.join(", "))).await;
+                report
+                    .announce(format!("removing {}", names.join(", ")))
+                    .await;
                 for object in &surplus {
                     self.driver.remove(object, permit).await?;
                 }
             }
         }
         self.is_broken_off = false;
-        Ok(Then::Look)
+        Ok(Requeue::Now)
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
         Some(self.watch.progress())
     }
 
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         self.watch.late()
     }
 }
@@ -216,7 +222,7 @@ impl ClusterApiRollout<'_> {
         let is_begun = !self.stages.is_empty() || replacement.is_approved_by(work.seen.approved());
         self.losses.check(&needed.name, &work.pools_now(document))?;
         let now = is_begun.then(|| work.pools_now(document));
-        self.driver.bounds.permit(&needed, now)
+        self.driver.limits.permit(&needed, now)
     }
 
     async fn apply(
@@ -227,11 +233,11 @@ impl ClusterApiRollout<'_> {
         report: &Reporter,
     ) -> Result<(), Error> {
         let (driver, name) = (self.driver, self.written.name());
-        report.begin(stage.about).await;
+        report.announce(stage.about).await;
         let asked = Resource::cluster(name, None).in_namespace(&driver.namespace);
         let is_there = !self.uid.is_empty();
         if !is_there {
-            report.asked(&asked);
+            report.record_pending(&asked);
         }
         for machine in leaving {
             driver.remove_first(machine).await?;
@@ -256,12 +262,12 @@ impl ClusterApiRollout<'_> {
         uid.clone_into(&mut self.uid);
         self.is_about_control_plane = stage.is_about_control_plane;
         self.stages.push(stage.objects);
-        report.goes_on(format!(
+        report.set_resume_hint(format!(
             "Cluster API goes on by itself: `apply` again waits for {name}"
         ));
         if !is_there && !self.uid.is_empty() {
             let cluster = Resource::cluster(name, Some(self.uid.clone()));
-            report.exists(cluster.in_namespace(&driver.namespace));
+            report.record_created(cluster.in_namespace(&driver.namespace));
         }
         Ok(())
     }

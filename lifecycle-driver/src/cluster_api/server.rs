@@ -16,7 +16,7 @@ use super::object::Object;
 use crate::agreement::Permit;
 use crate::operation::Reporter;
 use crate::tolerated::if_found;
-use crate::until::repeat_for;
+use crate::until::retry_up_to;
 
 /// A controller that restarts, or moves to another node, is waited for so many pauses.
 const WEBHOOK_PAUSES: u32 = 30;
@@ -35,7 +35,9 @@ impl ClusterApiDriver {
         name: &str,
     ) -> Result<(Option<Object>, Option<Millis>), Error> {
         let path = format!("{}/{name}", kind.path(&self.namespace));
-        let call = self.api.call("kubernetes.get", Method::GET, &path, None)?;
+        let call = self
+            .api
+            .build_call("kubernetes.get", Method::GET, &path, None)?;
         let Some(answer) = if_found(self.api.execute(&call).await)? else {
             return Ok((None, None));
         };
@@ -86,7 +88,9 @@ impl ClusterApiDriver {
             "{path}/{}?fieldManager={MANAGER}&fieldValidation=Strict{trial}",
             object.name()
         );
-        let call = self.api.apply("kubernetes.apply", &path, &object.0)?;
+        let call = self
+            .api
+            .build_apply_call("kubernetes.apply", &path, &object.0)?;
         let answer = self.api.json(&call).await;
         answer.map_err(|error| about(&error, object))
     }
@@ -100,7 +104,7 @@ impl ClusterApiDriver {
     ) -> Result<Object, Error> {
         let away = |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_away);
         let put = || self.put(object, permit);
-        repeat_for(WEBHOOK_PAUSES, &self.clock, &self.watch, report, away, put).await
+        retry_up_to(WEBHOOK_PAUSES, &self.clock, &self.watch, report, away, put).await
     }
 
     /// Has a machine go before the others when there are to be fewer.
@@ -203,7 +207,9 @@ impl ClusterApiDriver {
         let namespace =
             json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
         let path = format!("{path}?fieldManager={MANAGER}");
-        let call = self.api.apply("kubernetes.apply", &path, &namespace)?;
+        let call = self
+            .api
+            .build_apply_call("kubernetes.apply", &path, &namespace)?;
         self.api.execute(&call).await?;
         Ok(true)
     }

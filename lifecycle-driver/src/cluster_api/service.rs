@@ -38,7 +38,7 @@ impl Observed {
         let pools = self.deployments.iter().map(|pool| {
             let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
             let limit = limit.filter(|seconds| *seconds > 0);
-            let limit = limit.unwrap_or(ManagedWorkers::DRAIN_DEADLINE_S);
+            let limit = limit.unwrap_or(ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S);
             (pool_of(pool).to_owned(), limit)
         });
         let pools: BTreeMap<String, u32> = pools.collect();
@@ -59,12 +59,12 @@ impl Observed {
             let is_paused = of_maas.annotation(PAUSED).is_some() && !is_held;
             let labels = machine.labels();
             let rules = rules.iter();
-            let rules = rules.filter(|rule| rule.concerns_machine(&labels, &of_cluster));
+            let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &of_cluster));
             workers.push(ManagedWorker {
                 system_id: system_id.to_owned(),
                 pool: pool.to_owned(),
                 is_stranded: is_leaving,
-                left_out: is_paused
+                skip_reason: is_paused
                     .then(|| format!("somebody has set {PAUSED} on its MaasMachine")),
                 drain_rules: rules.cloned().collect(),
             });
@@ -72,7 +72,7 @@ impl Observed {
         ManagedWorkers {
             pools,
             workers,
-            busy: self.why_busy(),
+            busy_reason: self.why_busy(),
             ..ManagedWorkers::default()
         }
     }
@@ -194,22 +194,27 @@ impl ClusterManager for ClusterApiDriver {
         let (seen, _) = self.existing(cluster).await?;
         let (rules, unread_rules) = self.drain_rules().await?;
         Ok(ManagedWorkers {
-            unread_rules,
-            given_up_s: self.given_up_s(cluster).await?,
+            drain_rules_error: unread_rules,
+            remediation_timeout_s: self.given_up_s(cluster).await?,
             ..seen.kept_workers(&rules)
         })
     }
 
-    async fn replace(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
+    async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
         let seen = self.observe(cluster).await?;
         let Some((machine, _)) = seen.objects_of(system_id) else {
             return Ok(());
         };
-        let permit = self.bounds.permit_asked(cluster)?;
+        let permit = self.limits.permit_requested_replacement(cluster)?;
         self.remove(machine, permit).await
     }
 
-    async fn hold(&self, cluster: &str, system_id: &str, run: Option<&str>) -> Result<(), Error> {
+    async fn set_remediation_hold(
+        &self,
+        cluster: &str,
+        system_id: &str,
+        run: Option<&str>,
+    ) -> Result<(), Error> {
         let seen = self.observe(cluster).await?;
         let Some((machine, of_maas)) = seen.objects_of(system_id) else {
             return Ok(());
@@ -236,7 +241,7 @@ mod tests {
         let seen = snapshot!("created");
         let kept = seen.kept_workers(&[]);
         assert_eq!(
-            (kept.workers.len(), &kept.busy),
+            (kept.workers.len(), &kept.busy_reason),
             (seen.machines.len() - 1, &None)
         );
         assert!(
@@ -244,7 +249,7 @@ mod tests {
                 .iter()
                 .all(|it| kept.pools.contains_key(&it.pool))
         );
-        let busy = snapshot!("rolling").kept_workers(&[]).busy;
+        let busy = snapshot!("rolling").kept_workers(&[]).busy_reason;
         assert!(busy.unwrap().contains("is being replaced"));
     }
 
@@ -261,7 +266,7 @@ mod tests {
         annotate(&mut seen.maas_machines[place.unwrap()], PAUSED, "");
         let left_out = |seen: &super::Observed| {
             let workers = seen.kept_workers(&[]).workers;
-            workers.iter().filter(|it| it.left_out.is_some()).count()
+            workers.iter().filter(|it| it.skip_reason.is_some()).count()
         };
         assert_eq!(left_out(&seen), 1);
         annotate(

@@ -20,7 +20,10 @@ impl ClusterApiDriver {
     pub(super) async fn tidy(&self, cluster: &str, started_ms: Millis, applied: &BTreeSet<String>) {
         if let Ok(unused) = self.unused_templates(cluster, started_ms, applied).await {
             for template in unused {
-                drop(self.remove(&template, self.bounds.permit_unused()).await);
+                drop(
+                    self.remove(&template, self.limits.permit_unused_templates())
+                        .await,
+                );
             }
         }
     }

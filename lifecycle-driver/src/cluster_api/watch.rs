@@ -11,12 +11,14 @@ use super::kinds::{CLUSTER, CONTROL_PLANE, MAAS_MACHINE, MACHINE, MACHINE_DEPLOY
 use super::observed::Observed;
 use super::waits::Wait;
 use crate::Resource;
-use crate::facts::maas::{is_being_released, is_free, is_in_use, machines_by, status};
-use crate::late::late;
+use crate::facts::maas::{
+    is_being_released, is_free, is_in_use, list_machines_by, to_engine_status,
+};
+use crate::late::cluster_timeout_error;
 use crate::look::{Look, MachineSeen};
 use crate::machine_failures::MachineFailures;
 use crate::operation::Reporter;
-use crate::taken_machines::TakenMachines;
+use crate::taken_machines::AllocationTracker;
 
 /// A reason for waiting is told again when it has become so much older, and at least this old.
 const TOLD_AGAIN_MS: Millis = 10 * 60_000;
@@ -52,15 +54,15 @@ impl ClusterApiDriver {
         let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
         let pools: BTreeMap<String, String> = earlier.chain(taken.clone()).collect();
         let ids: Vec<String> = pools.keys().cloned().collect();
-        let machines = machines_by(MachineFilter::system_id, &ids, &self.maas).await?;
+        let machines = list_machines_by(MachineFilter::system_id, &ids, &self.maas).await?;
         let machines = machines.into_iter().map(|machine| {
-            let status = status(machine.status);
+            let status = to_engine_status(machine.status);
             let is_taken = taken.contains_key(&machine.system_id);
             // What the provider has let go of and somebody uses is used by somebody else.
             let back =
                 !is_taken && !is_being_released(status) && (is_free(status) || is_in_use(status));
             let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
-            MachineSeen::of(machine, pool, back, (before, at_ms))
+            MachineSeen::from_summary(machine, pool, back, (before, at_ms))
         });
         let machines = machines.collect();
         Ok(Look {
@@ -115,7 +117,7 @@ pub(super) struct Watch<'a> {
     /// What it waits for, in words.
     waiting: Option<Wait>,
     hopeless: u32,
-    taken: TakenMachines,
+    taken: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
     /// The version of Kubernetes that nodes are to have.
@@ -132,7 +134,7 @@ impl<'a> Watch<'a> {
             seen: Observed::default(),
             waiting: None,
             hopeless: 0,
-            taken: TakenMachines::since(&last),
+            taken: AllocationTracker::new(&last),
             started_ms: driver.now_ms(),
             failures: MachineFailures::new(&driver.maas, may_come_again),
             version: String::new(),
@@ -147,9 +149,9 @@ impl<'a> Watch<'a> {
     pub(super) async fn poll(&mut self, report: &Reporter) -> Result<Observed, Error> {
         let seen = self.driver.observe(self.name).await?;
         let look = self.driver.look(&seen, &self.last).await?;
-        let changes = self.failures.explain(&self.last, &look).await;
-        changes.into_iter().for_each(|change| report.tell(change));
-        self.taken.note(&look, machine, report);
+        let changes = self.failures.explain_changes(&self.last, &look).await;
+        changes.into_iter().for_each(|change| report.emit(change));
+        self.taken.record(&look, machine, report);
         self.last = look;
         self.seen.clone_from(&seen);
         let waits = seen.waits();
@@ -175,13 +177,13 @@ impl<'a> Watch<'a> {
         let passed_ms = self.driver.now_ms().saturating_sub(self.started_ms);
         let (_, done, total) = self.progress();
         let how_far = format!("{done} of {total} are as they should be");
-        let mut why = self.failures.because();
+        let mut why = self.failures.summary();
         let mut hint = "Cluster API goes on by itself: repeat the call to wait for it";
         if let Some(wait) = &self.waiting {
             why = format!("{why}; {} waits: {}", wait.subject, wait.reason);
             hint = &wait.help;
         }
-        late(self.name, passed_ms, &how_far, &self.last, &why).with_hint(hint)
+        cluster_timeout_error(self.name, passed_ms, &how_far, &self.last, &why).with_hint(hint)
     }
 
     /// How far a creation or a change is.

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::object::Object;
 use crate::Change;
-use crate::differing::{differing, unescaped};
+use crate::differing::{diff_fields, unescape_pointer};
 
 /// Addons may hold secrets.
 const UNSHOWN: &str = "/addons";
@@ -34,13 +34,13 @@ fn parts(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
 }
 
 fn fields(now: &Value, wanted: &Value) -> Vec<String> {
-    let fields = differing(now, wanted).into_iter();
+    let fields = diff_fields(now, wanted).into_iter();
     let said = fields.map(|field| {
         let name = field.path.trim_start_matches('/');
-        let name = unescaped(name.strip_prefix("machines/").unwrap_or(name));
+        let name = unescape_pointer(name.strip_prefix("machines/").unwrap_or(name));
         match field.path.starts_with(UNSHOWN) {
             true => "addons".to_owned(),
-            false => format!("{name} {}", field.change()),
+            false => format!("{name} {}", field.describe_change()),
         }
     });
     let mut said: Vec<String> = said.collect();

@@ -23,12 +23,12 @@ use super::server::{CLUSTER_NAME, MANAGER};
 use super::stages::{Work, stages};
 use super::upgrade;
 use super::words::in_words;
-use crate::facts::maas::images;
+use crate::facts::maas::list_images;
 use crate::look::count;
 use crate::manifests::{check, with_addons};
 use crate::operation::Reporter;
-use crate::problem::refused_all;
-use crate::{Change, CheckName, Preflight, Problem, Written};
+use crate::problem::problems_to_error;
+use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
 
 /// The objects of a document, marked with their cluster. What means the same as in one of the `earlier` ones stays as it is there.
 fn objects_of(
@@ -61,28 +61,28 @@ impl ClusterApiDriver {
     /// A management cluster or a MAAS that cannot be asked, and [`Refused`](ErrorKind::Refused) with all that is wrong in the document.
     pub(super) async fn work(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         report: Option<&Reporter>,
     ) -> Result<Work, Error> {
-        let (document, positions) = written.owned();
+        let (document, positions) = written.into_owned();
         // Whoever has read the document from a file has read its addons, too.
         let document = with_addons(&document, "")?;
         let name = &document.name;
         let refused = |refused: Refused| {
             let problems = refused.findings.into_iter().map(Problem::from);
-            refused_all(&located(problems.collect(), &positions))
+            problems_to_error(&located(problems.collect(), &positions))
         };
         let (_, mut warnings) = objects_of(&document, &self.namespace, &[]).map_err(refused)?;
         self.check_kinds().await?;
         let (seen, preflight, images) = tokio::join!(
             self.observe(name),
             check(&self.maas, &document, &positions),
-            images(&self.maas),
+            list_images(&self.maas),
         );
         let (seen, images) = (seen?, images?);
         let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
         if seen.state() == "Deleting" {
-            return Err(crate::delete::being_deleted(name));
+            return Err(crate::delete::being_deleted_error(name));
         }
         let earlier = self.in_use(&seen).await?;
         let (objects, _) = objects_of(&document, &self.namespace, &earlier).map_err(refused)?;
@@ -238,7 +238,7 @@ impl ClusterApiDriver {
                             | ErrorKind::ServerError
                     ) =>
                 {
-                    work.blockers.push(Problem::of_error(&error));
+                    work.blockers.push(Problem::from_error(&error));
                     continue;
                 }
                 Err(error) => return Err(error),

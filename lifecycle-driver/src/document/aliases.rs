@@ -4,11 +4,11 @@ use std::collections::HashMap;
 
 use saphyr_parser::{Event, Parser};
 
-use super::fault::{Fault, Limits, fault, position};
+use super::fault::{Limits, SyntaxError, marker_position, syntax_error};
 
 /// What a value would take once its aliases are written out.
 #[derive(Clone, Copy)]
-struct Size {
+struct ExpandedSize {
     values: usize,
     depth: usize,
 }
@@ -17,17 +17,20 @@ struct Size {
 ///
 /// # Errors
 /// If aliases copy more than the limits allow, at the alias that is too much. What is no YAML is left to the reader.
-pub(super) fn copied(text: &str, limits: Limits) -> Result<HashMap<usize, usize>, Fault> {
-    let mut sizes: HashMap<usize, Size> = HashMap::new();
+pub(super) fn count_alias_copies(
+    text: &str,
+    limits: Limits,
+) -> Result<HashMap<usize, usize>, SyntaxError> {
+    let mut sizes: HashMap<usize, ExpandedSize> = HashMap::new();
     let mut copied = HashMap::new();
-    let mut open: Vec<(usize, Size)> = Vec::new();
+    let mut open: Vec<(usize, ExpandedSize)> = Vec::new();
     let mut sum = 0_usize;
     for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
         let (anchor, size) = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
                 open.push((
                     anchor,
-                    Size {
+                    ExpandedSize {
                         values: 1,
                         depth: 1,
                     },
@@ -40,7 +43,7 @@ pub(super) fn copied(text: &str, limits: Limits) -> Result<HashMap<usize, usize>
             },
             Event::Scalar(text, _, anchor, _) => {
                 let values = 1 + text.len() / 256;
-                (anchor, Size { values, depth: 0 })
+                (anchor, ExpandedSize { values, depth: 0 })
             }
             Event::Alias(anchor) => {
                 // One that refers to what contains it has no size yet; the reader refuses it.
@@ -48,11 +51,11 @@ pub(super) fn copied(text: &str, limits: Limits) -> Result<HashMap<usize, usize>
                     continue;
                 };
                 sum = sum.saturating_add(size.values);
-                let at = Some(position(&span.start));
-                if sum > limits.copies {
-                    let message = format!("aliases copy more than {} values", limits.copies);
+                let at = Some(marker_position(&span.start));
+                if sum > limits.alias_copies {
+                    let message = format!("aliases copy more than {} values", limits.alias_copies);
                     let hint = "refer to fewer or smaller groups, or write out what is meant";
-                    return Err(fault(at, message, hint));
+                    return Err(syntax_error(at, message, hint));
                 }
                 if open.len() + size.depth > limits.depth {
                     return Err(limits.too_deep(at));

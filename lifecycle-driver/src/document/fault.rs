@@ -13,21 +13,21 @@ pub(super) struct Limits {
     /// With what aliases copy.
     pub(super) values: usize,
     /// What aliases may copy.
-    pub(super) copies: usize,
-    pub(super) texts: usize,
+    pub(super) alias_copies: usize,
+    pub(super) documents: usize,
     /// What to do with a text that is too long.
     pub(super) hint: &'static str,
 }
 
 impl Limits {
-    pub(super) fn too_many_documents(&self, at: Option<Position>) -> Fault {
-        match self.texts {
-            1 => fault(
+    pub(super) fn too_many_documents(&self, at: Option<Position>) -> SyntaxError {
+        match self.documents {
+            1 => syntax_error(
                 at,
                 "the text holds more than one document",
                 "keep one document per file",
             ),
-            limit => fault(
+            limit => syntax_error(
                 at,
                 format!("the text exceeds the limit of {limit} documents"),
                 self.hint,
@@ -35,33 +35,33 @@ impl Limits {
         }
     }
 
-    pub(super) fn too_deep(&self, at: Option<Position>) -> Fault {
+    pub(super) fn too_deep(&self, at: Option<Position>) -> SyntaxError {
         let message = format!("values are nested more than {} deep", self.depth);
-        fault(at, message, "look for brackets that are not closed")
+        syntax_error(at, message, "look for brackets that are not closed")
     }
 }
 
-pub(super) type Fault = Located<Finding>;
+pub(super) type SyntaxError = Located<Finding>;
 
-pub(super) fn fault(
+pub(super) fn syntax_error(
     position: Option<Position>,
     message: impl Into<String>,
     hint: impl Into<String>,
-) -> Fault {
+) -> SyntaxError {
     Located {
         position,
         item: Finding::new(Code::Syntax, "", message).hint(hint),
     }
 }
 
-pub(super) fn number(n: usize) -> u32 {
+pub(super) fn saturating_u32(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
 }
 
-pub(super) fn position(marker: &Marker) -> Position {
+pub(super) fn marker_position(marker: &Marker) -> Position {
     // The parser counts columns from 0.
     Position {
-        line: number(marker.line()).max(1),
-        column: number(marker.col()).saturating_add(1),
+        line: saturating_u32(marker.line()).max(1),
+        column: saturating_u32(marker.col()).saturating_add(1),
     }
 }

@@ -8,7 +8,7 @@ use lifecycle_core::spec::tree::Positions;
 use sdk_transport::Error;
 
 use super::{read_checked_cluster, read_file};
-use crate::{Problem, Written};
+use crate::{DocumentRef, Problem};
 
 /// A cluster document that was read from a file. Errors refer to the lines of the file, even after you edit the fields.
 ///
@@ -72,7 +72,7 @@ impl DerefMut for ClusterFile {
     }
 }
 
-impl<'a> From<&'a ClusterFile> for Written<'a> {
+impl<'a> From<&'a ClusterFile> for DocumentRef<'a> {
     fn from(file: &'a ClusterFile) -> Self {
         (&file.document, &file.positions).into()
     }

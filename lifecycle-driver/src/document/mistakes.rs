@@ -7,7 +7,7 @@ use lifecycle_core::spec::tree::Position;
 use lifecycle_core::{Code, Finding};
 
 /// Characters that look like a space and are none.
-const ODD_SPACES: [char; 7] = [
+const SPACE_LOOKALIKES: [char; 7] = [
     '\u{a0}', '\u{2007}', '\u{202f}', '\u{3000}', '\u{200b}', '\u{2060}', '\u{feff}',
 ];
 
@@ -15,7 +15,7 @@ const ODD_SPACES: [char; 7] = [
 type Line<'t> = (usize, &'t str);
 
 /// The text without the ``` lines of a Markdown block that it was copied from. Lines keep their numbers.
-pub(super) fn without_fence(text: &str) -> Cow<'_, str> {
+pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
     let is_fence = |line: &&str| line.trim_start().starts_with("```");
     let first = text.lines().find(|line| !line.trim().is_empty());
     if first.filter(is_fence).is_none() {
@@ -28,48 +28,54 @@ pub(super) fn without_fence(text: &str) -> Cow<'_, str> {
 }
 
 /// A usual mistake, looked for on one line.
-type Mistake = fn(Line<'_>) -> Option<Found>;
+type Detector = fn(Line<'_>) -> Option<Cause>;
 
 /// The fault of a value, with its cause.
-pub(super) fn in_value(text: &str, fault: Located<Finding>) -> Located<Finding> {
-    let (line, own) = (line_of(&fault), text.lines().enumerate());
+pub(super) fn explain_value_error(text: &str, fault: Located<Finding>) -> Located<Finding> {
+    let (line, own) = (line_index(&fault), text.lines().enumerate());
     let own = own.skip(line).take(1);
     let found = own
         .into_iter()
-        .find_map(|line| template(line).or_else(|| odd_space(line)));
-    caused(fault, found)
+        .find_map(|line| detect_unrendered_template(line).or_else(|| detect_space_lookalike(line)));
+    with_cause(fault, found)
 }
 
 /// The fault that the parser found, with its cause and the line where that is.
-pub(super) fn in_syntax(text: &str, fault: Located<Finding>) -> Located<Finding> {
-    const MISTAKES: [Mistake; 5] = [tab, template, odd_space, missing_space, missing_colon];
-    let line = line_of(&fault);
+pub(super) fn explain_syntax_error(text: &str, fault: Located<Finding>) -> Located<Finding> {
+    const DETECTORS: [Detector; 5] = [
+        detect_tab_indent,
+        detect_unrendered_template,
+        detect_space_lookalike,
+        detect_missing_space,
+        detect_missing_colon,
+    ];
+    let line = line_index(&fault);
     let lines: Vec<Line<'_>> = text.lines().enumerate().collect();
     // The parser notices many mistakes only on a line after, and a tab on the line before.
-    let after = lines.get(line + 1).copied().and_then(tab);
+    let after = lines.get(line + 1).copied().and_then(detect_tab_indent);
     let near = lines
         .iter()
         .take(line + 1)
         .rev()
-        .filter(|(_, line)| is_content(line));
+        .filter(|(_, line)| has_content(line));
     let near: Vec<Line<'_>> = near.take(3).copied().collect();
     let found = after
         .or_else(|| {
-            MISTAKES
+            DETECTORS
                 .iter()
                 .find_map(|mistake| near.iter().copied().find_map(mistake))
         })
-        .or_else(|| indentation(&lines, line));
-    caused(fault, found)
+        .or_else(|| detect_bad_indentation(&lines, line));
+    with_cause(fault, found)
 }
 
 /// The line of a fault, from 0.
-fn line_of(fault: &Located<Finding>) -> usize {
+fn line_index(fault: &Located<Finding>) -> usize {
     let line = fault.position.map_or(1, |position| position.line);
     usize::try_from(line).unwrap_or_default().saturating_sub(1)
 }
 
-fn caused(fault: Located<Finding>, found: Option<Found>) -> Located<Finding> {
+fn with_cause(fault: Located<Finding>, found: Option<Cause>) -> Located<Finding> {
     let Some((line, column, message, hint)) = found else {
         return fault;
     };
@@ -84,24 +90,24 @@ fn caused(fault: Located<Finding>, found: Option<Found>) -> Located<Finding> {
 }
 
 /// Line and column from 0, what is wrong, what to do.
-type Found = (usize, usize, String, String);
+type Cause = (usize, usize, String, String);
 
 /// Whether a value begins or ends with a character that looks like a space.
-pub(super) fn has_odd_end(text: &str) -> bool {
-    text.starts_with(ODD_SPACES) || text.ends_with(ODD_SPACES)
+pub(super) fn has_space_lookalike_at_edge(text: &str) -> bool {
+    text.starts_with(SPACE_LOOKALIKES) || text.ends_with(SPACE_LOOKALIKES)
 }
 
-fn is_content(line: &str) -> bool {
+fn has_content(line: &str) -> bool {
     let line = line.trim_start();
     !line.is_empty() && !line.starts_with('#')
 }
 
-fn indent(line: &str) -> usize {
+fn indent_width(line: &str) -> usize {
     line.len() - line.trim_start_matches(' ').len()
 }
 
-fn tab((index, line): Line<'_>) -> Option<Found> {
-    let indent = indent(line);
+fn detect_tab_indent((index, line): Line<'_>) -> Option<Cause> {
+    let indent = indent_width(line);
     line[indent..].starts_with('\t').then(|| {
         let message = "a tab where the line is indented".to_owned();
         let hint = "indent with spaces: YAML does not take tabs".to_owned();
@@ -109,18 +115,18 @@ fn tab((index, line): Line<'_>) -> Option<Found> {
     })
 }
 
-fn template((index, line): Line<'_>) -> Option<Found> {
+fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
     let start = line.find("{{").or_else(|| line.find("{%"))?;
     let message = "a template was not filled in".to_owned();
     let hint = "put the value where the braces are".to_owned();
     Some((index, line[..start].chars().count(), message, hint))
 }
 
-fn odd_space((index, line): Line<'_>) -> Option<Found> {
+fn detect_space_lookalike((index, line): Line<'_>) -> Option<Cause> {
     let (column, found) = line
         .chars()
         .enumerate()
-        .find(|(_, letter)| ODD_SPACES.contains(letter))?;
+        .find(|(_, letter)| SPACE_LOOKALIKES.contains(letter))?;
     let name = if found == '\u{a0}' {
         "a no-break space"
     } else {
@@ -133,7 +139,7 @@ fn odd_space((index, line): Line<'_>) -> Option<Found> {
 }
 
 /// A group's name without its colon, on the line before the group.
-fn missing_colon((index, line): Line<'_>) -> Option<Found> {
+fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     let name = line.trim();
     let is_name = |letter: char| letter.is_ascii_lowercase() || letter == '_';
     name.chars().all(is_name).then(|| {
@@ -148,7 +154,7 @@ fn missing_colon((index, line): Line<'_>) -> Option<Found> {
 }
 
 /// `size:3` is one word to YAML, and so is `-name`.
-fn missing_space((index, line): Line<'_>) -> Option<Found> {
+fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
     let content = line.trim_start().trim_start_matches("- ");
     if let Some(rest) = content.strip_prefix('-')
         && rest.starts_with(|letter: char| letter.is_ascii_alphabetic())
@@ -172,22 +178,22 @@ fn missing_space((index, line): Line<'_>) -> Option<Found> {
 }
 
 /// A line that begins where no line above it does.
-fn indentation(lines: &[Line<'_>], last: usize) -> Option<Found> {
+fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
     let (index, line) = lines
         .get(last)
         .copied()
-        .filter(|(_, line)| is_content(line))?;
-    let own = indent(line);
+        .filter(|(_, line)| has_content(line))?;
+    let own = indent_width(line);
     let mut open = Vec::new();
     for (_, above) in lines[..last]
         .iter()
         .rev()
-        .filter(|(_, line)| is_content(line))
+        .filter(|(_, line)| has_content(line))
     {
-        let mut columns = vec![indent(above)];
+        let mut columns = vec![indent_width(above)];
         // What stands behind the dash of a list begins there.
         if above.trim_start().starts_with("- ") {
-            columns.insert(0, indent(above) + 2);
+            columns.insert(0, indent_width(above) + 2);
         }
         for column in columns {
             if open.last().is_none_or(|last| column < *last) {

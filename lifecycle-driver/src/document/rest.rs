@@ -14,7 +14,7 @@ use super::yaml;
 
 /// Values for what must be there: so small that they cause no shortage, no ranges, since those must not touch others, and no hosts but the one that
 /// is reached without any proxy.
-const STAND_INS: &str = "
+const PLACEHOLDERS: &str = "
 schema_version: 1
 name: stand-in
 cluster_profile: {name: stand-in}
@@ -36,27 +36,27 @@ machines: *machines
 ";
 
 /// Each round mends at least one value, and what is left out can only uncover what must be there.
-const ROUNDS: usize = 16;
+const MAX_ROUNDS: usize = 16;
 
-type Faults = Vec<Located<Finding>>;
+type ReadErrors = Vec<Located<Finding>>;
 
 /// What `check` says about the readable part of `root`, which `read` refused with `faults`.
-pub(super) fn findings<D>(
+pub(super) fn check_readable_part<D>(
     root: &Node,
-    faults: &Faults,
-    read: impl Fn(&Node) -> Result<D, Faults>,
+    faults: &ReadErrors,
+    read: impl Fn(&Node) -> Result<D, ReadErrors>,
     check: impl Fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let Ok(stand_ins) = yaml::read(STAND_INS) else {
+    let Ok(stand_ins) = yaml::read(PLACEHOLDERS) else {
         return Vec::new();
     };
     let mut root = root.clone();
     let mut mended = BTreeSet::new();
     let mut open = faults.clone();
-    for _ in 0..ROUNDS {
+    for _ in 0..MAX_ROUNDS {
         for Located { item, .. } in &open {
             let path: Vec<String> = item.path.split('/').skip(1).map(unescaped).collect();
-            mend(&mut root, &path, item.code, &stand_ins);
+            patch_invalid_value(&mut root, &path, item.code, &stand_ins);
             // A name that is not known stands for nothing.
             if item.code != Code::UnknownField {
                 mended.insert(item.path.clone());
@@ -65,7 +65,9 @@ pub(super) fn findings<D>(
         match read(&root) {
             Ok(document) => {
                 let mut findings = check(&document);
-                findings.retain(|finding| !mended.iter().any(|path| touches(path, &finding.path)));
+                findings.retain(|finding| {
+                    !mended.iter().any(|path| paths_overlap(path, &finding.path))
+                });
                 return findings;
             }
             Err(more) => open = more,
@@ -75,7 +77,7 @@ pub(super) fn findings<D>(
 }
 
 /// Whether one of the two places lies within the other.
-fn touches(a: &str, b: &str) -> bool {
+fn paths_overlap(a: &str, b: &str) -> bool {
     let within = |inner: &str, outer: &str| {
         inner
             .strip_prefix(outer)
@@ -88,20 +90,20 @@ fn unescaped(token: &str) -> String {
     token.replace("~1", "/").replace("~0", "~")
 }
 
-fn mend(root: &mut Node, path: &[String], code: Code, stand_ins: &Node) {
+fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, stand_ins: &Node) {
     if matches!(code, Code::UnknownField | Code::DuplicateField) {
-        remove(root, path);
-    } else if let Some(stand_in) = stand_in(stand_ins, path) {
-        put(root, path, stand_in);
+        remove_entry(root, path);
+    } else if let Some(stand_in) = find_placeholder(stand_ins, path) {
+        insert_placeholder(root, path, stand_in);
     } else if code == Code::Required {
         // What lacks something that nothing stands in for goes as a whole.
-        remove(root, &path[..path.len().saturating_sub(1)]);
+        remove_entry(root, &path[..path.len().saturating_sub(1)]);
     } else {
-        remove(root, path);
+        remove_entry(root, path);
     }
 }
 
-fn stand_in<'n>(stand_ins: &'n Node, path: &[String]) -> Option<&'n Node> {
+fn find_placeholder<'n>(stand_ins: &'n Node, path: &[String]) -> Option<&'n Node> {
     path.iter()
         .try_fold(stand_ins, |node, token| match &node.value {
             Value::Map(entries) => entries
@@ -114,18 +116,18 @@ fn stand_in<'n>(stand_ins: &'n Node, path: &[String]) -> Option<&'n Node> {
 }
 
 /// Whether the entry is the one that a path calls so: the old word for the control plane is read as the new one.
-fn is_named(entry: &Entry, token: &str) -> bool {
+fn matches_token(entry: &Entry, token: &str) -> bool {
     entry.key == token
         || without_value(&entry.key) == token
         || (entry.key == "master" && token == "control_plane")
 }
 
 /// What a path's token leads to: of two entries of one name the last.
-fn within<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
+fn child_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
     match &mut node.value {
         Value::Map(entries) => entries
             .iter_mut()
-            .rfind(|entry| is_named(entry, token))
+            .rfind(|entry| matches_token(entry, token))
             .map(|entry| &mut entry.value),
         Value::List(items) => items.get_mut(token.parse::<usize>().ok()?),
         _ => None,
@@ -133,17 +135,19 @@ fn within<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
 }
 
 /// Takes out the innermost entry that the path leads through; the elements of a list go all at once, so that no other one moves.
-fn remove(root: &mut Node, path: &[String]) {
+fn remove_entry(root: &mut Node, path: &[String]) {
     for length in (1..=path.len()).rev() {
         let (Some((token, parents)), mut node) = (path[..length].split_last(), Some(&mut *root))
         else {
             return;
         };
         for parent in parents {
-            node = node.and_then(|node| within(node, parent));
+            node = node.and_then(|node| child_mut(node, parent));
         }
         if let Some(Value::Map(entries)) = node.map(|node| &mut node.value)
-            && let Some(index) = entries.iter().rposition(|entry| is_named(entry, token))
+            && let Some(index) = entries
+                .iter()
+                .rposition(|entry| matches_token(entry, token))
         {
             entries.remove(index);
             return;
@@ -151,17 +155,17 @@ fn remove(root: &mut Node, path: &[String]) {
     }
 }
 
-fn put(root: &mut Node, path: &[String], stand_in: &Node) {
+fn insert_placeholder(root: &mut Node, path: &[String], stand_in: &Node) {
     let Some((token, parents)) = path.split_last() else {
         *root = stand_in.clone();
         return;
     };
     let mut node = Some(root);
     for parent in parents {
-        node = node.and_then(|node| within(node, parent));
+        node = node.and_then(|node| child_mut(node, parent));
     }
     let Some(node) = node else { return };
-    if let Some(present) = within(node, token) {
+    if let Some(present) = child_mut(node, token) {
         present.value = stand_in.value.clone();
     } else if let Value::Map(entries) = &mut node.value {
         entries.push(Entry {

@@ -10,37 +10,37 @@ use saphyr::Scalar;
 use saphyr_parser::{Event, Parser, ScalarStyle};
 use sdk_transport::file::size_text;
 
-use super::fault::{Fault, Limits, fault, position};
+use super::fault::{Limits, SyntaxError, marker_position, syntax_error};
 use super::{aliases, mistakes};
 
 /// A document of a cluster, a gateway or pools, which a person wrote.
-const DOCUMENT: Limits = Limits {
+const DOCUMENT_LIMITS: Limits = Limits {
     bytes: 1 << 20,
     depth: 32,
     values: 20_000,
-    copies: 20_000,
-    texts: 1,
+    alias_copies: 20_000,
+    documents: 1,
     hint: "this is no document of a cluster, a gateway or pools: check the name of the file",
 };
 
 /// Objects of Kubernetes: definitions of kinds among them are long and deep.
-const OBJECTS: Limits = Limits {
+const MANIFEST_LIMITS: Limits = Limits {
     bytes: 32 << 20,
     depth: 100,
     values: 2_000_000,
-    copies: 200_000,
-    texts: 10_000,
+    alias_copies: 200_000,
+    documents: 10_000,
     hint: "divide it into several files",
 };
 
 /// What programs write into one file, such as a kubeconfig.
-const FILE: Limits = Limits {
-    texts: 1,
-    ..OBJECTS
+const GENERATED_FILE_LIMITS: Limits = Limits {
+    documents: 1,
+    ..MANIFEST_LIMITS
 };
 
 /// A list or group that has begun and not yet ended.
-struct Open {
+struct OpenCollection {
     position: Position,
     anchor: usize,
     content: Content,
@@ -54,30 +54,30 @@ enum Content {
     },
 }
 
-struct Builder {
+struct TreeBuilder {
     limits: Limits,
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     /// The values that aliases refer to.
     anchors: HashMap<usize, Node>,
     /// How many values an alias of each of these copies; counted as soon as there is an anchor.
-    copied: Option<HashMap<usize, usize>>,
+    alias_copies: Option<HashMap<usize, usize>>,
     values: usize,
     roots: Vec<Node>,
 }
 
 /// Reads the one document of a cluster, a gateway or pools that `text` holds.
-pub(super) fn read_document(text: &str) -> Result<Node, Fault> {
-    read_one(text, DOCUMENT, "examples/cluster.yaml shows one")
+pub(super) fn read_document(text: &str) -> Result<Node, SyntaxError> {
+    read_one(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
 }
 
 /// Reads the one document that `text` holds, whatever it is about.
-pub(super) fn read(text: &str) -> Result<Node, Fault> {
-    read_one(text, FILE, "")
+pub(super) fn read(text: &str) -> Result<Node, SyntaxError> {
+    read_one(text, GENERATED_FILE_LIMITS, "")
 }
 
-fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, Fault> {
-    read_within(text, limits)?.pop().ok_or_else(|| {
-        fault(
+fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, SyntaxError> {
+    read_with_limits(text, limits)?.pop().ok_or_else(|| {
+        syntax_error(
             Some(Position { line: 1, column: 1 }),
             "the document is empty",
             hint_if_empty,
@@ -86,13 +86,13 @@ fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, Fau
 }
 
 /// Reads all objects that `text` holds, with `---` between them.
-pub(super) fn read_all(text: &str) -> Result<Vec<Node>, Fault> {
-    read_within(text, OBJECTS)
+pub(super) fn read_all(text: &str) -> Result<Vec<Node>, SyntaxError> {
+    read_with_limits(text, MANIFEST_LIMITS)
 }
 
-fn read_within(text: &str, limits: Limits) -> Result<Vec<Node>, Fault> {
+fn read_with_limits(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError> {
     if text.len() > limits.bytes {
-        return Err(fault(
+        return Err(syntax_error(
             None,
             format!(
                 "the text has {} bytes, more than {} (the limit of {})",
@@ -104,33 +104,33 @@ fn read_within(text: &str, limits: Limits) -> Result<Vec<Node>, Fault> {
         ));
     }
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let text = mistakes::without_fence(text);
-    let mut builder = Builder {
+    let text = mistakes::strip_markdown_fence(text);
+    let mut builder = TreeBuilder {
         limits,
         open: Vec::new(),
         anchors: HashMap::new(),
-        copied: None,
+        alias_copies: None,
         values: 0,
         roots: Vec::new(),
     };
     for event in Parser::new_from_str(&text) {
         let (event, span) = event.map_err(|error| {
-            let fault = fault(Some(position(error.marker())), error.info(), "");
-            mistakes::in_syntax(&text, fault)
+            let fault = syntax_error(Some(marker_position(error.marker())), error.info(), "");
+            mistakes::explain_syntax_error(&text, fault)
         })?;
-        if builder.copied.is_none() && has_anchor(&event) {
-            builder.copied = Some(aliases::copied(&text, limits)?);
+        if builder.alias_copies.is_none() && has_anchor(&event) {
+            builder.alias_copies = Some(aliases::count_alias_copies(&text, limits)?);
         }
-        let read = builder.on(event, position(&span.start));
-        read.map_err(|fault| mistakes::in_value(&text, fault))?;
+        let read = builder.handle_event(event, marker_position(&span.start));
+        read.map_err(|fault| mistakes::explain_value_error(&text, fault))?;
     }
     Ok(builder.roots)
 }
 
-impl Builder {
-    fn on(&mut self, event: Event<'_>, at: Position) -> Result<(), Fault> {
+impl TreeBuilder {
+    fn handle_event(&mut self, event: Event<'_>, at: Position) -> Result<(), SyntaxError> {
         match event {
-            Event::DocumentStart(_) if self.roots.len() >= self.limits.texts => {
+            Event::DocumentStart(_) if self.roots.len() >= self.limits.documents => {
                 Err(self.limits.too_many_documents(Some(at)))
             }
             Event::DocumentStart(_)
@@ -138,8 +138,10 @@ impl Builder {
             | Event::Nothing
             | Event::StreamStart
             | Event::StreamEnd => Ok(()),
-            Event::SequenceStart(anchor, _) => self.begin(anchor, at, Content::List(Vec::new())),
-            Event::MappingStart(anchor, _) => self.begin(
+            Event::SequenceStart(anchor, _) => {
+                self.begin_collection(anchor, at, Content::List(Vec::new()))
+            }
+            Event::MappingStart(anchor, _) => self.begin_collection(
                 anchor,
                 at,
                 Content::Map {
@@ -147,13 +149,13 @@ impl Builder {
                     key: None,
                 },
             ),
-            Event::SequenceEnd | Event::MappingEnd => self.end(),
+            Event::SequenceEnd | Event::MappingEnd => self.end_collection(),
             Event::Scalar(text, style, anchor, tag) => {
                 let node = Node {
                     position: Some(at),
-                    value: scalar(&text, style, tag.as_ref(), at)?,
+                    value: parse_scalar(&text, style, tag.as_ref(), at)?,
                 };
-                self.add(node, anchor, at)
+                self.add_node(node, anchor, at)
             }
             Event::Alias(anchor) => match self.anchors.get(&anchor) {
                 Some(node) => {
@@ -161,11 +163,14 @@ impl Builder {
                         position: Some(at),
                         value: node.value.clone(),
                     };
-                    let copied = self.copied.as_ref().and_then(|copied| copied.get(&anchor));
+                    let copied = self
+                        .alias_copies
+                        .as_ref()
+                        .and_then(|copied| copied.get(&anchor));
                     self.values += copied.copied().unwrap_or_default();
-                    self.add(node, 0, at)
+                    self.add_node(node, 0, at)
                 }
-                None => Err(fault(
+                None => Err(syntax_error(
                     Some(at),
                     "this alias refers to a value that contains it",
                     "write the value out",
@@ -174,19 +179,24 @@ impl Builder {
         }
     }
 
-    fn begin(&mut self, anchor: usize, position: Position, content: Content) -> Result<(), Fault> {
+    fn begin_collection(
+        &mut self,
+        anchor: usize,
+        position: Position,
+        content: Content,
+    ) -> Result<(), SyntaxError> {
         if self.open.len() >= self.limits.depth {
             return Err(self.limits.too_deep(Some(position)));
         }
         // A list or group cannot be a name.
-        if let Some(Open {
+        if let Some(OpenCollection {
             content: Content::Map { key: None, .. },
             ..
         }) = self.open.last()
         {
-            return Err(fault(Some(position), "a name must be text", ""));
+            return Err(syntax_error(Some(position), "a name must be text", ""));
         }
-        self.open.push(Open {
+        self.open.push(OpenCollection {
             position,
             anchor,
             content,
@@ -194,8 +204,8 @@ impl Builder {
         Ok(())
     }
 
-    fn end(&mut self) -> Result<(), Fault> {
-        let Some(Open {
+    fn end_collection(&mut self) -> Result<(), SyntaxError> {
+        let Some(OpenCollection {
             position,
             anchor,
             content,
@@ -205,9 +215,9 @@ impl Builder {
         };
         let value = match content {
             Content::List(items) => Value::List(items),
-            Content::Map { entries, .. } => Value::Map(merged(entries)?),
+            Content::Map { entries, .. } => Value::Map(resolve_merge_keys(entries)?),
         };
-        self.add(
+        self.add_node(
             Node {
                 position: Some(position),
                 value,
@@ -217,10 +227,10 @@ impl Builder {
         )
     }
 
-    fn add(&mut self, node: Node, anchor: usize, at: Position) -> Result<(), Fault> {
+    fn add_node(&mut self, node: Node, anchor: usize, at: Position) -> Result<(), SyntaxError> {
         self.values = self.values.saturating_add(1);
         if self.values > self.limits.values {
-            return Err(fault(
+            return Err(syntax_error(
                 Some(at),
                 format!(
                     "the document has more than {} values, aliases counted in full",
@@ -229,7 +239,7 @@ impl Builder {
                 self.limits.hint,
             ));
         }
-        let copied = self.copied.as_ref();
+        let copied = self.alias_copies.as_ref();
         if copied.is_some_and(|copied| copied.contains_key(&anchor)) {
             self.anchors.insert(anchor, node.clone());
         }
@@ -243,8 +253,8 @@ impl Builder {
                     value: node,
                 }),
                 None => {
-                    let name =
-                        name(&node).ok_or_else(|| fault(Some(at), "a name must be text", ""))?;
+                    let name = mapping_key(&node)
+                        .ok_or_else(|| syntax_error(Some(at), "a name must be text", ""))?;
                     *key = Some((name, at));
                 }
             },
@@ -254,7 +264,7 @@ impl Builder {
 }
 
 /// Takes in what `<<: *base` refers to. What the group says itself stays, and of several bases the first one is right.
-fn merged(entries: Vec<Entry>) -> Result<Vec<Entry>, Fault> {
+fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
     if entries.iter().all(|entry| entry.key != "<<") {
         return Ok(entries);
     }
@@ -269,7 +279,7 @@ fn merged(entries: Vec<Entry>) -> Result<Vec<Entry>, Fault> {
         };
         for base in bases {
             let Value::Map(base) = base else {
-                return Err(fault(
+                return Err(syntax_error(
                     at,
                     "`<<` takes a group of fields",
                     "write `<<: *name`, where `&name` marks the group",
@@ -284,7 +294,7 @@ fn merged(entries: Vec<Entry>) -> Result<Vec<Entry>, Fault> {
     Ok(own)
 }
 
-fn name(node: &Node) -> Option<String> {
+fn mapping_key(node: &Node) -> Option<String> {
     match &node.value {
         Value::Null => Some("null".to_owned()),
         Value::Bool(b) => Some(b.to_string()),
@@ -294,15 +304,15 @@ fn name(node: &Node) -> Option<String> {
     }
 }
 
-fn scalar(
+fn parse_scalar(
     text: &str,
     style: ScalarStyle,
     tag: Option<&std::borrow::Cow<'_, saphyr::Tag>>,
     at: Position,
-) -> Result<Value, Fault> {
+) -> Result<Value, SyntaxError> {
     if tag.is_none() && style == ScalarStyle::Plain {
-        if mistakes::has_odd_end(text) {
-            return Err(fault(
+        if mistakes::has_space_lookalike_at_edge(text) {
+            return Err(syntax_error(
                 Some(at),
                 "an invisible character beside the value",
                 "",
@@ -321,7 +331,7 @@ fn scalar(
         Some(Scalar::Integer(n)) => Ok(Value::Integer(n)),
         Some(Scalar::FloatingPoint(_)) => Ok(Value::Number(text.to_owned())),
         Some(Scalar::String(text)) => Ok(Value::String(text.into_owned())),
-        None => Err(fault(
+        None => Err(syntax_error(
             Some(at),
             "the value does not have the type that its tag says",
             "remove the tag",

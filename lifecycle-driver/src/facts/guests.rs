@@ -20,18 +20,18 @@ impl Guests {
     ///
     /// # Errors
     /// Those of the client.
-    pub(crate) async fn on(
+    pub(crate) async fn list(
         maas: &maas_client::Client,
         servers: &BTreeSet<&str>,
     ) -> Result<Self, Error> {
         if servers.is_empty() {
             return Ok(Self::default());
         }
-        Self::among(maas, &vm_hosts::visible(maas).await?, servers).await
+        Self::list_on_hosts(maas, &vm_hosts::list_visible_vm_hosts(maas).await?, servers).await
     }
 
     /// The same where the VM hosts are known.
-    pub(crate) async fn among(
+    pub(crate) async fn list_on_hosts(
         maas: &maas_client::Client,
         hosts: &[VmHost],
         servers: &BTreeSet<&str>,
@@ -54,7 +54,11 @@ impl Guests {
         Ok(guests)
     }
 
-    fn error<'s>(&self, servers: impl IntoIterator<Item = &'s str>, then: &str) -> Option<Error> {
+    fn in_use_error<'s>(
+        &self,
+        servers: impl IntoIterator<Item = &'s str>,
+        then: &str,
+    ) -> Option<Error> {
         let guests = servers.into_iter().filter_map(|server| self.0.get(server));
         let guests: Vec<&str> = guests.flatten().map(String::as_str).collect();
         let message = format!(
@@ -65,18 +69,18 @@ impl Guests {
     }
 
     /// What a change means for them: it cannot begin if their servers may leave without other VM hosts in their place, and warns if these are replaced.
-    pub(crate) fn of_change<'s>(
+    pub(crate) fn check_change<'s>(
         &self,
         leaving: impl IntoIterator<Item = &'s str>,
         replaced: impl IntoIterator<Item = &'s str>,
     ) -> Option<Problem> {
-        if let Some(error) = self.error(leaving, "and would be lost with those that go") {
+        if let Some(error) = self.in_use_error(leaving, "and would be lost with those that go") {
             let hint = "name servers without any in `remove_first`, or delete the clusters that they belong to first";
-            return Some(Problem::of_error(&error.with_hint(hint)));
+            return Some(Problem::from_error(&error.with_hint(hint)));
         }
-        let error = self.error(replaced, "and are replaced with them")?;
+        let error = self.in_use_error(replaced, "and are replaced with them")?;
         let hint = "a control plane outlives that with three nodes on three hosts; what the disks of others hold is lost";
-        Some(Problem::of_error(&error.with_hint(hint)).into_warning())
+        Some(Problem::from_error(&error.with_hint(hint)).into_warning())
     }
 }
 
@@ -84,13 +88,13 @@ impl Guests {
 ///
 /// # Errors
 /// [`Refused`](sdk_transport::ErrorKind::Refused) with the names of their guests; those of the client.
-pub(crate) async fn check_guests(
+pub(crate) async fn check_no_guests(
     maas: &maas_client::Client,
     servers: &BTreeSet<&str>,
     then: &str,
 ) -> Result<(), Error> {
-    let guests = Guests::on(maas, servers).await?;
-    let error = guests.error(servers.iter().copied(), &format!("so {then}"));
+    let guests = Guests::list(maas, servers).await?;
+    let error = guests.in_use_error(servers.iter().copied(), &format!("so {then}"));
     let hint = "delete the clusters that they belong to first";
     error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
 }

@@ -11,12 +11,14 @@ use maas_client::{
 };
 use sdk_transport::Error;
 
-use super::vm_hosts::{self, in_service, is_meant, is_virtual, machines_to_come, starts_over};
-use crate::watch_options::may_pass;
+use super::vm_hosts::{
+    self, boot_interface_problem, composable_machines, is_virtual, matches_pool, usable_vm_hosts,
+};
+use crate::watch_options::is_transient;
 
 /// What MAAS holds of the things that a document names, as far as it could be read.
 #[derive(Debug)]
-pub(crate) struct MaasFacts {
+pub(crate) struct MaasInventory {
     pub(crate) user: maas_client::User,
     pub(crate) version: String,
     pub(crate) zones: Result<Vec<String>, Error>,
@@ -28,9 +30,9 @@ pub(crate) struct MaasFacts {
     /// Where MAAS makes a virtual machine if none is free.
     pub(crate) vm_hosts: Vec<VmHost>,
     /// Those of them on which the document's pools could have theirs.
-    pub(crate) in_service: Vec<i64>,
+    pub(crate) usable_vm_host_ids: Vec<i64>,
     /// Free machines that are of no use as they are, and why: they are not among the machines.
-    pub(crate) unfit: Vec<(String, String)>,
+    pub(crate) undeployable: Vec<(String, String)>,
 }
 
 /// A boot resource: an image that MAAS can deploy.
@@ -45,14 +47,14 @@ pub(crate) struct Image {
 
 impl Image {
     /// Whether MAAS means it by this name.
-    pub(crate) fn is_called(&self, name: &str) -> bool {
+    pub(crate) fn has_name(&self, name: &str) -> bool {
         self.resource.is_called(name)
     }
 }
 
-impl MaasFacts {
+impl MaasInventory {
     /// Whose the key is, for people.
-    pub(crate) fn accepted(&self) -> String {
+    pub(crate) fn describe_user(&self) -> String {
         let role = if self.user.is_superuser {
             "administrator"
         } else {
@@ -65,37 +67,37 @@ impl MaasFacts {
     }
 
     /// Asks MAAS. A server that does not answer, or not to this key, is the error; what else cannot be read is said in its place.
-    pub(crate) async fn gather(
+    pub(crate) async fn fetch(
         maas: &maas_client::Client,
         document: &ClusterDocument,
     ) -> Result<Self, Error> {
         let version = maas.version().await?.version;
         let user = maas.whoami().await?;
         let (zones, pools, domains, images, subnets, vm_hosts) = tokio::join!(
-            zones(maas),
-            pools(maas),
-            domains(maas),
-            images(maas),
-            subnets(maas, document),
-            vm_hosts::list(maas),
+            list_zones(maas),
+            list_resource_pools(maas),
+            list_domains(maas),
+            list_images(maas),
+            list_subnets(maas, document),
+            vm_hosts::list_vm_hosts(maas),
         );
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
-        let listed = list(maas, &plan, known_pools).await;
+        let listed = list_pool_machines(maas, &plan, known_pools).await;
         let unfit = match &listed {
-            Ok(machines) => unfit_among(maas, document, machines).await?,
+            Ok(machines) => find_undeployable(maas, document, machines).await?,
             Err(_) => Vec::new(),
         };
         let mut machines = listed.map(|mut machines| {
             machines.retain(|machine| !unfit.iter().any(|(name, _)| *name == machine.hostname));
-            machines.iter().map(candidate).collect::<Vec<_>>()
+            machines.iter().map(to_candidate).collect::<Vec<_>>()
         });
         let needs_hosts = document.vm_hosts || plan.pools().any(is_virtual);
         let vm_hosts = match vm_hosts {
             Ok(hosts) => hosts,
             // Not every user sees them, and later versions have none.
             Err(error) => {
-                if needs_hosts || may_pass(&error) {
+                if needs_hosts || is_transient(&error) {
                     machines = Err(error);
                 }
                 Vec::new()
@@ -105,8 +107,8 @@ impl MaasFacts {
         if let Ok(machines) = &mut machines
             && plan.pools().any(is_virtual)
         {
-            hosts = in_service(maas, &vm_hosts).await?;
-            machines.extend(machines_to_come(&hosts, &plan));
+            hosts = usable_vm_hosts(maas, &vm_hosts).await?;
+            machines.extend(composable_machines(&hosts, &plan));
         }
         Ok(Self {
             user,
@@ -118,21 +120,21 @@ impl MaasFacts {
             subnets,
             machines,
             vm_hosts,
-            in_service: hosts.iter().map(|host| host.id).collect(),
-            unfit,
+            usable_vm_host_ids: hosts.iter().map(|host| host.id).collect(),
+            undeployable: unfit,
         })
     }
 
     /// What MAAS would do where free machines are missing for a pool: whoever allocates one by its conditions gets a virtual machine from a VM host that has
     /// room, whatever the resource pool (`get_allocated_composed_machine` of MAAS 3.7).
-    pub(crate) fn in_place_of_missing(&self, pool: &PoolSpec) -> Option<String> {
+    pub(crate) fn composition_hint(&self, pool: &PoolSpec) -> Option<String> {
         let anywhere = PoolSpec {
             resource_pool: String::new(),
             ..pool.clone()
         };
         let has_room = |host: &&VmHost| {
             let free = &host.available;
-            is_meant(host, &anywhere)
+            matches_pool(host, &anywhere)
                 && free.cores >= pool.min_cpu.into()
                 && free.memory >= pool.min_mem_mib.into()
         };
@@ -148,7 +150,7 @@ impl MaasFacts {
 }
 
 /// The free machines that the document's cluster cannot use, by name.
-async fn unfit_among(
+async fn find_undeployable(
     maas: &maas_client::Client,
     document: &ClusterDocument,
     machines: &[maas_client::Machine],
@@ -172,7 +174,7 @@ async fn unfit_among(
             .filter(|problem| problem.fatal && problem.code != "image");
         let reasons: Vec<_> = reasons.map(|problem| problem.message.as_str()).collect();
         let why = match reasons.as_slice() {
-            [] if document.vm_hosts => starts_over(machine),
+            [] if document.vm_hosts => boot_interface_problem(machine),
             [] => None,
             reasons => Some(format!("MAAS would not deploy it: {}", reasons.join("; "))),
         };
@@ -181,22 +183,22 @@ async fn unfit_among(
     Ok(unfit)
 }
 
-pub(crate) async fn zones(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
+pub(crate) async fn list_zones(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
     let zones = maas.zones().list().await?.complete()?;
     Ok(zones.into_iter().map(|zone| zone.name).collect())
 }
 
-pub(crate) async fn pools(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
+pub(crate) async fn list_resource_pools(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
     let pools = maas.resource_pools().list().await?.complete()?;
     Ok(pools.into_iter().map(|pool| pool.name).collect())
 }
 
-async fn domains(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
+async fn list_domains(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
     let domains = maas.domains().list().await?.complete()?;
     Ok(domains.into_iter().map(|domain| domain.name).collect())
 }
 
-pub(crate) async fn images(maas: &maas_client::Client) -> Result<Vec<Image>, Error> {
+pub(crate) async fn list_images(maas: &maas_client::Client) -> Result<Vec<Image>, Error> {
     let resources = maas.boot_resources().list(&Default::default()).await?;
     let images = resources.complete()?.into_iter().map(|resource| {
         let arch = resource.architecture.split('/').next();
@@ -210,7 +212,7 @@ pub(crate) async fn images(maas: &maas_client::Client) -> Result<Vec<Image>, Err
 }
 
 /// The ranges of all subnets.
-pub(crate) async fn subnets_of(maas: &maas_client::Client) -> Result<Vec<IpNet>, Error> {
+pub(crate) async fn list_subnet_cidrs(maas: &maas_client::Client) -> Result<Vec<IpNet>, Error> {
     let subnets = maas.subnets().list().await?.complete()?;
     Ok(subnets
         .iter()
@@ -219,7 +221,7 @@ pub(crate) async fn subnets_of(maas: &maas_client::Client) -> Result<Vec<IpNet>,
 }
 
 /// The subnets, with the free addresses of the machines' one; those of the others are not asked for, since each is a call.
-pub(crate) async fn subnets(
+pub(crate) async fn list_subnets(
     maas: &maas_client::Client,
     document: &ClusterDocument,
 ) -> Result<Vec<Subnet>, Error> {
@@ -254,23 +256,23 @@ pub(crate) async fn subnets(
 }
 
 /// The machines that the specification's pools could take or have taken: a MAAS may have thousands of others.
-pub(crate) async fn machines_of(
+pub(crate) async fn list_candidates(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
     known_pools: &[String],
 ) -> Result<Vec<Machine>, Error> {
-    let listed = list(maas, spec, known_pools).await?;
-    let mut machines: Vec<Machine> = listed.iter().map(candidate).collect();
+    let listed = list_pool_machines(maas, spec, known_pools).await?;
+    let mut machines: Vec<Machine> = listed.iter().map(to_candidate).collect();
     if spec.pools().any(is_virtual) {
-        let hosts = vm_hosts::list(maas).await?;
-        let hosts = in_service(maas, &hosts).await?;
-        machines.extend(machines_to_come(&hosts, spec));
+        let hosts = vm_hosts::list_vm_hosts(maas).await?;
+        let hosts = usable_vm_hosts(maas, &hosts).await?;
+        machines.extend(composable_machines(&hosts, spec));
     }
     Ok(machines)
 }
 
 /// The same as MAAS shows them.
-async fn list(
+async fn list_pool_machines(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
     known_pools: &[String],
@@ -298,8 +300,8 @@ async fn list(
 }
 
 /// A machine that the engine may choose.
-fn candidate(machine: &maas_client::Machine) -> Machine {
-    let mut seen = observed(machine);
+fn to_candidate(machine: &maas_client::Machine) -> Machine {
+    let mut seen = to_engine_machine(machine);
     // MAAS shows it as off until it is deployed, and knows nothing from then on.
     if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
         seen.power = Power::Unknown;
@@ -308,7 +310,7 @@ fn candidate(machine: &maas_client::Machine) -> Machine {
 }
 
 /// A machine as the engine sees it, without whose it is.
-pub(crate) fn observed(machine: &maas_client::Machine) -> Machine {
+pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     let gb = |bytes: u64| u32::try_from(bytes / 1_000_000_000).unwrap_or(u32::MAX);
     let boot = machine.boot_disk.as_ref().map(|disk| disk.id);
     let mut disks: Vec<&maas_client::BlockDevice> =
@@ -319,7 +321,7 @@ pub(crate) fn observed(machine: &maas_client::Machine) -> Machine {
     Machine {
         system_id: machine.system_id.clone(),
         hostname: machine.hostname.clone(),
-        status: status(machine.status),
+        status: to_engine_status(machine.status),
         status_since_ms: None,
         locked: machine.locked,
         zone: zone.unwrap_or_default(),
@@ -340,13 +342,13 @@ pub(crate) fn observed(machine: &maas_client::Machine) -> Machine {
 }
 
 /// The status under the name that MAAS's enumeration gives it.
-pub(crate) fn status(status: NodeStatus) -> MachineStatus {
+pub(crate) fn to_engine_status(status: NodeStatus) -> MachineStatus {
     serde_json::from_value(status.name().into()).unwrap_or_default()
 }
 
 /// That much of a MAAS machine which watching needs; the whole one is 30 kB.
 #[derive(Deserialize)]
-pub(crate) struct MachineBrief {
+pub(crate) struct MachineSummary {
     pub(crate) system_id: String,
     #[serde(default)]
     pub(crate) hostname: String,
@@ -360,18 +362,18 @@ pub(crate) struct MachineBrief {
 }
 
 /// So many values stand in one request: its line has a limit of 8 KiB.
-const IN_ONE_REQUEST: usize = 100;
+const MAX_FILTER_VALUES: usize = 100;
 
 /// The machines that a filter finds by these values.
-pub(crate) async fn machines_by(
+pub(crate) async fn list_machines_by(
     filter: fn(MachineFilter, Vec<String>) -> MachineFilter,
     values: &[String],
     maas: &maas_client::Client,
-) -> Result<Vec<MachineBrief>, Error> {
+) -> Result<Vec<MachineSummary>, Error> {
     let mut found = Vec::with_capacity(values.len());
-    for values in values.chunks(IN_ONE_REQUEST) {
+    for values in values.chunks(MAX_FILTER_VALUES) {
         let filter = filter(MachineFilter::new(), values.to_vec());
-        let list = maas.machines().list_as::<MachineBrief>(&filter).await?;
+        let list = maas.machines().list_as::<MachineSummary>(&filter).await?;
         found.extend(list.complete()?);
     }
     Ok(found)

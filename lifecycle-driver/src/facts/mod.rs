@@ -5,14 +5,14 @@ pub(crate) mod in_memory;
 pub(crate) mod maas;
 pub(crate) mod vm_hosts;
 
-pub(crate) use maas::MaasFacts;
+pub(crate) use maas::MaasInventory;
 
 use std::collections::BTreeSet;
 
 use strsim::normalized_damerau_levenshtein;
 
 /// The known name nearest to a wrong one, if any is near.
-pub(crate) fn nearest<'a>(
+pub(crate) fn nearest_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
@@ -25,11 +25,11 @@ pub(crate) fn nearest<'a>(
 }
 
 /// What to do about an unknown name: the nearest known one, else all of them.
-pub(crate) fn known_names<'a>(
+pub(crate) fn suggest_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str> + Clone,
 ) -> String {
-    if let Some(name) = nearest(wrong, known.clone()) {
+    if let Some(name) = nearest_name(wrong, known.clone()) {
         return format!("did you mean `{name}`?");
     }
     let names: BTreeSet<&str> = known.into_iter().collect();

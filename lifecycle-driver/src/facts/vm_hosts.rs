@@ -9,15 +9,15 @@ use sdk_transport::{Error, ErrorKind};
 use crate::tolerated::tolerate;
 
 /// Tags of the provider on servers whose virtual machines are leaving.
-const IN_MAINTENANCE: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
+const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
 
 /// What is left of a host.
-struct Room<'h> {
+struct HostCapacity<'h> {
     host: &'h VmHost,
     cores: u64,
     memory_mib: u64,
     disk_gb: u64,
-    made: u32,
+    composed: u32,
 }
 
 /// Whether a pool's nodes are virtual machines: no other pool of a cluster has a reservation.
@@ -26,7 +26,7 @@ pub(crate) fn is_virtual(pool: &PoolSpec) -> bool {
 }
 
 /// Whether a host is one that this pool asks for, however full it is.
-pub(crate) fn is_meant(host: &VmHost, pool: &PoolSpec) -> bool {
+pub(crate) fn matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
     let zone = host.zone.as_ref().map(|zone| &zone.name);
     let resource_pool = host.pool.as_ref().map(|pool| &pool.name);
     (pool.azs.is_empty() || zone.is_some_and(|zone| pool.azs.contains(zone)))
@@ -34,23 +34,23 @@ pub(crate) fn is_meant(host: &VmHost, pool: &PoolSpec) -> bool {
         && pool.tags.iter().all(|tag| host.tags.contains(tag))
 }
 
-impl Room<'_> {
-    fn has_room(&self, pool: &PoolSpec) -> bool {
-        is_meant(self.host, pool)
+impl HostCapacity<'_> {
+    fn fits(&self, pool: &PoolSpec) -> bool {
+        matches_pool(self.host, pool)
             && self.cores >= pool.min_cpu.into()
             && self.memory_mib >= pool.min_mem_mib.into()
             && self.disk_gb >= pool.min_disk_gb.into()
     }
 
     /// Takes the room for one more machine.
-    fn make(&mut self, pool: &PoolSpec) -> Machine {
+    fn reserve_machine(&mut self, pool: &PoolSpec) -> Machine {
         self.cores -= u64::from(pool.min_cpu);
         self.memory_mib -= u64::from(pool.min_mem_mib);
         self.disk_gb -= u64::from(pool.min_disk_gb);
-        self.made += 1;
+        self.composed += 1;
         let name = &self.host.name;
         let zone = self.host.zone.as_ref().map(|zone| zone.name.clone());
-        let id = format!("{name}-new-{}", self.made);
+        let id = format!("{name}-new-{}", self.composed);
         let (cpu, memory, disk) = (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
         Machine {
             hostname: format!("a new virtual machine on {name}"),
@@ -67,7 +67,7 @@ impl Room<'_> {
 ///
 /// # Errors
 /// [`Refused`](ErrorKind::Refused) by a MAAS that has none any more; those of the client.
-pub(crate) async fn list(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
+pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
     match maas.vm_hosts().list().await {
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Gone) => {
             let message = "this MAAS has no VM hosts: support for them ended with MAAS 3.8";
@@ -79,16 +79,18 @@ pub(crate) async fn list(maas: &maas_client::Client) -> Result<Vec<VmHost>, Erro
 }
 
 /// Those that this key may see; none where MAAS has none any more.
-pub(crate) async fn visible(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
+pub(crate) async fn list_visible_vm_hosts(
+    maas: &maas_client::Client,
+) -> Result<Vec<VmHost>, Error> {
     let hosts = tolerate(
         &[ErrorKind::Refused, ErrorKind::Forbidden],
-        list(maas).await,
+        list_vm_hosts(maas).await,
     )?;
     Ok(hosts.unwrap_or_default())
 }
 
 /// The hosts whose servers run, and take machines.
-pub(crate) async fn in_service(
+pub(crate) async fn usable_vm_hosts(
     maas: &maas_client::Client,
     hosts: &[VmHost],
 ) -> Result<Vec<VmHost>, Error> {
@@ -104,7 +106,7 @@ pub(crate) async fn in_service(
         .filter(|machine| {
             machine.status == NodeStatus::Deployed
                 && machine.power_state == PowerState::On
-                && !IN_MAINTENANCE
+                && !MAINTENANCE_TAGS
                     .iter()
                     .any(|tag| machine.tag_names.iter().any(|own| own == tag))
         })
@@ -115,15 +117,15 @@ pub(crate) async fn in_service(
 }
 
 /// The virtual machines that there is room for: as many as each pool wants, and then one more for each.
-pub(crate) fn machines_to_come(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
-    let mut rooms: Vec<Room<'_>> = hosts
+pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
+    let mut rooms: Vec<HostCapacity<'_>> = hosts
         .iter()
-        .map(|host| Room {
+        .map(|host| HostCapacity {
             host,
             cores: host.available.cores,
             memory_mib: host.available.memory,
-            disk_gb: storage(host) / 1_000_000_000,
-            made: 0,
+            disk_gb: largest_disk_bytes(host) / 1_000_000_000,
+            composed: 0,
         })
         .collect();
     let pools: Vec<&PoolSpec> = spec.pools().filter(|pool| is_virtual(pool)).collect();
@@ -133,7 +135,7 @@ pub(crate) fn machines_to_come(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Mach
     let spare = pools.iter().map(|pool| (*pool, 1));
     for (pool, count) in wanted.chain(spare) {
         for _ in 0..count {
-            let fitting = rooms.iter_mut().filter(|room| room.has_room(pool));
+            let fitting = rooms.iter_mut().filter(|room| room.fits(pool));
             // Those of one pool are spread over hosts.
             let best = fitting.min_by_key(|room| {
                 let there = on_host.get(&(&*pool.id, room.host.id));
@@ -141,20 +143,20 @@ pub(crate) fn machines_to_come(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Mach
             });
             let Some(room) = best else { break };
             *on_host.entry((&pool.id, room.host.id)).or_default() += 1;
-            machines.push(room.make(pool));
+            machines.push(room.reserve_machine(pool));
         }
     }
     machines
 }
 
 /// The room for one disk: it lies in one storage pool.
-fn storage(host: &VmHost) -> u64 {
+fn largest_disk_bytes(host: &VmHost) -> u64 {
     let pools = host.storage_pools.iter().map(|pool| pool.available);
     pools.max().unwrap_or(host.available.local_storage)
 }
 
 /// Why a server would not become a VM host as it is: the provider puts a bridge on the card from which it starts, and knows no other arrangement.
-pub(crate) fn starts_over(machine: &maas_client::Machine) -> Option<String> {
+pub(crate) fn boot_interface_problem(machine: &maas_client::Machine) -> Option<String> {
     let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
     let mut above = vec![machine.boot_interface.as_ref()?];
     let mut seen = BTreeSet::new();

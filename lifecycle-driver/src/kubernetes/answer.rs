@@ -8,7 +8,7 @@ use http::{HeaderValue, Request, Response, header};
 use sdk_transport::{Call, Error, ErrorKind, Failure, Retryability, Service};
 use serde::Deserialize;
 
-use super::credentials::Identity;
+use super::credentials::Authenticator;
 
 /// The reason of a refused eviction.
 pub(crate) const DISRUPTION_BUDGET: &str = "DisruptionBudget";
@@ -38,11 +38,11 @@ struct Cause {
 }
 
 #[async_trait]
-impl Service for Identity {
+impl Service for Authenticator {
     async fn authorize(&self, request: &mut Request<Bytes>) -> Result<(), Error> {
         let headers = request.headers_mut();
         headers.extend(self.user.impersonation.clone());
-        let Some(issued) = self.issued().await? else {
+        let Some(issued) = self.current_credentials().await? else {
             return Ok(());
         };
         if issued.certificate.is_some() {
@@ -74,7 +74,7 @@ impl Service for Identity {
             fields.entry(cause.field).or_default().push(cause.message);
         }
         let (kind, retry) = match number {
-            401 if self.renews() => (ErrorKind::Unauthorized, Retryability::Mended),
+            401 if self.invalidate() => (ErrorKind::Unauthorized, Retryability::Mended),
             401 => (ErrorKind::Unauthorized, Retryability::Never),
             403 => (ErrorKind::Forbidden, Retryability::Never),
             404 => (ErrorKind::NotFound, Retryability::Never),

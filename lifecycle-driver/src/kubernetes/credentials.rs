@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use sdk_transport::{ClientIdentity, Error, Redactor, Secret};
 use tokio::sync::Mutex;
 
-use super::program::{Issued, Program};
+use super::program::{ExecPlugin, IssuedCredentials};
 
 pub(super) enum Credentials {
     /// The certificate in the TLS options.
@@ -17,7 +17,7 @@ pub(super) enum Credentials {
     /// A file whose token is renewed by somebody, and the token that counts while the file cannot be read.
     TokenFile(PathBuf, Option<Secret>),
     /// Beside it what connections present: a certificate, if the program gives one.
-    Program(Program, ClientIdentity),
+    ExecPlugin(ExecPlugin, ClientIdentity),
 }
 
 /// The user of a context.
@@ -30,34 +30,34 @@ pub(super) struct User {
 }
 
 /// A user, and the latest credentials.
-pub(super) struct Identity {
+pub(super) struct Authenticator {
     pub(super) user: User,
     redactor: Redactor,
-    latest: Mutex<Option<Issued>>,
-    is_refused: AtomicBool,
+    latest: Mutex<Option<IssuedCredentials>>,
+    is_rejected: AtomicBool,
 }
 
-impl Identity {
+impl Authenticator {
     pub(super) fn new(user: User, redactor: Redactor) -> Self {
         Self {
             user,
             redactor,
             latest: Mutex::default(),
-            is_refused: AtomicBool::default(),
+            is_rejected: AtomicBool::default(),
         }
     }
 
     /// What the next call needs beside the TLS options.
-    pub(super) async fn issued(&self) -> Result<Option<Issued>, Error> {
+    pub(super) async fn current_credentials(&self) -> Result<Option<IssuedCredentials>, Error> {
         // Calls side by side wait here: a program runs once for all of them.
         let mut latest = self.latest.lock().await;
         let issued = match &self.user.credentials {
             Credentials::Certificate => return Ok(None),
-            Credentials::Token(token) => Issued::from(token.clone()),
+            Credentials::Token(token) => IssuedCredentials::from(token.clone()),
             Credentials::TokenFile(path, otherwise) => {
                 let earlier = latest.as_ref().map(|issued| &issued.token);
                 let known = earlier.or(otherwise.as_ref());
-                let token = token_in(path).or_else(|problem| {
+                let token = read_token_file(path).or_else(|problem| {
                     known.cloned().ok_or_else(|| {
                         let path = path.display();
                         let message =
@@ -65,21 +65,21 @@ impl Identity {
                         Error::invalid_input(message)
                     })
                 })?;
-                Issued::from(token)
+                IssuedCredentials::from(token)
             }
-            Credentials::Program(program, presented) => {
-                let is_refused = self.is_refused.swap(false, Ordering::Relaxed);
+            Credentials::ExecPlugin(program, presented) => {
+                let is_refused = self.is_rejected.swap(false, Ordering::Relaxed);
                 let current = latest.as_ref().filter(|it| !is_refused && it.is_valid());
                 if let Some(current) = current {
                     return Ok(Some(current.clone()));
                 }
                 // One that has worked before may work again in a moment.
-                let issued = program.issue().await;
+                let issued = program.run().await;
                 let issued = issued.map_err(|error| error.with_retryable(latest.is_some()))?;
                 if let Some(certificate) = &issued.certificate {
                     let presented = presented.renew(certificate);
                     presented.map_err(|error| {
-                        program.failed(&format!("gave no usable certificate: {error}"))
+                        program.failure_error(&format!("gave no usable certificate: {error}"))
                     })?;
                 }
                 issued
@@ -97,15 +97,15 @@ impl Identity {
     }
 
     /// The API server refuses the credentials. Whether the next call will have new ones.
-    pub(super) fn renews(&self) -> bool {
-        let renews = matches!(self.user.credentials, Credentials::Program(..));
-        self.is_refused.store(renews, Ordering::Relaxed);
+    pub(super) fn invalidate(&self) -> bool {
+        let renews = matches!(self.user.credentials, Credentials::ExecPlugin(..));
+        self.is_rejected.store(renews, Ordering::Relaxed);
         renews
     }
 }
 
 /// The token in a file, or what is wrong with the file.
-fn token_in(path: &Path) -> Result<Secret, String> {
+fn read_token_file(path: &Path) -> Result<Secret, String> {
     let text = sdk_transport::file::read_to_string(path).map_err(|error| error.to_string())?;
     match text.trim() {
         "" => Err("it is empty".to_owned()),
@@ -113,18 +113,18 @@ fn token_in(path: &Path) -> Result<Secret, String> {
     }
 }
 
-impl From<Secret> for Issued {
+impl From<Secret> for IssuedCredentials {
     fn from(token: Secret) -> Self {
         Self {
             token,
             certificate: None,
-            until: None,
+            expires_at: None,
         }
     }
 }
 
-impl Issued {
+impl IssuedCredentials {
     fn is_valid(&self) -> bool {
-        self.until.is_none_or(|until| Timestamp::now() < until)
+        self.expires_at.is_none_or(|until| Timestamp::now() < until)
     }
 }

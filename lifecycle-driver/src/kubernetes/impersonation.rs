@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::kubeconfig_files::Entry;
 
 /// What a header's name cannot hold, and `%` itself.
-const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
+const HEADER_NAME_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'!')
     .remove(b'#')
     .remove(b'$')
@@ -25,7 +25,7 @@ const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'~');
 
 /// The headers that the API server reads the impersonated user from; none without `as`.
-pub(super) fn impersonation_of(user: Entry<'_>, user_name: &str) -> Result<HeaderMap, Error> {
+pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<HeaderMap, Error> {
     let refused = |field: &str, problem: &str| {
         let file = user.file();
         Error::invalid_input(format!(
@@ -68,7 +68,10 @@ pub(super) fn impersonation_of(user: Entry<'_>, user_name: &str) -> Result<Heade
         .into_iter()
         .flatten()
     {
-        let header = format!("impersonate-extra-{}", utf8_percent_encode(key, ENCODED));
+        let header = format!(
+            "impersonate-extra-{}",
+            utf8_percent_encode(key, HEADER_NAME_ESCAPES)
+        );
         for value in values.as_array().into_iter().flatten() {
             add("as-user-extra", &header, value)?;
         }

@@ -5,10 +5,10 @@ use sdk_transport::{ClientIdentity, Error, Proxy, TlsOptions};
 use url::Url;
 
 use super::credentials::{Credentials, User};
-use super::impersonation::impersonation_of;
+use super::impersonation::impersonation_headers;
 use super::kubeconfig_files::{Entry, Environment, KubeconfigFiles};
-use super::program::Program;
-use super::proxy::proxy_of;
+use super::program::ExecPlugin;
+use super::proxy::select_proxy;
 
 pub(super) struct Kubeconfig {
     /// Its path, for messages.
@@ -29,14 +29,14 @@ impl Kubeconfig {
         environment: Environment<'_>,
     ) -> Result<Self, Error> {
         let name = context.map_or_else(|| files.current_context(), |name| Ok(name.to_owned()))?;
-        let trial = files.trial(context);
+        let trial = files.test_command(context);
         let context = files.entry("context", &name)?;
         let cluster = files.entry("cluster", &context.text("cluster").unwrap_or_default())?;
         let user_name = context.text("user").unwrap_or_default();
         let user = files.entry("user", &user_name)?;
-        let server = server_of(cluster)?;
+        let server = server_url(cluster)?;
         let mut tls = TlsOptions::new();
-        let authority = cluster.data("certificate-authority")?;
+        let authority = cluster.pem_data("certificate-authority")?;
         if let Some(pem) = &authority {
             tls = tls.ca_pem(pem.clone()).only_these_ca();
         }
@@ -46,8 +46,8 @@ impl Kubeconfig {
         if cluster.value["insecure-skip-tls-verify"] == true {
             tls = tls.danger_accept_any_certificate();
         }
-        let certificate = user.data("client-certificate")?;
-        let certificate = certificate.zip(user.data("client-key")?);
+        let certificate = user.pem_data("client-certificate")?;
+        let certificate = certificate.zip(user.pem_data("client-key")?);
         let has_certificate = certificate.is_some();
         if let Some((certificate, key)) = certificate {
             let pem = [certificate, key].map(|pem| String::from_utf8_lossy(&pem).into_owned());
@@ -61,30 +61,30 @@ impl Kubeconfig {
         } else if has_certificate {
             Credentials::Certificate
         } else if let Some(exec) = user.value.get("exec") {
-            let program = Program::read(exec, user, trial)?;
+            let program = ExecPlugin::read(exec, user, trial)?;
             let presented = ClientIdentity::default();
             tls = tls.client_identity(presented.clone());
             let program = program.with_cluster(cluster.value, authority.as_deref());
-            Credentials::Program(program, presented)
+            Credentials::ExecPlugin(program, presented)
         } else {
-            return Err(no_credentials(user, &user_name));
+            return Err(no_credentials_error(user, &user_name));
         };
         Ok(Self {
             file: files.name(),
-            proxy: proxy_of(cluster, &server, environment)?,
+            proxy: select_proxy(cluster, &server, environment)?,
             server,
             tls,
             user: User {
                 file: user.file(),
                 credentials,
-                impersonation: impersonation_of(user, &user_name)?,
+                impersonation: impersonation_headers(user, &user_name)?,
             },
             namespace: context.text("namespace"),
         })
     }
 }
 
-fn server_of(cluster: Entry<'_>) -> Result<Url, Error> {
+fn server_url(cluster: Entry<'_>) -> Result<Url, Error> {
     let file = cluster.file();
     let server = cluster
         .text("server")
@@ -102,7 +102,7 @@ fn server_of(cluster: Entry<'_>) -> Result<Url, Error> {
     Ok(server)
 }
 
-fn no_credentials(user: Entry<'_>, name: &str) -> Error {
+fn no_credentials_error(user: Entry<'_>, name: &str) -> Error {
     let file = user.file();
     let has = |field: &str| user.value.get(field).is_some();
     let unknown = ["auth-provider", "username"]
@@ -133,7 +133,7 @@ mod tests {
     use http::Request;
     use sdk_transport::{ErrorKind, Redactor, Service};
 
-    use super::super::credentials::Identity;
+    use super::super::credentials::Authenticator;
     use super::*;
 
     /// A folder with these files, and what `KUBECONFIG` says there.
@@ -155,14 +155,14 @@ mod tests {
         let paths = std::env::join_paths(paths).unwrap();
         let environment = |name: &str| (name == "KUBECONFIG").then(|| paths.clone());
         Kubeconfig::read(
-            &KubeconfigFiles::usual(&environment)?,
+            &KubeconfigFiles::discover(&environment)?,
             context,
             &environment,
         )
     }
 
     /// The headers of the next request, values of one name side by side.
-    async fn headers(identity: &Identity) -> BTreeMap<String, Vec<String>> {
+    async fn headers(identity: &Authenticator) -> BTreeMap<String, Vec<String>> {
         let mut request = Request::new(Bytes::new());
         identity.authorize(&mut request).await.unwrap();
         let mut all: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -173,8 +173,8 @@ mod tests {
         all
     }
 
-    fn identity(kubeconfig: Kubeconfig) -> Identity {
-        Identity::new(kubeconfig.user, Redactor::new())
+    fn identity(kubeconfig: Kubeconfig) -> Authenticator {
+        Authenticator::new(kubeconfig.user, Redactor::new())
     }
 
     const CLUSTERS: &str = "
@@ -262,7 +262,8 @@ users:
             let files = [("clusters", CLUSTERS), ("users", &both)];
             identity(kubeconfig(folder.path(), &files, &["clusters", "users"], None).unwrap())
         };
-        let token = async |identity: &Identity| headers(identity).await["authorization"][0].clone();
+        let token =
+            async |identity: &Authenticator| headers(identity).await["authorization"][0].clone();
         let operator = open();
         assert_eq!(token(&operator).await, "Bearer written");
         for renewed in ["first", "second"] {

@@ -39,8 +39,8 @@ pub(super) struct Entry<'a> {
 
 impl KubeconfigFiles {
     /// One file.
-    pub(super) fn one(path: &Path) -> Result<Self, Error> {
-        let bytes = sdk_transport::file::read(path).map_err(|error| unreadable(path, &error))?;
+    pub(super) fn from_path(path: &Path) -> Result<Self, Error> {
+        let bytes = sdk_transport::file::read(path).map_err(|error| read_error(path, &error))?;
         Ok(Self {
             files: vec![File::read(path, &bytes)?],
             kubectl: format!("kubectl --kubeconfig {}", path.display()),
@@ -48,7 +48,7 @@ impl KubeconfigFiles {
     }
 
     /// The text of one that is in no file.
-    pub(super) fn of_cluster(cluster: &str, text: &str) -> Result<Self, Error> {
+    pub(super) fn from_text(cluster: &str, text: &str) -> Result<Self, Error> {
         let name = format!("the kubeconfig of {cluster}");
         Ok(Self {
             files: vec![File::read(Path::new(&name), text.as_bytes())?],
@@ -58,7 +58,7 @@ impl KubeconfigFiles {
 
     /// What `kubectl` reads if nobody names a file: those in `KUBECONFIG` that exist, or else `~/.kube/config`. In a pod without any, its service
     /// account.
-    pub(super) fn usual(environment: Environment<'_>) -> Result<Self, Error> {
+    pub(super) fn discover(environment: Environment<'_>) -> Result<Self, Error> {
         let named = environment("KUBECONFIG").filter(|paths| !paths.is_empty());
         let paths = named.as_ref().map(|paths| {
             let paths = std::env::split_paths(paths);
@@ -73,11 +73,14 @@ impl KubeconfigFiles {
             match sdk_transport::file::read(path) {
                 Ok(bytes) => files.push(File::read(path, &bytes)?),
                 Err(error) if error.kind() == NotFound => {}
-                Err(error) => return Err(unreadable(path, &error)),
+                Err(error) => return Err(read_error(path, &error)),
             }
         }
         if files.is_empty() {
-            files.extend(File::of_pod(Path::new(SERVICE_ACCOUNT), environment));
+            files.extend(File::from_service_account(
+                Path::new(SERVICE_ACCOUNT),
+                environment,
+            ));
         }
         if files.is_empty() {
             let paths: Vec<_> = paths.iter().map(|it| it.display().to_string()).collect();
@@ -102,7 +105,7 @@ impl KubeconfigFiles {
     }
 
     /// A command by which a person sees whether these files and this context lead to a cluster.
-    pub(super) fn trial(&self, context: Option<&str>) -> String {
+    pub(super) fn test_command(&self, context: Option<&str>) -> String {
         let context = context.map(|name| format!(" --context {name}"));
         format!("{}{} version", self.kubectl, context.unwrap_or_default())
     }
@@ -114,7 +117,7 @@ impl KubeconfigFiles {
             .filter_map(|file| text(&file.config, "current-context"));
         named.next().ok_or_else(|| {
             let message = format!("{} has no current context", self.name());
-            Error::invalid_input(message).with_hint(self.known("context"))
+            Error::invalid_input(message).with_hint(self.describe_entries("context"))
         })
     }
 
@@ -124,7 +127,7 @@ impl KubeconfigFiles {
         let found = all.find(|(_, entry)| entry["name"] == name);
         let (file, entry) = found.ok_or_else(|| {
             Error::invalid_input(format!("{} has no {kind} {name}", self.name()))
-                .with_hint(self.known(kind))
+                .with_hint(self.describe_entries(kind))
         })?;
         Ok(Entry {
             value: &entry[kind],
@@ -140,7 +143,7 @@ impl KubeconfigFiles {
         })
     }
 
-    fn known(&self, kind: &str) -> String {
+    fn describe_entries(&self, kind: &str) -> String {
         const SHOWN: usize = 10;
         let names = self
             .entries(kind)
@@ -169,7 +172,7 @@ impl File {
     }
 
     /// The service account of the pod that this process runs in, as a kubeconfig would say it.
-    fn of_pod(folder: &Path, environment: Environment<'_>) -> Option<Self> {
+    fn from_service_account(folder: &Path, environment: Environment<'_>) -> Option<Self> {
         let host = environment("KUBERNETES_SERVICE_HOST")?.into_string().ok()?;
         let port = environment("KUBERNETES_SERVICE_PORT")?.into_string().ok()?;
         let host = match host.contains(':') {
@@ -211,7 +214,7 @@ impl<'a> Entry<'a> {
     }
 
     /// PEM text that stands here, or in a file that is named here.
-    pub(super) fn data(self, name: &str) -> Result<Option<Vec<u8>>, Error> {
+    pub(super) fn pem_data(self, name: &str) -> Result<Option<Vec<u8>>, Error> {
         if let Some(data) = self.text(&format!("{name}-data")) {
             let decoded = STANDARD.decode(data.split_whitespace().collect::<String>());
             return decoded.map(Some).map_err(|_| {
@@ -233,7 +236,7 @@ fn text(value: &Value, name: &str) -> Option<String> {
     (!text.is_empty()).then(|| text.to_owned())
 }
 
-fn unreadable(path: &Path, error: &std::io::Error) -> Error {
+fn read_error(path: &Path, error: &std::io::Error) -> Error {
     let message = format!("cannot read the kubeconfig {}: {error}", path.display());
     Error::invalid_input(message).with_hint("`kubectl config view --minify --flatten` writes one")
 }
@@ -250,7 +253,7 @@ mod tests {
             "KUBERNETES_SERVICE_PORT" => Some("443".into()),
             _ => None,
         };
-        assert!(File::of_pod(folder.path(), &environment).is_none());
+        assert!(File::from_service_account(folder.path(), &environment).is_none());
         for (name, text) in [
             ("token", "sesame"),
             ("ca.crt", "PEM"),
@@ -258,9 +261,9 @@ mod tests {
         ] {
             std::fs::write(folder.path().join(name), text).unwrap();
         }
-        assert!(File::of_pod(folder.path(), &|_| None).is_none());
+        assert!(File::from_service_account(folder.path(), &|_| None).is_none());
         let files = KubeconfigFiles {
-            files: File::of_pod(folder.path(), &environment)
+            files: File::from_service_account(folder.path(), &environment)
                 .into_iter()
                 .collect(),
             kubectl: "kubectl".to_owned(),
@@ -273,7 +276,7 @@ mod tests {
             .unwrap();
         assert_eq!(cluster.text("server").unwrap(), "https://[fd00::1]:443");
         assert_eq!(
-            cluster.data("certificate-authority").unwrap().unwrap(),
+            cluster.pem_data("certificate-authority").unwrap().unwrap(),
             b"PEM"
         );
         let user = files.entry("user", &context.text("user").unwrap()).unwrap();

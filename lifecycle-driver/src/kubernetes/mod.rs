@@ -23,12 +23,12 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 pub(crate) use answer::DISRUPTION_BUDGET;
-use credentials::Identity;
+use credentials::Authenticator;
 use kubeconfig::Kubeconfig;
 use kubeconfig_files::KubeconfigFiles;
 
 /// So many objects an answer has at most.
-const PAGE: u32 = 500;
+const PAGE_SIZE: u32 = 500;
 
 #[derive(Deserialize)]
 #[serde(bound = "T: DeserializeOwned")]
@@ -47,13 +47,13 @@ struct PageMetadata {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Review {
-    status: ReviewStatus,
+struct AccessReview {
+    status: AccessReviewStatus,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct ReviewStatus {
+struct AccessReviewStatus {
     allowed: bool,
 }
 
@@ -74,21 +74,21 @@ impl ApiServer {
     }
 
     /// Reads a kubeconfig; without a context its current one counts.
-    pub(crate) fn read(kubeconfig: &Path, context: Option<&str>) -> Result<Self, Error> {
-        Self::open(&KubeconfigFiles::one(kubeconfig)?, context)
+    pub(crate) fn from_kubeconfig(kubeconfig: &Path, context: Option<&str>) -> Result<Self, Error> {
+        Self::from_files(&KubeconfigFiles::from_path(kubeconfig)?, context)
     }
 
     /// Reads what `kubectl` reads if nobody names a kubeconfig.
-    pub(crate) fn find(context: Option<&str>) -> Result<Self, Error> {
-        Self::open(&KubeconfigFiles::usual(&environment::variable)?, context)
+    pub(crate) fn discover(context: Option<&str>) -> Result<Self, Error> {
+        Self::from_files(&KubeconfigFiles::discover(&environment::variable)?, context)
     }
 
     /// Reads the kubeconfig that whoever keeps a cluster gives for it.
-    pub(crate) fn of_cluster(cluster: &str, kubeconfig: &str) -> Result<Self, Error> {
-        Self::open(&KubeconfigFiles::of_cluster(cluster, kubeconfig)?, None)
+    pub(crate) fn from_kubeconfig_text(cluster: &str, kubeconfig: &str) -> Result<Self, Error> {
+        Self::from_files(&KubeconfigFiles::from_text(cluster, kubeconfig)?, None)
     }
 
-    fn open(files: &KubeconfigFiles, context: Option<&str>) -> Result<Self, Error> {
+    fn from_files(files: &KubeconfigFiles, context: Option<&str>) -> Result<Self, Error> {
         Self::new(Kubeconfig::read(files, context, &environment::variable)?)
     }
 
@@ -100,7 +100,7 @@ impl ApiServer {
         options.timeout = Some(Duration::from_secs(30));
         // The next poll asks again anyway.
         options.retry = RetryPolicy::default().max_attempts(2);
-        let service = Identity::new(config.user, redactor.clone());
+        let service = Authenticator::new(config.user, redactor.clone());
         Ok(Self {
             client: HttpClient::new(Arc::new(service), &config.server, redactor, options)?,
             base: config.server.as_str().trim_end_matches('/').to_owned(),
@@ -111,7 +111,7 @@ impl ApiServer {
 
     /// Whether the user of the kubeconfig may do this in all namespaces, as `kubectl auth can-i` asks. A resource can have a part or a group:
     /// `pods/eviction`, `volumeattachments.storage.k8s.io`.
-    pub(crate) async fn can(&self, verb: &str, resource: &str) -> Result<bool, Error> {
+    pub(crate) async fn is_allowed(&self, verb: &str, resource: &str) -> Result<bool, Error> {
         let (resource, part) = resource.split_once('/').unwrap_or((resource, ""));
         let (resource, group) = resource.split_once('.').unwrap_or((resource, ""));
         let asked =
@@ -120,9 +120,9 @@ impl ApiServer {
             "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {"resourceAttributes": asked},
         });
         let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
-        let call = self.call("kubernetes.can", Method::POST, path, Some(&review))?;
+        let call = self.build_call("kubernetes.can", Method::POST, path, Some(&review))?;
         let call = call.idempotent(true).reads(true);
-        let review: Review = self.client.json(&call).await?;
+        let review: AccessReview = self.client.json(&call).await?;
         Ok(review.status.allowed)
     }
 
@@ -137,8 +137,8 @@ impl ApiServer {
         let mut size = ListSize::default();
         let unreadable = |error| self.client.unreadable(operation, &error);
         loop {
-            let path = format!("{path}?limit={PAGE}{filter}{next}");
-            let call = self.call(operation, Method::GET, &path, None)?;
+            let path = format!("{path}?limit={PAGE_SIZE}{filter}{next}");
+            let call = self.build_call(operation, Method::GET, &path, None)?;
             let body = self.execute(&call).await?.into_body();
             let page: Page<T> = lenient::decode(&body).map_err(unreadable)?;
             let items = page.items.unwrap_or_default();
@@ -159,7 +159,7 @@ impl ApiServer {
         operation: &'static str,
         path: &str,
     ) -> Result<T, Error> {
-        let call = self.call(operation, Method::GET, path, None)?;
+        let call = self.build_call(operation, Method::GET, path, None)?;
         self.client.json(&call).await
     }
 
@@ -170,7 +170,7 @@ impl ApiServer {
         path: &str,
         change: &Value,
     ) -> Result<(), Error> {
-        let call = self.call(operation, Method::PATCH, path, Some(change))?;
+        let call = self.build_call(operation, Method::PATCH, path, Some(change))?;
         self.execute(&call.idempotent(true)).await.map(drop)
     }
 
@@ -181,12 +181,12 @@ impl ApiServer {
         path: &str,
         options: &Value,
     ) -> Result<(), Error> {
-        let call = self.call(operation, Method::DELETE, path, Some(options))?;
+        let call = self.build_call(operation, Method::DELETE, path, Some(options))?;
         self.execute(&call).await.map(drop)
     }
 
     /// A call whose body, if it is a PATCH, is merged into the object.
-    pub(crate) fn call(
+    pub(crate) fn build_call(
         &self,
         operation: &'static str,
         method: Method,
@@ -198,22 +198,23 @@ impl ApiServer {
         } else {
             "application/json"
         };
-        self.call_with(operation, method, path, kind, body)
+        self.build_call_with_content_type(operation, method, path, kind, body)
     }
 
     /// A call that has the server merge an object field by field, and remember whose they are.
-    pub(crate) fn apply(
+    pub(crate) fn build_apply_call(
         &self,
         operation: &'static str,
         path: &str,
         object: &Value,
     ) -> Result<Call, Error> {
         let kind = "application/apply-patch+yaml";
-        let call = self.call_with(operation, Method::PATCH, path, kind, Some(object))?;
+        let call =
+            self.build_call_with_content_type(operation, Method::PATCH, path, kind, Some(object))?;
         Ok(call.idempotent(true))
     }
 
-    fn call_with(
+    fn build_call_with_content_type(
         &self,
         operation: &'static str,
         method: Method,

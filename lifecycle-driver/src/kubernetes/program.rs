@@ -18,18 +18,18 @@ use tokio::time::timeout;
 use super::kubeconfig_files::Entry;
 
 /// A program that takes longer waits for a person.
-const PATIENCE: Duration = Duration::from_secs(25);
+const PLUGIN_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// Maximum size of a credential plugin's standard output, and of its standard error.
 const MAX_OUTPUT_BYTES: usize = 1 << 20;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Program {
+pub(super) struct ExecPlugin {
     api_version: String,
     command: String,
     args: Option<Vec<String>>,
-    env: Option<Vec<Variable>>,
+    env: Option<Vec<EnvVar>>,
     #[serde(default)]
     install_hint: String,
     #[serde(default)]
@@ -46,20 +46,20 @@ pub(super) struct Program {
 }
 
 #[derive(Deserialize)]
-struct Variable {
+struct EnvVar {
     name: String,
     value: String,
 }
 
 /// What it writes.
 #[derive(Deserialize)]
-struct Answer {
-    status: Status,
+struct ExecCredential {
+    status: ExecCredentialStatus,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct Status {
+struct ExecCredentialStatus {
     token: Secret,
     client_certificate_data: Secret,
     client_key_data: Secret,
@@ -68,15 +68,15 @@ struct Status {
 
 /// Credentials, and when they end.
 #[derive(Clone)]
-pub(super) struct Issued {
+pub(super) struct IssuedCredentials {
     /// Empty if a certificate is all.
     pub(super) token: Secret,
     /// A certificate and its key, in PEM.
     pub(super) certificate: Option<Secret>,
-    pub(super) until: Option<Timestamp>,
+    pub(super) expires_at: Option<Timestamp>,
 }
 
-impl Program {
+impl ExecPlugin {
     /// Reads the entry `exec` of a user.
     pub(super) fn read(exec: &Value, user: Entry<'_>, trial: String) -> Result<Self, Error> {
         let file = user.file();
@@ -120,7 +120,7 @@ impl Program {
     }
 
     /// Runs it.
-    pub(super) async fn issue(&self) -> Result<Issued, Error> {
+    pub(super) async fn run(&self) -> Result<IssuedCredentials, Error> {
         let mut asked = json!({"apiVersion": self.api_version, "kind": "ExecCredential", "spec": {"interactive": false}});
         if let Some(cluster) = &self.cluster {
             asked["spec"]["cluster"] = cluster.clone();
@@ -140,37 +140,42 @@ impl Program {
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn();
-        let child = child.map_err(|error| self.not_started(&error))?;
-        let output = timeout(PATIENCE, bounded_output(child)).await;
+        let child = child.map_err(|error| self.spawn_error(&error))?;
+        let output = timeout(PLUGIN_TIMEOUT, bounded_output(child)).await;
         let output = output.map_err(|_| {
-            self.failed(&format!("gave none within {} seconds", PATIENCE.as_secs()))
+            self.failure_error(&format!(
+                "gave none within {} seconds",
+                PLUGIN_TIMEOUT.as_secs()
+            ))
         })?;
-        let output =
-            output.map_err(|error| self.failed(&format!("wrote unreadable output: {error}")))?;
+        let output = output
+            .map_err(|error| self.failure_error(&format!("wrote unreadable output: {error}")))?;
         if !output.status.success() {
-            return Err(self.failed(&last_words(&output)));
+            return Err(self.failure_error(&describe_exit(&output)));
         }
         // An error of the parser could repeat a secret.
-        let answer: Answer = serde_json::from_slice(&output.stdout)
-            .map_err(|_| self.failed("wrote no `ExecCredential` with a status"))?;
+        let answer: ExecCredential = serde_json::from_slice(&output.stdout)
+            .map_err(|_| self.failure_error("wrote no `ExecCredential` with a status"))?;
         let status = answer.status;
         let certificate = [status.client_certificate_data, status.client_key_data];
         let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
         if has_certificate != has_key {
-            return Err(self.failed("gave a certificate without its key, or a key without it"));
+            return Err(
+                self.failure_error("gave a certificate without its key, or a key without it")
+            );
         }
         if !has_certificate && status.token.expose().is_empty() {
-            return Err(self.failed("gave neither a token nor a certificate"));
+            return Err(self.failure_error("gave neither a token nor a certificate"));
         }
         let pem = certificate.each_ref().map(Secret::expose).join("\n");
-        Ok(Issued {
+        Ok(IssuedCredentials {
             token: status.token,
             certificate: has_certificate.then(|| pem.into()),
-            until: status.expiration_timestamp,
+            expires_at: status.expiration_timestamp,
         })
     }
 
-    fn not_started(&self, error: &io::Error) -> Error {
+    fn spawn_error(&self, error: &io::Error) -> Error {
         let Self { command, file, .. } = self;
         let message = format!("cannot run {command}, which {file} names for credentials: {error}");
         let hint = match self.install_hint.trim() {
@@ -180,7 +185,7 @@ impl Program {
         Error::invalid_input(message).with_hint(hint)
     }
 
-    pub(super) fn failed(&self, what: &str) -> Error {
+    pub(super) fn failure_error(&self, what: &str) -> Error {
         let Self { command, file, .. } = self;
         let message = format!("{command}, which {file} names for credentials, {what}");
         let hint = format!(
@@ -213,7 +218,7 @@ async fn bounded_output(mut child: Child) -> io::Result<Output> {
 }
 
 /// How a program failed: its status, and the last line that it wrote about it.
-fn last_words(output: &Output) -> String {
+fn describe_exit(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let last = text.lines().rfind(|line| !line.trim().is_empty());
     let said: String = last.unwrap_or_default().trim().chars().take(300).collect();

@@ -10,13 +10,13 @@ use url::Url;
 use super::kubeconfig_files::{Entry, Environment};
 
 /// The proxy to the server of this cluster.
-pub(super) fn proxy_of(
+pub(super) fn select_proxy(
     cluster: Entry<'_>,
     server: &Url,
     environment: Environment<'_>,
 ) -> Result<Proxy, Error> {
     if let Some(url) = cluster.text("proxy-url") {
-        return proxy_at(&url, &format!("`proxy-url` in {}", cluster.file()));
+        return parse_proxy_url(&url, &format!("`proxy-url` in {}", cluster.file()));
     }
     // Names in capitals come first.
     let variable = |names: [&'static str; 2]| {
@@ -29,17 +29,17 @@ pub(super) fn proxy_of(
     let Some((name, url)) = variable(["HTTPS_PROXY", "https_proxy"]) else {
         return Ok(Proxy::None);
     };
-    if is_loopback(server) || is_exempt(server, &no_proxy) {
+    if is_loopback(server) || matches_no_proxy(server, &no_proxy) {
         return Ok(Proxy::None);
     }
     match url.contains("://") {
-        true => proxy_at(&url, name),
-        false => proxy_at(&format!("http://{url}"), name),
+        true => parse_proxy_url(&url, name),
+        false => parse_proxy_url(&format!("http://{url}"), name),
     }
 }
 
 /// Reads the URL of a proxy. It is not quoted, since it may hold a password.
-fn proxy_at(url: &str, place: &str) -> Result<Proxy, Error> {
+fn parse_proxy_url(url: &str, place: &str) -> Result<Proxy, Error> {
     let parsed = Url::parse(url).ok().filter(Url::has_host);
     match parsed.as_ref().map(Url::scheme) {
         Some("http" | "https" | "socks5h") => Ok(Proxy::Always(url.to_owned())),
@@ -55,7 +55,7 @@ fn proxy_at(url: &str, place: &str) -> Result<Proxy, Error> {
 
 /// Whether `NO_PROXY` has an entry for this server: `*`, an address, a range, a domain with all below it, or (with a dot before it) only those below it;
 /// each but ranges can end with a port.
-fn is_exempt(server: &Url, no_proxy: &str) -> bool {
+fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
     let host = server.host_str().unwrap_or_default();
     let host = host.trim_matches(['[', ']']).to_ascii_lowercase();
     let address: Option<IpAddr> = host.parse().ok();
@@ -106,7 +106,7 @@ mod tests {
             let found = variables.iter().find(|(known, _)| *known == name);
             found.map(|(_, value)| value.into())
         };
-        proxy_of(cluster, &Url::parse(server).unwrap(), &environment)
+        select_proxy(cluster, &Url::parse(server).unwrap(), &environment)
     }
 
     #[test]

@@ -10,8 +10,8 @@ use super::rollout::UpdateRollout;
 use super::{Driver, UpdateOptions};
 use crate::look::Look;
 use crate::operation::{Operation, Reporter};
-use crate::until::repeat;
-use crate::{AppliedCluster, ApplyOptions, Written};
+use crate::until::retry;
+use crate::{AppliedCluster, ApplyOptions, DocumentRef};
 
 impl Driver {
     /// Creates the cluster that a document describes, makes the one that there is as described, or goes on with what an earlier run left. It
@@ -25,10 +25,10 @@ impl Driver {
     /// [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster is being deleted.
     pub fn apply<'a>(
         &self,
-        document: impl Into<Written<'a>>,
+        document: impl Into<DocumentRef<'a>>,
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
-        self.begin_apply(document.into().owned(), options.into())
+        self.begin_apply(document.into().into_owned(), options.into())
     }
 
     fn begin_apply(
@@ -38,7 +38,7 @@ impl Driver {
     ) -> Operation<AppliedCluster> {
         let driver = self.clone();
         Operation::start(self.clock.clone(), |report| async move {
-            let written = Written::from((&document, &positions));
+            let written = DocumentRef::from((&document, &positions));
             let (driver, found) = driver.located(written.name()).await?;
             let mut applied = match found {
                 Some(found) => driver.change(written, found, &options, &report).await?,
@@ -52,11 +52,11 @@ impl Driver {
     /// Creates a cluster. If another program is quicker, that one's is made as described.
     async fn create_or_change(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         options: &UpdateOptions,
         report: &Reporter,
     ) -> Result<AppliedCluster, Error> {
-        let (document, positions) = written.owned();
+        let (document, positions) = written.into_owned();
         let despite_blockers = options.despite_blockers;
         let submitting = self.submit_reporting(&document, &positions, despite_blockers, report);
         let error = match submitting.await {
@@ -74,7 +74,7 @@ impl Driver {
         // It may take a moment to be found.
         let is_missing = |found: &Result<_, Error>| matches!(found, Ok(None));
         let find = || clusters::find(&self.palette, &document.name);
-        match repeat(&self.clock, &self.watch, None, is_missing, find).await? {
+        match retry(&self.clock, &self.watch, None, is_missing, find).await? {
             Some(found) => self.change(written, found, options, report).await,
             None => Err(error),
         }
@@ -95,14 +95,14 @@ impl Driver {
     /// Makes a cluster that there is as described. One that is still being created is waited for first.
     async fn change(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         found: ClusterFound,
         options: &UpdateOptions,
         report: &Reporter,
     ) -> Result<AppliedCluster, Error> {
         let name = written.name();
         if found.state == "Deleting" {
-            return Err(crate::delete::being_deleted(name));
+            return Err(crate::delete::being_deleted_error(name));
         }
         report.step(format!("looking at {name}"));
         let mut changed = self.make_as(written, &found.uid, options, report).await;

@@ -3,7 +3,7 @@
 use futures_util::future::BoxFuture;
 
 use super::Driver;
-use crate::{Preflight, Written};
+use crate::{DocumentRef, Preflight};
 
 impl Driver {
     /// Checks every prerequisite of [`Driver::apply`] and reports all findings together. Changes nothing.
@@ -25,13 +25,13 @@ impl Driver {
     ///
     /// This method never fails: a read error is reported as a finding. Use [`Driver::preflight`] if the cluster must
     /// not exist yet.
-    pub async fn check<'a>(&self, document: impl Into<Written<'a>>) -> Preflight {
+    pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
         self.check_of(document.into()).await
     }
 
-    fn check_of<'a>(&'a self, written: Written<'a>) -> BoxFuture<'a, Preflight> {
+    fn check_of<'a>(&'a self, written: DocumentRef<'a>) -> BoxFuture<'a, Preflight> {
         Box::pin(async move {
-            let (document, positions) = written.owned();
+            let (document, positions) = written.into_owned();
             let driver = self.for_check(&document.name).await;
             let creation = driver.creation(&document, &positions).await;
             let preflight = creation.preflight.clone();

@@ -8,9 +8,9 @@ use super::planned_update::PlannedUpdate;
 use super::turns;
 use super::updated::UpdatePreview;
 use super::{Driver, gateway};
-use crate::problem::{blockers_of, refused, refused_all};
-use crate::update_plan::update_plan;
-use crate::{Problem, Written};
+use crate::problem::{plan_blockers, problems_to_error, refusal_to_error};
+use crate::update_plan::plan_update;
+use crate::{DocumentRef, Problem};
 
 /// How often a cluster is looked at before it is judged, if the answers come too late.
 const LOOKS_BEFORE: u32 = 3;
@@ -36,7 +36,7 @@ impl Driver {
     /// The cluster as it is and what an update would do; looks again if the answers took so long that they are too old by now.
     pub(crate) async fn check_update(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         uid: &str,
     ) -> Result<CheckedUpdate, Error> {
         let stale = Code::StaleInput.as_str();
@@ -68,7 +68,7 @@ impl Driver {
     fn judge_update(
         &self,
         planned_update: &PlannedUpdate,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
     ) -> Result<UpdatePreview, Error> {
         let located = |mut problem: Problem| {
             if gateway::is_gateway(written.document) {
@@ -80,7 +80,7 @@ impl Driver {
         let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) =
             problems.map(located).partition(Problem::is_error);
         if !errors.is_empty() {
-            return Err(refused_all(&errors));
+            return Err(problems_to_error(&errors));
         }
         if planned_update.is_being_created() && !planned_update.changes.steps.is_empty() {
             // The engine corrects a cluster that is being created; Palette does not.
@@ -91,7 +91,7 @@ impl Driver {
             );
         }
         let request = Request::update(planned_update.target.clone());
-        let admission = admit(&request, &planned_update.world).map_err(refused)?;
+        let admission = admit(&request, &planned_update.world).map_err(refusal_to_error)?;
         warnings.extend(admission.warnings.into_iter().map(|mut finding| {
             finding.path = document_path(&finding.path);
             located(finding.into())
@@ -100,18 +100,18 @@ impl Driver {
             changes: planned_update.changes.list(),
             needs_approval: false,
             warnings,
-            plan: update_plan(&planned_update.world, planned_update.target.clone()),
+            plan: plan_update(&planned_update.world, planned_update.target.clone()),
         })
     }
 }
 
 /// Nothing, or why the plan can never end by itself.
 pub(super) fn unblocked(plan: &Plan) -> Result<(), Error> {
-    let blockers = blockers_of(plan);
+    let blockers = plan_blockers(plan);
     if blockers.is_empty() {
         return Ok(());
     }
-    Err(refused_all(&blockers).with_hint(
+    Err(problems_to_error(&blockers).with_hint(
         "nothing was changed; remove the cause, or begin with `despite_blockers` and let Palette wait",
     ))
 }

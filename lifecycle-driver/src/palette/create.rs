@@ -17,8 +17,8 @@ use crate::look::Look;
 use crate::operation::{Operation, Reporter};
 use crate::palette::facts::{PaletteFacts, accounts};
 use crate::palette::rollout::UpdateRollout;
-use crate::problem::refused;
-use crate::until::repeat;
+use crate::problem::refusal_to_error;
+use crate::until::retry;
 use crate::{Created, EventKind, Preflight, Resource, ResourceKind};
 
 /// The label of an account that the driver created, with the cluster for which it did: by it the account is found, and removed, when the
@@ -130,7 +130,7 @@ impl Driver {
             let palette = palette?;
             let world = self.world_before(maas, &palette)?;
             let request = Request::create(document.plan());
-            let refusal = admit(&request, &world).err().map(refused);
+            let refusal = admit(&request, &world).err().map(refusal_to_error);
             let plan = preview(&world, Some(&request), &PreviewOptions::default());
             Ok((refusal, plan, palette))
         });
@@ -151,12 +151,12 @@ impl Driver {
         }
         let (plan, mut palette) = creation.begin()?;
         let needed = self.needed_for_new(document);
-        self.bounds.check(&needed, 0, None)?;
-        let permit = self.bounds.permit(&needed, None)?;
+        self.limits.check(&needed, 0, None)?;
+        let permit = self.limits.permit(&needed, None)?;
         if !despite_blockers {
             unblocked(&plan)?;
         }
-        report.will_take(plan.duration_p50_s);
+        report.set_eta(plan.duration_p50_s);
         let account = self.account_for(document, &palette, report).await?;
         let options = request::cluster(document, &account, &palette);
         let name = &document.name;
@@ -189,7 +189,7 @@ impl Driver {
             .ok_or_else(|| missing("cloud account"))?;
         let reused = |account: &CloudAccount| {
             let uid = account.metadata.uid.clone();
-            report.reused(Resource::cloud_account(&wanted.name, Some(uid.clone())));
+            report.report_reused(Resource::cloud_account(&wanted.name, Some(uid.clone())));
             Ok(uid)
         };
         if let Some(account) = facts.account(&wanted.name) {
@@ -206,9 +206,9 @@ impl Driver {
         .labels([(CREATED_FOR, document.name.as_str())]);
         let resource = Resource::cloud_account(&wanted.name, None);
         report
-            .begin(format!("creating the cloud account {}", wanted.name))
+            .announce(format!("creating the cloud account {}", wanted.name))
             .await;
-        report.asked(&resource);
+        report.record_pending(&resource);
         let outcome = self.palette.cloud_accounts().create(&options).await;
         if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
             // Who creates another cluster at the same time was quicker.
@@ -218,12 +218,12 @@ impl Driver {
                 account.metadata.name == wanted.name && mismatch.is_none()
             });
             if let Some(account) = same {
-                report.not_created(&resource);
+                report.discard_pending(&resource);
                 return reused(&account);
             }
         }
         let uid = self.created_or_found(outcome, &resource, report).await?;
-        report.exists(Resource::cloud_account(&wanted.name, Some(uid.clone())));
+        report.record_created(Resource::cloud_account(&wanted.name, Some(uid.clone())));
         Ok(uid)
     }
 
@@ -235,12 +235,14 @@ impl Driver {
         report: &Reporter,
     ) -> Result<String, Error> {
         let (clusters, resource) = (self.palette.clusters(), Resource::cluster(name, None));
-        report.begin(format!("creating the cluster {name}")).await;
-        report.asked(&resource);
+        report
+            .announce(format!("creating the cluster {name}"))
+            .await;
+        report.record_pending(&resource);
         let outcome = permit.create_cluster(&clusters, options).await;
         let uid = self.created_or_found(outcome, &resource, report).await?;
-        report.exists(Resource::cluster(name, Some(uid.clone())));
-        report.goes_on(format!(
+        report.record_created(Resource::cluster(name, Some(uid.clone())));
+        report.set_resume_hint(format!(
             "Palette goes on creating {name}: `update` with the same document waits for it"
         ));
         Ok(uid)
@@ -257,11 +259,11 @@ impl Driver {
             Ok(uid) => return Ok(uid),
             Err(error) if error.kind() == ErrorKind::OutcomeUnknown => error,
             Err(error) => {
-                report.not_created(resource);
+                report.discard_pending(resource);
                 return Err(error);
             }
         };
-        report.tell(EventKind::LookFailed {
+        report.emit(EventKind::LookFailed {
             code: error.code().to_owned(),
             message: format!(
                 "the answer got lost; looking for the {} {} by name",
@@ -274,7 +276,7 @@ impl Driver {
             Err(error) => error.is_retryable(),
         };
         let find = || self.find(resource);
-        match repeat(&self.clock, &self.watch, None, is_passing, find).await {
+        match retry(&self.clock, &self.watch, None, is_passing, find).await {
             Ok(Some(uid)) => return Ok(uid),
             Ok(None) => {}
             Err(error) if error.is_retryable() => {}

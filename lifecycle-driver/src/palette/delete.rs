@@ -12,15 +12,18 @@ use super::create::CREATED_FOR;
 use super::facts::accounts;
 use super::watch::Watch;
 use crate::agreement::Permit;
-use crate::delete::{Deletion, ERASES_DISKS, Leaving, machines_left, names_left};
-use crate::facts::guests::check_guests;
+use crate::delete::{
+    DeletionBackend, DeletionReconciler, ERASE_ON_RELEASE_SETTING, leftover_dns_names,
+    leftover_machines,
+};
+use crate::facts::guests::check_no_guests;
 use crate::facts::maas::{is_being_released, is_free};
 use crate::look::{Look, count};
 use crate::operation::{Operation, Reporter};
-use crate::problem::refused;
-use crate::taken_machines::TakenMachines;
+use crate::problem::refusal_to_error;
+use crate::taken_machines::AllocationTracker;
 use crate::tolerated::{if_found, tolerate};
-use crate::world::Parts;
+use crate::world::EngineInput;
 use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
 /// Which of the three ways.
@@ -118,9 +121,9 @@ impl Driver {
         let Some(machine) = if_found(self.maas.machine(system_id).get().await)? else {
             return Ok(true);
         };
-        let status = crate::facts::maas::status(machine.status);
+        let status = crate::facts::maas::to_engine_status(machine.status);
         let lost = resource.holder.as_ref().is_some_and(|holder| {
-            holder.has_lost_it_to(machine.owner.as_deref(), &machine.workload_annotations)
+            holder.conflicts_with(machine.owner.as_deref(), &machine.workload_annotations)
         });
         Ok(lost || is_free(status) || is_being_released(status))
     }
@@ -154,7 +157,7 @@ impl Driver {
             let has_no_guests = driver.check_guests(&before, &then).await;
             let outcomes = [may_go, is_left_alone, has_no_guests];
             let blockers = outcomes.into_iter().filter_map(Result::err);
-            let blockers = blockers.map(|error| Problem::of_error(&error)).collect();
+            let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
             let needed = driver.needed_to_delete(name, &found.uid, &before, account.as_ref());
             Ok(DeletionPreview::new(needed, blockers))
         })
@@ -199,8 +202,8 @@ impl Driver {
         let driver = self.for_check(name).await;
         let account = driver.account_of(name, None).await?.ok_or(error)?;
         let permit = driver
-            .bounds
-            .permit_rest(&driver.needed_to_tidy(name, &account))?;
+            .limits
+            .permit_leftovers(&driver.needed_to_tidy(name, &account))?;
         let leftovers = driver.remove_account(&account, permit, report).await?;
         Ok(DeletedCluster {
             name: name.to_owned(),
@@ -208,7 +211,7 @@ impl Driver {
             duration_s: report.duration_s(),
             machines: Vec::new(),
             leftovers: leftovers.into_iter().collect(),
-            dns_names: names_left(&self.maas, name, &[], report).await,
+            dns_names: leftover_dns_names(&self.maas, name, &[], report).await,
             objects: Vec::new(),
         })
     }
@@ -235,47 +238,49 @@ impl Driver {
             self.check_guests(&before, &then).await?;
         }
         // Whatever becomes of the call, these are what it is about.
-        report.ledger(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
-        TakenMachines::default().note(&before, |machine| watch.resource(machine), report);
+        report.update_created(|created| {
+            created.put(Resource::cluster(name, Some(found.uid.clone())))
+        });
+        AllocationTracker::default().record(&before, |machine| watch.resource(machine), report);
         let account_uid = present
             .as_ref()
             .and_then(|present| present.account_uid.as_deref());
         let account = self.account_of(name, account_uid).await?;
         if let Some(account) = &account {
-            report.ledger(|created| created.put(account.clone()));
+            report.update_created(|created| created.put(account.clone()));
         }
         let needed = self.needed_to_delete(name, &found.uid, &before, account.as_ref());
-        self.bounds.check(&needed, needed.machines_lost(), None)?;
-        let permit = self.bounds.permit(&needed, None)?;
+        self.limits.check(&needed, needed.machines_lost(), None)?;
+        let permit = self.limits.permit(&needed, None)?;
         let doing = match &way {
             Way::Delete => format!("deleting {name}"),
             Way::Abort => format!("aborting {name}"),
             Way::Force { reason } => format!("force-deleting {name}: {reason}"),
         };
-        report.begin(doing).await;
-        report.goes_on(format!(
+        report.announce(doing).await;
+        report.set_resume_hint(format!(
             "Palette goes on deleting {name}: `delete` again waits for it and removes what is left"
         ));
         let is_forced = matches!(way, Way::Force { .. });
         // A forced one ends as soon as Palette has forgotten the cluster.
         if !is_forced && let Some(seconds) = self.removal_takes(&before).await {
-            report.will_take(seconds);
+            report.set_eta(seconds);
         }
         let mut cluster = Removed {
             watch: &mut watch,
             is_forced,
             permit: Some(permit),
         };
-        let deletion = Deletion::new(&mut cluster, is_forced);
-        let look = deletion.finish(&self.clock, &self.watch, report).await?;
-        report.removed(&Resource::cluster(name, Some(found.uid.clone())));
+        let deletion = DeletionReconciler::new(&mut cluster, is_forced);
+        let look = deletion.run(&self.clock, &self.watch, report).await?;
+        report.record_removed(&Resource::cluster(name, Some(found.uid.clone())));
         let mut leftovers = Vec::new();
         if let Some(account) = &account {
             leftovers.extend(self.remove_account(account, permit, report).await?);
         }
         report.step("looking for anything that is left over");
         leftovers.extend(self.cluster_left(name).await?);
-        leftovers.extend(machines_left(&look, |machine| watch.resource(machine)));
+        leftovers.extend(leftover_machines(&look, |machine| watch.resource(machine)));
         let hosts = present.map(|present| present.api_hosts).unwrap_or_default();
         Ok(DeletedCluster {
             name: name.to_owned(),
@@ -283,7 +288,7 @@ impl Driver {
             duration_s: report.duration_s(),
             machines: look.machines,
             leftovers,
-            dns_names: names_left(&self.maas, name, &hosts, report).await,
+            dns_names: leftover_dns_names(&self.maas, name, &hosts, report).await,
             objects: Vec::new(),
         })
     }
@@ -293,8 +298,11 @@ impl Driver {
         if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
             return Ok(());
         }
-        let held = look.held().map(|machine| &*machine.system_id).collect();
-        check_guests(&self.maas, &held, then).await
+        let held = look
+            .unreleased_machines()
+            .map(|machine| &*machine.system_id)
+            .collect();
+        check_no_guests(&self.maas, &held, then).await
     }
 
     /// What the key is in Palette, as far as the rules ask.
@@ -327,10 +335,10 @@ impl Driver {
             Some(present) => present.spec(),
             None => lifecycle_core::ClusterSpec::new(name).managed_by_palette(),
         };
-        let world = self.world(Parts {
+        let world = self.world(EngineInput {
             spec: Some(&spec),
             look: Some(look),
-            ..Parts::default()
+            ..EngineInput::default()
         });
         let id = name.to_owned();
         let request = match way {
@@ -342,7 +350,7 @@ impl Driver {
             let message = format!("{name} is deleted: there is nothing to force");
             return Err(Error::refused(Code::Deleted.as_str(), message));
         }
-        admit(&request, &world).map_err(refused).map(drop)
+        admit(&request, &world).map_err(refusal_to_error).map(drop)
     }
 
     /// Waits for a cluster that Palette deletes, until MAAS has the machines back.
@@ -352,25 +360,29 @@ impl Driver {
         report: &Reporter,
     ) -> Result<Look, Error> {
         if let Some(seconds) = self.removal_takes(&watch.last).await {
-            report.will_take(seconds);
+            report.set_eta(seconds);
         }
         let mut cluster = Removed {
             watch,
             is_forced: false,
             permit: None,
         };
-        let deletion = Deletion::new(&mut cluster, false).sent();
-        deletion.finish(&self.clock, &self.watch, report).await
+        let deletion = DeletionReconciler::new(&mut cluster, false).already_requested();
+        deletion.run(&self.clock, &self.watch, report).await
     }
 
     /// About how long it takes until MAAS has the machines back. Nobody knows that where disks are erased, or may be.
     async fn removal_takes(&self, look: &Look) -> Option<u32> {
-        let erases = self.maas.configuration().get(ERASES_DISKS).await;
+        let erases = self
+            .maas
+            .configuration()
+            .get(ERASE_ON_RELEASE_SETTING)
+            .await;
         if !erases.is_ok_and(|erases| erases != true) {
             return None;
         }
         let release = &self.policy.timings.release;
-        let machines = count(look.held());
+        let machines = count(look.unreleased_machines());
         // Palette releases the workers together, then the control plane. Of several machines the slowest counts.
         Some(match machines {
             0..=2 => machines * release.p50_s,
@@ -403,24 +415,24 @@ impl Driver {
         permit: Permit,
         report: &Reporter,
     ) -> Result<Option<Leftover>, Error> {
-        report.ledger(|created| created.put(account.clone()));
+        report.update_created(|created| created.put(account.clone()));
         report
-            .begin(format!("deleting the cloud account {}", account.name))
+            .announce(format!("deleting the cloud account {}", account.name))
             .await;
         let uid = account.uid.as_deref().unwrap_or_default();
         let handle = self.palette.cloud_account(uid);
         match permit.delete_account(&handle).await {
-            Ok(()) => report.removed(account),
+            Ok(()) => report.record_removed(account),
             // Somebody else deletes the same cluster.
-            Err(error) if clusters::is_gone(&error) => report.not_created(account),
+            Err(error) if clusters::is_gone(&error) => report.discard_pending(account),
             Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
-                report.not_created(account);
+                report.discard_pending(account);
                 report.step(format!(
                     "{account} stays: another cluster uses it, and takes it along when it is deleted"
                 ));
             }
             Err(error) => {
-                report.look_failed(&error);
+                report.poll_failed(&error);
                 return Ok(Some(Leftover {
                     resource: account.clone(),
                     detail: error.message().to_owned(),
@@ -449,8 +461,8 @@ struct Removed<'w, 'a> {
     permit: Option<Permit>,
 }
 
-impl Leaving for Removed<'_, '_> {
-    async fn look(&mut self, report: &Reporter) -> Result<Look, Error> {
+impl DeletionBackend for Removed<'_, '_> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
         self.watch.look(Some(report)).await
     }
 
@@ -469,7 +481,7 @@ impl Leaving for Removed<'_, '_> {
         }
     }
 
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         self.watch.late()
     }
 }

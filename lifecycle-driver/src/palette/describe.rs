@@ -78,7 +78,7 @@ impl Driver {
             let present = driver.present(&found.uid).await?;
             document.kubernetes_version = present.kubernetes_version();
             let look = self.status(name).await?;
-            if let Some(deployed) = look.held().next() {
+            if let Some(deployed) = look.unreleased_machines().next() {
                 let machine = self.maas.machine(&deployed.system_id).get().await?;
                 document.image = Some(match machine.distro_series {
                     series if series.contains('/') => series,

@@ -16,7 +16,7 @@ use super::part::pack::kubernetes_version;
 use super::part::sources::Sources;
 use super::part::{features, is_of_gateways, pools, profile};
 use super::preflight::packs;
-use crate::differing::differing;
+use crate::differing::diff_fields;
 use crate::{Change, Edit, Problem};
 
 impl Changes {
@@ -44,14 +44,14 @@ impl Changes {
         now["features"] = features::describe(sources);
         let wanted = serde_json::to_value(document).unwrap_or_default();
         let mut carried_out = Vec::new();
-        for field in differing(&now, &wanted) {
+        for field in diff_fields(&now, &wanted) {
             let is_mentioned = !is_gateway(document) || is_of_gateways(&field.path);
             if sources.details.is_unread(&field.path) || !is_mentioned {
                 continue;
             }
             match Edit::of(&field.path) {
                 Some(Edit::CarriedOut) => carried_out.push(field),
-                Some(Edit::OnlyRead(why)) => all.problems.push(field.only_read(why)),
+                Some(Edit::OnlyRead(why)) => all.problems.push(field.no_effect_warning(why)),
                 Some(Edit::Refused(_)) | None => all.refuse(&field.path, &field.to_string()),
             }
         }

@@ -6,7 +6,7 @@ use sdk_transport::{Clock, Error, Secret};
 
 use super::project::Project;
 use crate::WatchOptions;
-use crate::agreement::{Bounds, bounds_setters};
+use crate::agreement::{OperationLimits, limit_setters};
 
 /// Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
 ///
@@ -55,7 +55,7 @@ pub struct Driver {
     pub(crate) account: Option<(String, Secret)>,
     pub(crate) policy: Policy,
     pub(crate) watch: WatchOptions,
-    pub(crate) bounds: Bounds,
+    pub(crate) limits: OperationLimits,
 }
 
 impl Driver {
@@ -71,7 +71,7 @@ impl Driver {
             account: None,
             policy: Policy::default(),
             watch: WatchOptions::default(),
-            bounds: Bounds::default(),
+            limits: OperationLimits::default(),
         }
     }
 
@@ -108,7 +108,7 @@ impl Driver {
         self
     }
 
-    bounds_setters!();
+    limit_setters!();
 
     pub(crate) fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()

@@ -6,8 +6,8 @@ use sdk_transport::{Clock, Error};
 
 use super::Driver;
 use super::watch::Watch;
-use crate::backend::{Backend, Next, Then};
-use crate::follow::{reconcile, without_end};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::follow::{reconcile, without_timeout};
 use crate::operation::Reporter;
 use crate::{Look, Operation, WatchOptions};
 
@@ -52,7 +52,7 @@ impl Driver {
             looks: 0,
             is_at_rest: false,
         };
-        let options = without_end(&self.watch);
+        let options = without_timeout(&self.watch);
         Box::pin(reconcile(&mut following, &self.clock, &options, report)).await
     }
 }
@@ -63,8 +63,8 @@ struct Following<'a> {
     is_at_rest: bool,
 }
 
-impl Backend for Following<'_> {
-    type Seen = Look;
+impl Reconciler for Following<'_> {
+    type Observation = Look;
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
@@ -80,7 +80,7 @@ impl Backend for Following<'_> {
         Ok(look)
     }
 
-    fn next(&mut self, seen: Look) -> Result<Next<Infallible>, Error> {
+    fn plan(&mut self, seen: Look) -> Result<Next<Infallible>, Error> {
         Ok(if seen.is("Deleted") {
             Next::Done
         } else {
@@ -88,12 +88,12 @@ impl Backend for Following<'_> {
         })
     }
 
-    async fn send(&mut self, step: Infallible, _: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
         match step {}
     }
 
-    async fn rest(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         let pauses = if self.is_at_rest { REST } else { 1 };
-        clock.sleep(options.pause() * pauses).await;
+        clock.sleep(options.poll_interval() * pauses).await;
     }
 }

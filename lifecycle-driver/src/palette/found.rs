@@ -16,14 +16,14 @@ use super::part::pools;
 use super::planned_update::PlannedUpdate;
 use super::preflight::missing_profile;
 use super::watch::Watch;
-use crate::facts::MaasFacts;
+use crate::facts::MaasInventory;
 use crate::facts::guests::Guests;
 use crate::look::Look;
-use crate::maintenance::in_maintenance;
+use crate::maintenance::list_ids_in_maintenance;
 use crate::palette::part::details::Details;
 use crate::palette::part::sources::Sources;
-use crate::preflight::maas::not_chosen_by;
-use crate::world::{Parts, at_present};
+use crate::preflight::maas::ignored_constraint_warnings;
+use crate::world::{EngineInput, current_spec};
 use crate::{Driver, Problem};
 
 /// What the two servers have of a cluster that exists, and of what its document names.
@@ -69,18 +69,21 @@ impl Driver {
             self.present(uid),
             Details::read(&self.palette, uid),
             profile(&self.palette, document.cluster_profile.as_ref()),
-            MaasFacts::gather(&self.maas, document),
+            MaasInventory::fetch(&self.maas, document),
             gateways(&self.palette),
             locations(&self.palette, document),
-            in_maintenance(&self.maas, &self.policy),
+            list_ids_in_maintenance(&self.maas, &self.policy),
         )?;
         let look = Watch::of(self, &document.name, &present).before().await?;
         let asked_because = match look.repave_pending {
             true => self.palette.cluster(uid).repave().await?.spec.reasons,
             false => Vec::new(),
         };
-        let held = look.held().map(|machine| &*machine.system_id).collect();
-        let guests = Guests::among(&self.maas, &maas.vm_hosts, &held).await?;
+        let held = look
+            .unreleased_machines()
+            .map(|machine| &*machine.system_id)
+            .collect();
+        let guests = Guests::list_on_hosts(&self.maas, &maas.vm_hosts, &held).await?;
         let (profile, missing) = or_missing(profile, document);
         Ok(Found {
             present,
@@ -127,7 +130,7 @@ impl Driver {
         changes
             .problems
             .extend(going.with_guests(&found.guests, &scaled));
-        let mut loose = not_chosen_by(document, &found.machines);
+        let mut loose = ignored_constraint_warnings(document, &found.machines);
         loose.extend(self.may_be_taken(document, &found.machines));
         loose.retain(|problem| {
             let of = problem.args.get("pool").and_then(serde_json::Value::as_str);
@@ -143,7 +146,7 @@ impl Driver {
         // Of the others no address is used.
         let mut subnets = found.subnets;
         subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
-        let world = self.world(Parts {
+        let world = self.world(EngineInput {
             spec: Some(&spec),
             look: Some(&look),
             machines: Some(found.machines),
@@ -203,7 +206,7 @@ fn as_it_is(changes: &Changes, present: &Present, target: &ClusterSpec) -> Clust
         .map(|now| pools::of_palette(now).to_spec())
         .collect();
     let is_replaced = |pool: &str| changes.replaces(pool);
-    at_present(target, workers, is_replaced, |pool| {
+    current_spec(target, workers, is_replaced, |pool| {
         if let Some(now) = present.pools.iter().find(|now| now.name == pool.id) {
             let before = pool.clone();
             pools::of_palette(now).overlay(pool);

@@ -10,7 +10,7 @@ use super::part::pools;
 use crate::Problem;
 use crate::facts::guests::Guests;
 use crate::look::{Look, MachineSeen};
-use crate::maintenance::refusal;
+use crate::maintenance::reject_machines_in_maintenance;
 
 /// Each machine, and whether it may leave without another one in its place.
 pub(super) struct Going<'l>(Vec<(&'l MachineSeen, bool)>);
@@ -23,7 +23,7 @@ impl<'l> Going<'l> {
         look: &'l Look,
     ) -> Self {
         let removed = changes.removed();
-        let going = look.held().filter_map(|machine| {
+        let going = look.unreleased_machines().filter_map(|machine| {
             let pool = &machine.pool;
             let now = present.pools.iter().find(|it| it.name == *pool);
             let wanted = document.workers.iter().find(|it| it.name == *pool);
@@ -41,8 +41,9 @@ impl<'l> Going<'l> {
         let machines = self.0.iter().map(|(machine, _)| machine);
         let machines = machines.filter(|machine| worked_on.contains(&machine.system_id));
         let hostnames = machines.map(|machine| &*machine.hostname).collect();
-        let refusal = refusal(hostnames, "Palette would replace it or give it back");
-        Some(Problem::of_error(&refusal.err()?).into_warning())
+        let refusal =
+            reject_machines_in_maintenance(hostnames, "Palette would replace it or give it back");
+        Some(Problem::from_error(&refusal.err()?).into_warning())
     }
 
     /// What becomes of the virtual machines on them.
@@ -56,6 +57,6 @@ impl<'l> Going<'l> {
             .0
             .iter()
             .filter(|(_, leaves)| *leaves || !document.vm_hosts);
-        guests.of_change(leaving.map(id), self.0.iter().map(id))
+        guests.check_change(leaving.map(id), self.0.iter().map(id))
     }
 }

@@ -53,8 +53,9 @@ mod tests {
             let (mut held, mut last) = (Held::default(), false);
             let none = BTreeMap::new();
             for (owner, status) in story {
-                let lost = held.holder.has_lost_it_to(Some(owner), &none);
-                held.holder.learn(Holder::of(Some(owner), &none, &[]));
+                let lost = held.holder.conflicts_with(Some(owner), &none);
+                held.holder
+                    .merge(Holder::from_machine(Some(owner), &none, &[]));
                 last = held.is_back(lost, *status);
             }
             assert_eq!(last, back, "{story:?}");

@@ -7,7 +7,7 @@ use sdk_transport::Error;
 use super::Driver;
 use crate::Problem;
 use crate::look::Look;
-use crate::maintenance::{in_maintenance, refusal};
+use crate::maintenance::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
 
 impl Driver {
@@ -20,9 +20,11 @@ impl Driver {
         if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
             return Ok(());
         }
-        let worked_on = in_maintenance(&self.maas, &self.policy).await?;
-        let held = look.held().filter(|it| worked_on.contains(&it.system_id));
-        refusal(held.map(|machine| &*machine.hostname).collect(), then)
+        let worked_on = list_ids_in_maintenance(&self.maas, &self.policy).await?;
+        let held = look
+            .unreleased_machines()
+            .filter(|it| worked_on.contains(&it.system_id));
+        reject_machines_in_maintenance(held.map(|machine| &*machine.hostname).collect(), then)
     }
 
     /// Warns of free machines in maintenance that Palette may take for the pools of a document.

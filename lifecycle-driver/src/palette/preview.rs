@@ -8,11 +8,11 @@ use super::Driver;
 use super::create::Creation;
 use super::repave::Approval;
 use super::rollout::UpdateRollout;
-use crate::delete::being_deleted;
-use crate::preview::without_workers_s;
-use crate::problem::{blockers_of, problems_of};
-use crate::update_plan::blockers_in;
-use crate::{ClusterPreview, Problem, Unfinished, Written, steps};
+use crate::delete::being_deleted_error;
+use crate::preview::worker_outage_s;
+use crate::problem::{plan_blockers, problems_from_error};
+use crate::update_plan::located_blockers;
+use crate::{ClusterPreview, DocumentRef, Problem, Unfinished, steps};
 
 impl Creation {
     /// The same for those who ask.
@@ -22,10 +22,10 @@ impl Creation {
         let (mut blockers, warnings): (Vec<Problem>, Vec<Problem>) =
             problems.partition(Problem::is_error);
         if let Some(refusal) = refusal.filter(|_| blockers.is_empty()) {
-            blockers = problems_of(&refusal);
+            blockers = problems_from_error(&refusal);
         }
         if blockers.is_empty() {
-            blockers = blockers_of(&plan);
+            blockers = plan_blockers(&plan);
         }
         Ok(ClusterPreview {
             is_new: true,
@@ -44,7 +44,7 @@ impl Driver {
     /// # Errors
     /// Those of the client of MAAS, which knows the host names.
     pub fn plan_in_words<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
-        Box::pin(steps::named(plan, &self.maas))
+        Box::pin(steps::describe_plan(plan, &self.maas))
     }
 
     /// Returns the plan for [`Driver::apply`], without changing anything.
@@ -68,7 +68,7 @@ impl Driver {
     /// [`ClusterPreview::blockers`].
     pub async fn preview<'a>(
         &self,
-        document: impl Into<Written<'a>>,
+        document: impl Into<DocumentRef<'a>>,
     ) -> Result<ClusterPreview, Error> {
         self.preview_of(document.into()).await
     }
@@ -76,19 +76,19 @@ impl Driver {
     /// What is boxed and takes no type of the caller's is compiled here, and not once more in each crate that awaits it.
     fn preview_of<'a>(
         &'a self,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
         Box::pin(async move {
             let name = written.name();
             let (driver, found) = self.located(name).await?;
             let mut preview = match found {
                 Some(found) if found.state == "Deleting" => ClusterPreview {
-                    blockers: vec![Problem::of_error(&being_deleted(name))],
+                    blockers: vec![Problem::from_error(&being_deleted_error(name))],
                     ..ClusterPreview::empty(name)
                 },
                 Some(found) => driver.preview_change(written, &found.uid).await?,
                 None => {
-                    let (document, positions) = written.owned();
+                    let (document, positions) = written.into_owned();
                     let mut preview = driver.creation(&document, &positions).await.preview(name)?;
                     preview.agreement = Some(driver.needed_for_new(&document));
                     preview
@@ -103,7 +103,7 @@ impl Driver {
 
     pub(super) async fn preview_change(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         uid: &str,
     ) -> Result<ClusterPreview, Error> {
         let checked = self.check_update(written, uid).await?;
@@ -123,7 +123,7 @@ impl Driver {
             Ok(update) => {
                 // The spare machines that an earlier operation found may be in use by what it has begun.
                 if !planned_update.is_begun() {
-                    answer.blockers = blockers_in(written, &update.plan);
+                    answer.blockers = located_blockers(written, &update.plan);
                 }
                 answer.warnings = update.warnings;
                 if let Some(problem) = planned_update.keeps_from_applying() {
@@ -135,27 +135,27 @@ impl Driver {
             }
             // `apply` waits for the cluster first.
             Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str() => {
-                let problem = Problem::of_error(&error).into_warning();
+                let problem = Problem::from_error(&error).into_warning();
                 let then = "`apply` waits until it runs, and changes it then";
                 answer.warnings.push(problem.hint(then));
                 answer.plan = preview(&planned_update.world, None, &PreviewOptions::default());
                 answer.needs_approval = self.needs_approval(&planned_update).await?;
             }
             Err(error) => {
-                answer.blockers = problems_of(&error);
+                answer.blockers = problems_from_error(&error);
                 return Ok(answer);
             }
         }
         answer.replaces = planned_update.replaced_nodes();
-        answer.warn_of_return(written.document(), &planned_update.look.nodes);
+        answer.warn_of_reallocation(written.document(), &planned_update.look.nodes);
         answer.in_use = planned_update.in_use();
         answer.agreement = Some(self.needed_for(written.document(), &planned_update));
         let limit = written.document().max_lost;
         let too_many = self
-            .bounds
-            .warning(answer.agreement.as_ref(), answer.in_use, limit);
+            .limits
+            .limit_warning(answer.agreement.as_ref(), answer.in_use, limit);
         answer.warnings.extend(too_many);
-        answer.without_workers_s = without_workers_s(written.document(), &answer.plan);
+        answer.without_workers_s = worker_outage_s(written.document(), &answer.plan);
         Ok(answer)
     }
 }

@@ -2,7 +2,7 @@
 
 use sdk_transport::{Error, ErrorKind};
 
-use crate::preview::place;
+use crate::preview::describe_project;
 
 /// Where a driver works in Palette.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl Project {
 
     /// `in the project Default`
     pub(crate) fn in_words(&self) -> Option<String> {
-        self.name().map(place)
+        self.name().map(describe_project)
     }
 
     /// That a project has to be named.

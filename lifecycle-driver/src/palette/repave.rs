@@ -7,7 +7,8 @@ use super::clusters::APPROVED;
 use super::{Driver, UpdateOptions};
 use crate::agreement::Permit;
 use crate::approval::{
-    ASKS_AGAIN, Asks, Replacement, STILL_APPROVED, Unapproved, in_words, needed, not_noted,
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
+    annotation_warning, approval_needed_error, describe_replacement,
 };
 use crate::operation::Reporter;
 use crate::palette::changes::Earlier;
@@ -22,14 +23,14 @@ pub(crate) struct Approval {
     pub(crate) options: UpdateOptions,
     /// As they were given.
     given: UpdateOptions,
-    replacement: Replacement,
+    replacement: ReplacementTargets,
     nodes: Vec<String>,
 }
 
 impl Approval {
     /// Whether the cluster says what is approved until all is done: for [`Driver::apply`], which asks for an approval before it begins.
     pub(crate) fn are_noted(&self) -> bool {
-        !self.replacement.is_empty() && self.options.unapproved != Unapproved::GoesOn
+        !self.replacement.is_empty() && self.options.unapproved != ApprovalPolicy::Proceed
     }
 }
 
@@ -43,11 +44,11 @@ impl PlannedUpdate {
             .collect()
     }
 
-    fn replacement(&self) -> Replacement {
+    fn replacement(&self) -> ReplacementTargets {
         let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
         // A cluster that is being created has its nodes by the time it can be changed.
         let is_being_created = self.is_being_created();
-        Replacement::of(&self.target, profile, |pool| {
+        ReplacementTargets::new(&self.target, profile, |pool| {
             let mut nodes = self.look.pool(pool);
             let has_nodes = is_being_created || nodes.any(|node| !node.name.is_empty());
             self.changes.replaces(pool) && has_nodes
@@ -59,7 +60,7 @@ impl PlannedUpdate {
         self.is_approved(&self.replacement())
     }
 
-    fn is_approved(&self, replacement: &Replacement) -> bool {
+    fn is_approved(&self, replacement: &ReplacementTargets) -> bool {
         replacement.is_approved_by(self.present.approved.as_deref())
     }
 }
@@ -117,19 +118,19 @@ impl Driver {
             replacement,
             nodes: planned_update.replaced_nodes(),
         };
-        if is_approved || options.unapproved == Unapproved::GoesOn {
+        if is_approved || options.unapproved == ApprovalPolicy::Proceed {
             return Ok(approval);
         }
-        let asks = Asks {
+        let asks = ApprovalNeeds {
             replaces_nodes: !approval.replacement.is_empty(),
-            is_about_profile: planned_update.changes.are_about_profile(),
-            palette_asks: self.asks_for_approval(planned_update).await?,
+            is_profile_change_only: planned_update.changes.are_about_profile(),
+            palette_requires_approval: self.asks_for_approval(planned_update).await?,
         };
-        match options.unapproved.may_begin(asks) {
+        match options.unapproved.allows(asks) {
             true => Ok(approval),
             false => {
                 let (name, hint) = (&planned_update.present.name, options.unapproved.hint());
-                Err(needed(name, &approval.nodes, hint))
+                Err(approval_needed_error(name, &approval.nodes, hint))
             }
         }
     }
@@ -165,13 +166,16 @@ impl Driver {
             return;
         }
         report
-            .begin(in_words(&planned_update.present.name, &approval.nodes))
+            .announce(describe_replacement(
+                &planned_update.present.name,
+                &approval.nodes,
+            ))
             .await;
         let is_noted = planned_update.is_approved(&approval.replacement);
         if approval.are_noted() && approval.options.approve_repave && !is_noted {
             let noted = self.note_approval(planned_update.uid(), approval).await;
             if let Err(error) = noted {
-                report.warn(not_noted(ASKS_AGAIN, &error));
+                report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
             }
         }
     }
@@ -193,7 +197,7 @@ impl Driver {
             }
         };
         if let Err(error) = forgotten.await {
-            report.warn(not_noted(STILL_APPROVED, &error));
+            report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
         }
     }
 
@@ -219,7 +223,7 @@ impl Driver {
     ) -> Result<bool, Error> {
         let cluster = self.palette.cluster(uid);
         let reasons = cluster.repave().await?.spec.reasons;
-        report.tell(EventKind::RepavePending {
+        report.emit(EventKind::RepavePending {
             reasons: reasons
                 .into_iter()
                 .map(|reason| reason.message)
@@ -227,7 +231,7 @@ impl Driver {
                 .collect(),
         });
         let options = &approval.options;
-        if !options.approve_repave && options.unapproved == Unapproved::Ends {
+        if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
             let message = "nodes have to be replaced, and nobody has approved that";
             return Err(Error::refused(APPROVAL_NEEDED, message).with_hint(
                 "the change is with Palette: apply the document again with `approve_repave`, or approve it in Palette",
@@ -239,7 +243,7 @@ impl Driver {
             );
             return Ok(true);
         }
-        report.begin("approving that nodes are replaced").await;
+        report.announce("approving that nodes are replaced").await;
         match permit.approve_repave(&cluster).await {
             // Whether it was carried out shows at the next look; if not, it is asked again.
             Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),

@@ -15,18 +15,18 @@ use super::repave::Approval;
 use super::watch::Watch;
 use super::{Driver, clusters};
 use crate::agreement::Permit;
-use crate::backend::{Backend, Next, Then};
-use crate::changes::changed_by_others;
-use crate::compare::Recorder;
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::changes::concurrent_change_error;
+use crate::compare::FiguresRecorder;
 use crate::follow::reconcile;
 use crate::look::Look;
 use crate::loss_limit::ClusterLosses;
 use crate::operation::Reporter;
 use crate::palette::part::call::Call;
 use crate::palette::part::sending::Sending;
-use crate::problem::{blockers_of, problems_of};
-use crate::watch_options::may_pass;
-use crate::{Change, Written};
+use crate::problem::{plan_blockers, problems_from_error};
+use crate::watch_options::is_transient;
+use crate::{Change, DocumentRef};
 
 /// The time between two comparisons with the document while nothing else calls for one: each takes a dozen calls.
 const PAUSE_MS: Millis = 2 * 60_000;
@@ -40,11 +40,11 @@ const BLOCKED: u32 = 4;
 /// A cluster that is being made as described.
 pub(super) struct UpdateRollout<'a> {
     driver: &'a Driver,
-    written: Written<'a>,
+    written: DocumentRef<'a>,
     pub(super) approval: Approval,
     losses: ClusterLosses,
     pub(super) watch: Watch<'a>,
-    pub(super) recorder: Recorder,
+    pub(super) recorder: FiguresRecorder,
     goal: UpdateGoal,
     /// The calls that were made, each with all that it sets.
     sent: BTreeSet<String>,
@@ -86,7 +86,7 @@ impl<'a> UpdateRollout<'a> {
     /// Begins with the cluster as it is.
     pub(super) fn new(
         driver: &'a Driver,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
         planned_update: &PlannedUpdate,
         approval: Approval,
     ) -> Self {
@@ -105,7 +105,7 @@ impl<'a> UpdateRollout<'a> {
         watch.also(planned_update.target.pools().map(|pool| pool.id.clone()));
         let document = written.document();
         let planned = driver.needed_for(document, planned_update).machines_lost();
-        let limit = driver.bounds.loss_limit(document.max_lost);
+        let limit = driver.limits.loss_limit(document.max_lost);
         let (in_use, pools) = (planned_update.in_use(), planned_update.pools_now());
         Self {
             approval,
@@ -117,7 +117,7 @@ impl<'a> UpdateRollout<'a> {
     /// Only waits until Palette has created a cluster: what differs is changed afterwards.
     pub(super) fn until_created(
         driver: &'a Driver,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
         planned_update: &PlannedUpdate,
     ) -> Self {
         let mut rollout = Self::new(driver, written, planned_update, Approval::default());
@@ -127,7 +127,7 @@ impl<'a> UpdateRollout<'a> {
     }
 
     /// Begins with a cluster that was asked for as described a moment ago.
-    pub(super) fn of_new(driver: &'a Driver, written: Written<'a>, uid: &str) -> Self {
+    pub(super) fn of_new(driver: &'a Driver, written: DocumentRef<'a>, uid: &str) -> Self {
         let look = Look {
             at_ms: driver.now_ms(),
             ..Look::default()
@@ -146,13 +146,13 @@ impl<'a> UpdateRollout<'a> {
 
     fn with(
         driver: &'a Driver,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
         watch: Watch<'a>,
         goal: UpdateGoal,
         look: &Look,
     ) -> Self {
         Self {
-            recorder: Recorder::new(written.name(), look),
+            recorder: FiguresRecorder::new(written.name(), look),
             losses: ClusterLosses::default(),
             driver,
             written,
@@ -219,7 +219,7 @@ impl<'a> UpdateRollout<'a> {
             self.different + 1
         };
         if self.different >= DIFFERENT {
-            let error = changed_by_others(name, again);
+            let error = concurrent_change_error(name, again);
             return Err(match &checked.outcome {
                 Ok(_) => error,
                 Err(why) => error.with_hint(format!(
@@ -231,8 +231,8 @@ impl<'a> UpdateRollout<'a> {
         let is_excused = self.approval.options.despite_blockers || look.repave_pending;
         let blockers = match &checked.outcome {
             _ if is_excused || !again.is_empty() => Vec::new(),
-            Ok(preview) => blockers_of(&preview.plan),
-            Err(error) => problems_of(error),
+            Ok(preview) => plan_blockers(&preview.plan),
+            Err(error) => problems_from_error(error),
         };
         self.blocked = if blockers.is_empty() {
             0
@@ -257,7 +257,7 @@ impl<'a> UpdateRollout<'a> {
         let is_begun = self.is_created || !self.sent.is_empty() || all.is_begun();
         self.losses.check(&needed.name, &all.pools_now())?;
         let now = is_begun.then(|| all.pools_now());
-        self.driver.bounds.permit(&needed, now)
+        self.driver.limits.permit(&needed, now)
     }
 
     async fn change(
@@ -307,8 +307,8 @@ fn content(call: &Call, planned_update: &PlannedUpdate) -> String {
     }
 }
 
-impl Backend for UpdateRollout<'_> {
-    type Seen = Seen;
+impl Reconciler for UpdateRollout<'_> {
+    type Observation = Seen;
     type Step = Step;
 
     async fn observe(&mut self, report: &Reporter) -> Result<Seen, Error> {
@@ -330,7 +330,7 @@ impl Backend for UpdateRollout<'_> {
             let uid = &self.watch.uid;
             match self.driver.check_update(self.written, uid).await {
                 Ok(checked) => Some(Box::new(checked)),
-                Err(error) if may_pass(&error) || clusters::is_young(&error) => None,
+                Err(error) if is_transient(&error) || clusters::is_young(&error) => None,
                 Err(error) => return Err(error),
             }
         } else {
@@ -344,7 +344,7 @@ impl Backend for UpdateRollout<'_> {
         })
     }
 
-    fn next(&mut self, seen: Seen) -> Result<Next<Step>, Error> {
+    fn plan(&mut self, seen: Seen) -> Result<Next<Step>, Error> {
         let look = &seen.look;
         if look.is("Deleting") || look.is("Deleted") {
             return Err(self.watch.failed("somebody deletes the cluster"));
@@ -364,7 +364,7 @@ impl Backend for UpdateRollout<'_> {
             return Ok(if self.is_answered {
                 Next::Wait
             } else {
-                Next::Send(Step::Answer(self.permit(all)?))
+                Next::Execute(Step::Answer(self.permit(all)?))
             });
         }
         let is_reached = self.goal.is_reached(look);
@@ -379,7 +379,7 @@ impl Backend for UpdateRollout<'_> {
                 }
                 let permit = self.permit(all)?;
                 let changes = Box::new(checked.into_turn(turn));
-                return Ok(Next::Send(Step::Changes(changes, permit)));
+                return Ok(Next::Execute(Step::Changes(changes, permit)));
             }
             again = sent;
         }
@@ -395,10 +395,10 @@ impl Backend for UpdateRollout<'_> {
         // What takes the place of a pool runs before the pool goes.
         let permit = self.permit(all)?;
         let all = Box::new(checked.planned_update);
-        Ok(Next::Send(Step::RemovePools(all, permit)))
+        Ok(Next::Execute(Step::RemovePools(all, permit)))
     }
 
-    async fn send(&mut self, step: Step, report: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Step, report: &Reporter) -> Result<Requeue, Error> {
         (self.is_new, self.is_waiting) = (true, false);
         (self.different, self.blocked) = (0, 0);
         self.counts_at_ms = self.watch.last.at_ms.saturating_add(PAUSE_MS);
@@ -408,7 +408,7 @@ impl Backend for UpdateRollout<'_> {
                 self.is_answered = self.driver.repave(uid, approval, permit, report).await?;
                 if !self.approval.options.approve_repave {
                     // Somebody else is asked.
-                    return Ok(Then::Rest);
+                    return Ok(Requeue::AfterInterval);
                 }
             }
             Step::Changes(planned_update, permit) => {
@@ -419,7 +419,7 @@ impl Backend for UpdateRollout<'_> {
                 self.goal.gone.extend(planned_update.changes.removed());
             }
         }
-        Ok(Then::Look)
+        Ok(Requeue::Now)
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
@@ -427,7 +427,7 @@ impl Backend for UpdateRollout<'_> {
         Some(self.goal.progress(&self.watch.last, timings))
     }
 
-    fn wait(&mut self, report: &Reporter) {
+    fn report_waiting(&mut self, report: &Reporter) {
         if self.is_waiting {
             return;
         }
@@ -439,7 +439,7 @@ impl Backend for UpdateRollout<'_> {
         });
     }
 
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         self.watch.late()
     }
 }

@@ -63,23 +63,25 @@ impl ClusterManager for Driver {
         let look = Watch::of(&driver, cluster, &present).before().await?;
         let workers = present.pools.iter().filter(|pool| !pool.is_control_plane);
         let pools = workers.clone();
-        let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DRAIN_DEADLINE_S));
+        let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S));
         let mut kept = ManagedWorkers {
             pools: pools.collect(),
-            only_restarts: Some("Palette would replace a server that MAAS tests".to_owned()),
+            tests_unsupported_reason: Some(
+                "Palette would replace a server that MAAS tests".to_owned(),
+            ),
             ..ManagedWorkers::default()
         };
         let health = present.settings.machine_health.as_ref();
-        kept.replaces = health.map(|health| replaces(workers, health));
+        kept.remediation_warning = health.map(|health| replaces(workers, health));
         let state = look.state.unwrap_or_default();
         if state != "Running" {
-            kept.busy = Some(format!("the cluster is {state}"));
+            kept.busy_reason = Some(format!("the cluster is {state}"));
         }
         let mut leaving = look.nodes;
         leaving.retain(|node| node.state == MachineState::Deleting.as_str());
         for machine in look.machines {
             if leaving.iter().any(|node| node.name == machine.hostname) {
-                kept.busy = Some(format!("{} is being replaced", machine.hostname));
+                kept.busy_reason = Some(format!("{} is being replaced", machine.hostname));
             } else if kept.pools.contains_key(&machine.pool) && !machine.back {
                 kept.workers.push(ManagedWorker {
                     system_id: machine.system_id,
@@ -91,13 +93,13 @@ impl ClusterManager for Driver {
         Ok(kept)
     }
 
-    async fn replace(&self, cluster: &str, _: &str) -> Result<(), Error> {
+    async fn replace_machine(&self, cluster: &str, _: &str) -> Result<(), Error> {
         let message = format!("Palette itself replaces the servers of {cluster}");
         Err(Error::refused("E_UNSUPPORTED", message))
     }
 
     /// A server that starts again stays Deployed, and Palette has nothing that would hold it off a single one.
-    async fn hold(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
+    async fn set_remediation_hold(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
         Ok(())
     }
 }

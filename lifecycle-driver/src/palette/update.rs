@@ -11,15 +11,15 @@ use super::Driver;
 use super::checked_update::unblocked;
 use super::update_options::UpdateOptions;
 use super::updated::{UpdatePreview, UpdatedCluster};
-use crate::approval::Unapproved;
+use crate::approval::ApprovalPolicy;
 use crate::compare::Comparison;
 use crate::look::Look;
 use crate::operation::{Operation, Reporter};
 use crate::palette::pack_values::with_ranges;
 use crate::palette::part::exchange::exchange;
 use crate::palette::rollout::UpdateRollout;
-use crate::problem::refused_all;
-use crate::{EventKind, Written};
+use crate::problem::problems_to_error;
+use crate::{DocumentRef, EventKind};
 
 impl Driver {
     /// What would be done to make the cluster as the document describes it: what differs, and the plan by `cluster_api`, the rules that
@@ -31,14 +31,14 @@ impl Driver {
     /// and the way to do it by hand; and those of the two clients.
     pub async fn preview_update<'a>(
         &self,
-        document: impl Into<Written<'a>>,
+        document: impl Into<DocumentRef<'a>>,
     ) -> Result<UpdatePreview, Error> {
         self.preview_update_of(document.into()).await
     }
 
     fn preview_update_of<'a>(
         &'a self,
-        written: Written<'a>,
+        written: DocumentRef<'a>,
     ) -> BoxFuture<'a, Result<UpdatePreview, Error>> {
         Box::pin(async move {
             let (driver, found) = self.cluster_named(&written.document.name).await?;
@@ -60,10 +60,10 @@ impl Driver {
     /// [`FailedState`](sdk_transport::ErrorKind::FailedState) and [`Timeout`](sdk_transport::ErrorKind::Timeout) of the watch.
     pub fn update<'a>(
         &self,
-        document: impl Into<Written<'a>>,
+        document: impl Into<DocumentRef<'a>>,
         options: &UpdateOptions,
     ) -> Operation<UpdatedCluster> {
-        self.begin_update(document.into().owned(), options.clone())
+        self.begin_update(document.into().into_owned(), options.clone())
     }
 
     fn begin_update(
@@ -83,7 +83,7 @@ impl Driver {
     /// Makes the cluster of this uid as the document describes it.
     pub(crate) async fn make_as(
         &self,
-        written: Written<'_>,
+        written: DocumentRef<'_>,
         uid: &str,
         options: &UpdateOptions,
         report: &Reporter,
@@ -100,15 +100,15 @@ impl Driver {
         let document = written.document();
         let needed = self.needed_for(document, &planned_update);
         let in_use = planned_update.in_use();
-        self.bounds.check(&needed, in_use, document.max_lost)?;
+        self.limits.check(&needed, in_use, document.max_lost)?;
         let options = &UpdateOptions {
-            approve_repave: options.approve_repave || self.bounds.approve(),
+            approve_repave: options.approve_repave || self.limits.approves_replacement(),
             ..options.clone()
         };
-        if options.unapproved != Unapproved::GoesOn
+        if options.unapproved != ApprovalPolicy::Proceed
             && let Some(problem) = planned_update.keeps_from_applying()
         {
-            return Err(refused_all(&[problem]));
+            return Err(problems_to_error(&[problem]));
         }
         for problem in preview.warnings.iter().cloned() {
             report.warn(problem);
@@ -127,7 +127,7 @@ impl Driver {
             let now = planned_update
                 .is_begun()
                 .then(|| planned_update.pools_now());
-            self.bounds.permit(&needed, now)?;
+            self.limits.permit(&needed, now)?;
         }
         let was_approved = planned_update.present.approved.is_some();
         // The spare machines that an earlier operation found may be in use by what it has begun.
@@ -145,7 +145,7 @@ impl Driver {
         }
         self.announce(&planned_update, &rollout.approval, report)
             .await;
-        report.will_take(preview.plan.duration_p50_s);
+        report.set_eta(preview.plan.duration_p50_s);
         rollout.finish(report).await?;
         if was_approved || are_noted {
             self.forget_approval(uid, report).await;
@@ -156,7 +156,7 @@ impl Driver {
             comparison.differences.clear();
         }
         for difference in &comparison.differences {
-            report.tell(EventKind::Difference {
+            report.emit(EventKind::Difference {
                 difference: difference.clone(),
             });
         }

@@ -4,7 +4,7 @@ use call_definitions::Setters;
 use serde::{Deserialize, Serialize};
 
 use crate::ApplyOptions;
-use crate::approval::Unapproved;
+use crate::approval::ApprovalPolicy;
 
 /// How an update is carried out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -17,7 +17,7 @@ pub struct UpdateOptions {
     pub despite_blockers: bool,
     /// What to do where nobody has approved that nodes are replaced.
     #[serde(skip)]
-    pub(crate) unapproved: Unapproved,
+    pub(crate) unapproved: ApprovalPolicy,
 }
 
 impl From<&ApplyOptions> for UpdateOptions {
@@ -26,8 +26,8 @@ impl From<&ApplyOptions> for UpdateOptions {
             approve_repave: options.approve_repave,
             despite_blockers: options.despite_blockers,
             unapproved: match options.wait_for_approval {
-                true => Unapproved::WaitsForPalette,
-                false => Unapproved::Ends,
+                true => ApprovalPolicy::WaitForPalette,
+                false => ApprovalPolicy::Fail,
             },
         }
     }

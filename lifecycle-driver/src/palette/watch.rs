@@ -11,12 +11,12 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::clusters::{Present, is_gone, look_at};
 use super::held::Held;
-use crate::facts::maas::{is_free, machines_by, status};
-use crate::late::late;
+use crate::facts::maas::{is_free, list_machines_by, to_engine_status};
+use crate::late::cluster_timeout_error;
 use crate::look::{Look, MachineSeen, NodeSeen, count};
 use crate::machine_failures::MachineFailures;
 use crate::operation::Reporter;
-use crate::taken_machines::TakenMachines;
+use crate::taken_machines::AllocationTracker;
 use crate::{Driver, EventKind, Holder, Resource};
 
 /// A cluster under watch: remembers what was seen, so that each look tells only what is new.
@@ -39,7 +39,7 @@ pub(crate) struct Watch<'a> {
     /// What Palette's last event said.
     last_message: String,
     pub(crate) last: Look,
-    taken: TakenMachines,
+    taken: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
 }
@@ -59,7 +59,7 @@ impl<'a> Watch<'a> {
             events_seen: BTreeSet::new(),
             last_message: String::new(),
             last: Look::default(),
-            taken: TakenMachines::default(),
+            taken: AllocationTracker::default(),
             started_ms: driver.now_ms(),
             failures: MachineFailures::new(&driver.maas, |_| String::new()),
         }
@@ -129,10 +129,10 @@ impl<'a> Watch<'a> {
         }
         if let Some(report) = report {
             self.tell(events, &look, report);
-            let changes = self.failures.explain(&self.last, &look).await;
-            changes.into_iter().for_each(|change| report.tell(change));
+            let changes = self.failures.explain_changes(&self.last, &look).await;
+            changes.into_iter().for_each(|change| report.emit(change));
             let resource_of = |machine: &MachineSeen| self.resource(machine);
-            self.taken.note(&look, resource_of, report);
+            self.taken.record(&look, resource_of, report);
         }
         self.last = look.clone();
         Ok(look)
@@ -146,7 +146,7 @@ impl<'a> Watch<'a> {
                 || self.last_message == event.message;
             if self.events_seen.insert(event.metadata.uid.clone()) && !is_told {
                 self.last_message.clone_from(&event.message);
-                report.tell(EventKind::PaletteEvent {
+                report.emit(EventKind::PaletteEvent {
                     severity: event.severity,
                     reason: event.reason,
                     message: event.message,
@@ -162,7 +162,7 @@ impl<'a> Watch<'a> {
             .get(&machine.system_id)
             .map(|held| held.holder.clone());
         Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
-            .held_by(holder.unwrap_or_default())
+            .with_holder(holder.unwrap_or_default())
     }
 
     async fn health(&self, running: bool) -> Result<Option<String>, Error> {
@@ -211,7 +211,7 @@ impl<'a> Watch<'a> {
     async fn machines(&mut self, at_ms: Millis) -> Result<Vec<MachineSeen>, Error> {
         let names = self.followed.keys().filter(|name| !name.is_empty());
         let names: Vec<String> = names.cloned().collect();
-        let found = machines_by(MachineFilter::hostname, &names, &self.driver.maas).await?;
+        let found = list_machines_by(MachineFilter::hostname, &names, &self.driver.maas).await?;
         let ids = [self.uid.as_str(), self.name.as_str()];
         for machine in &found {
             let marks = machine.workload_annotations.iter().flatten();
@@ -224,7 +224,7 @@ impl<'a> Watch<'a> {
         self.foreign.clear();
         let mut machines = Vec::with_capacity(found.len());
         for mut machine in found {
-            let status = status(machine.status);
+            let status = to_engine_status(machine.status);
             let annotations = machine.workload_annotations.take().unwrap_or_default();
             let owner = machine.owner.as_deref();
             let foreign = self.marks.iter().any(|mark| {
@@ -236,14 +236,20 @@ impl<'a> Watch<'a> {
                 self.foreign.insert(machine.system_id.clone());
             }
             let held = self.held.entry(machine.system_id.clone()).or_default();
-            let lost = foreign || held.holder.has_lost_it_to(owner, &annotations);
+            let lost = foreign || held.holder.conflicts_with(owner, &annotations);
             if !lost {
-                held.holder.learn(Holder::of(owner, &annotations, &ids));
+                held.holder
+                    .merge(Holder::from_machine(owner, &annotations, &ids));
             }
             let back = held.is_back(lost, status);
             let pool = self.followed.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
-            machines.push(MachineSeen::of(machine, pool, back, (&self.last, at_ms)));
+            machines.push(MachineSeen::from_summary(
+                machine,
+                pool,
+                back,
+                (&self.last, at_ms),
+            ));
         }
         Ok(machines)
     }
@@ -253,7 +259,7 @@ impl<'a> Watch<'a> {
         let ready = count(self.last.nodes.iter().filter(|node| node.ready));
         let how_far = format!("{ready} of {} nodes are ready", self.last.nodes.len());
         let passed_ms = self.driver.now_ms().saturating_sub(self.started_ms);
-        let why = self.failures.because();
+        let why = self.failures.summary();
         let hint = if self.last.repave_pending {
             "approve it in Palette, or repeat the update with `approve_repave`"
         } else if !why.is_empty() {
@@ -261,7 +267,7 @@ impl<'a> Watch<'a> {
         } else {
             "Palette goes on by itself: repeat the call to wait for it"
         };
-        late(&self.name, passed_ms, &how_far, &self.last, &why).with_hint(hint)
+        cluster_timeout_error(&self.name, passed_ms, &how_far, &self.last, &why).with_hint(hint)
     }
 
     /// The error of an operation that cannot succeed any more.
@@ -270,7 +276,7 @@ impl<'a> Watch<'a> {
             "cluster {}: the state is {}: {reason}{}",
             self.name,
             self.last.describe(),
-            self.failures.because()
+            self.failures.summary()
         );
         Error::new(ErrorKind::FailedState, message)
     }
@@ -281,7 +287,7 @@ impl<'a> Watch<'a> {
         self.events_seen
             .extend(events.into_iter().map(|event| event.metadata.uid));
         let look = self.look(None).await?;
-        self.taken = TakenMachines::since(&look);
+        self.taken = AllocationTracker::new(&look);
         Ok(look)
     }
 }

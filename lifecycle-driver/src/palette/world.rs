@@ -6,8 +6,8 @@ use sdk_transport::Error;
 
 use super::Driver;
 use super::facts::PaletteFacts;
-use crate::facts::MaasFacts;
-use crate::world::Parts;
+use crate::facts::MaasInventory;
+use crate::world::EngineInput;
 
 impl Driver {
     /// What MAAS and Palette show of the things that a document names, as the world that the engine judges: the machines of its resource
@@ -22,7 +22,7 @@ impl Driver {
             return Ok(driver.beside(found, document).world);
         }
         let (maas, palette) = tokio::try_join!(
-            MaasFacts::gather(&driver.maas, document),
+            MaasInventory::fetch(&driver.maas, document),
             PaletteFacts::gather(&driver.palette, document),
         )?;
         driver.world_before(maas, &palette)
@@ -31,18 +31,18 @@ impl Driver {
     /// The world in which a cluster is to be created.
     pub(crate) fn world_before(
         &self,
-        maas: MaasFacts,
+        maas: MaasInventory,
         palette: &PaletteFacts,
     ) -> Result<World, Error> {
-        Ok(self.world(Parts {
+        Ok(self.world(EngineInput {
             machines: Some(maas.machines?),
             subnets: maas.subnets?,
             gateways: palette.gateways.as_deref().unwrap_or_default(),
-            ..Parts::default()
+            ..EngineInput::default()
         }))
     }
 
-    pub(crate) fn world(&self, parts: Parts<'_>) -> World {
-        parts.world(self.now_ms(), &self.policy)
+    pub(crate) fn world(&self, parts: EngineInput<'_>) -> World {
+        parts.into_world(self.now_ms(), &self.policy)
     }
 }

@@ -8,7 +8,7 @@ use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::json;
+use super::to_json;
 use crate::ClusterFile;
 use crate::any::{AnyDocument, AnyDriver, DocumentKind};
 use crate::document::{read_tree, write};
@@ -16,7 +16,7 @@ use crate::document::{read_tree, write};
 /// A document as another language holds it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Written {
+pub(super) struct DocumentArg {
     /// What it says by now.
     pub(super) fields: Value,
     /// What it was read from.
@@ -24,7 +24,7 @@ pub(super) struct Written {
     pub(super) file: Option<String>,
 }
 
-impl Written {
+impl DocumentArg {
     pub(super) fn read(&self, kind: DocumentKind) -> Result<AnyDocument, Error> {
         let file = self.file.as_deref().unwrap_or("document");
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
@@ -51,33 +51,33 @@ impl Written {
 /// What is kept as described: a file by its path, or a document.
 #[derive(Deserialize)]
 #[serde(untagged)]
-pub(super) enum Watched {
+pub(super) enum WatchSource {
     File(PathBuf),
-    Document(Written),
+    Document(DocumentArg),
 }
 
 /// What exists: by its name, or by its document.
 #[derive(Deserialize)]
 #[serde(untagged)]
-pub(super) enum Existing {
+pub(super) enum Target {
     Name(String),
-    Document(Written),
+    Document(DocumentArg),
 }
 
 /// Puts in what was written and goes without saying, so that it can be read back.
-fn fill(document: &mut Value, written: &Value) {
+fn restore_explicit_defaults(document: &mut Value, written: &Value) {
     match (document, written) {
         (Value::Object(document), Value::Object(written)) => {
             for (name, value) in written.iter().filter(|(_, value)| !value.is_null()) {
                 match document.get_mut(name) {
-                    Some(there) => fill(there, value),
+                    Some(there) => restore_explicit_defaults(there, value),
                     None => drop(document.insert(name.clone(), value.clone())),
                 }
             }
         }
         (Value::Array(document), Value::Array(written)) => {
             for (there, value) in document.iter_mut().zip(written) {
-                fill(there, value);
+                restore_explicit_defaults(there, value);
             }
         }
         _ => {}
@@ -92,8 +92,8 @@ pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error
     let read = AnyDocument::parse_as(DocumentKind::named(kind)?, text, file)?;
     let mut answer = json!({ "document": read.described, "warnings": read.warnings });
     let written = read_tree(text).map_err(|error| error.in_file(file))?;
-    fill(&mut answer["document"], &written.to_json());
-    json(&answer)
+    restore_explicit_defaults(&mut answer["document"], &written.to_json());
+    to_json(&answer)
 }
 
 /// The YAML text of a document's values; `kind` as for [`read_document`].

@@ -4,8 +4,8 @@ use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::documents::Written;
-use super::{json, named};
+use super::documents::DocumentArg;
+use super::{parse_request, to_json};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
 
 /// How manifests are written, as another language says it.
@@ -18,8 +18,8 @@ struct ManifestsOptions {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum AskedOfClusterApi {
-    Manifests(Written, ManifestsOptions),
+enum ManifestsRequest {
+    Manifests(DocumentArg, ManifestsOptions),
     Document(String, String),
 }
 
@@ -28,8 +28,8 @@ enum AskedOfClusterApi {
 /// # Errors
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong.
 pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
-    match named(name, given)? {
-        AskedOfClusterApi::Manifests(written, given) => {
+    match parse_request(name, given)? {
+        ManifestsRequest::Manifests(written, given) => {
             let (cluster, file) = (written.cluster()?, written.file);
             let mut options = Options::new();
             options.namespace = given.namespace;
@@ -37,16 +37,16 @@ pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
                 options = options.earlier(objects_of(earlier, "earlier")?);
             }
             let file = file.as_deref().unwrap_or("document");
-            json(&Manifests::of(
+            to_json(&Manifests::of(
                 &cluster,
                 &cluster.positions,
                 file,
                 &options,
             )?)
         }
-        AskedOfClusterApi::Document(text, file) => {
+        ManifestsRequest::Document(text, file) => {
             let (document, warnings) = document_of(&text, &file)?;
-            json(&json!({ "document": document, "warnings": warnings }))
+            to_json(&json!({ "document": document, "warnings": warnings }))
         }
     }
 }

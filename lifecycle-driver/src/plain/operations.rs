@@ -9,30 +9,30 @@ use sdk_transport::input::{self, Quoting};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-use super::documents::{Existing, Watched, Written};
-use super::named;
+use super::documents::{DocumentArg, Target, WatchSource};
+use super::parse_request;
 use crate::any::AnyDriver;
 use crate::pools::{Answers, Asking, PoolsSource, RepairOptions, Servers, ServiceOptions};
 use crate::{Agreement, ApplyOptions, Driver, Operation, UpdateOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Task {
-    Apply(Written, ApplyOptions),
+enum OperationRequest {
+    Apply(DocumentArg, ApplyOptions),
     // The document says more than its machines if workers have to be drained.
-    Delete(Existing),
+    Delete(Target),
     // Of clusters and gateways in Palette.
-    Create(Written),
-    Update(Written, UpdateOptions),
+    Create(DocumentArg),
+    Update(DocumentArg, UpdateOptions),
     DeleteGateway(String),
     Abort(String),
     ForceDelete(String, String),
-    InstallGateway(Written, PathBuf),
+    InstallGateway(DocumentArg, PathBuf),
     // Of pools of machines.
-    Watch(Watched),
+    Watch(WatchSource),
     // Of servers.
-    Service(Existing, ServiceOptions),
-    Repair(Existing, RepairOptions),
+    Service(Target, ServiceOptions),
+    Repair(Target, RepairOptions),
 }
 
 /// What holds for one operation, beside what it is asked for. Errors name a field as it is given, so that there are JavaScript's names, too.
@@ -42,21 +42,21 @@ pub struct Limits {
     #[serde(alias = "timeoutMs")]
     timeout_ms: Option<u64>,
     /// What was agreed to, or the preview that has it.
-    #[serde(deserialize_with = "not_null")]
+    #[serde(deserialize_with = "reject_null")]
     agreed: Option<Value>,
-    #[serde(alias = "maxLost", deserialize_with = "not_null")]
+    #[serde(alias = "maxLost", deserialize_with = "reject_null")]
     max_lost: Option<Pct>,
 }
 
 /// What is left out is no limit. `null` comes from a variable without a value, and must not mean the same.
-fn not_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
+fn reject_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     given: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(given).map(Some)
 }
 
 /// The agreement itself, or that of a preview.
-fn agreement(given: &Value) -> Result<Agreement, Error> {
+fn parse_agreement(given: &Value) -> Result<Agreement, Error> {
     let within = given.get("agreement").filter(|it| !it.is_null());
     if within.is_none() && (given.is_null() || given.get("blockers").is_some()) {
         let hint = "a preview of what cannot be carried out has none: its `blockers` say why";
@@ -73,8 +73,8 @@ impl AnyDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for what is no agreement, and for a preview of what cannot be carried out.
     pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
-        let agreed = limits.agreed.as_ref().map(agreement).transpose()?;
-        let driver = self.bounded(agreed.as_ref(), limits.max_lost);
+        let agreed = limits.agreed.as_ref().map(parse_agreement).transpose()?;
+        let driver = self.with_limits(agreed.as_ref(), limits.max_lost);
         Ok(match limits.timeout_ms {
             Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
             None => driver,
@@ -89,18 +89,18 @@ impl AnyDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput), also for a document with mistakes.
     pub fn start(&self, name: &str, given: Value, hooks: &[String]) -> Result<Asking, Error> {
-        let (called, task) = (format!("`{name}`"), named(name, given)?);
+        let (called, task) = (format!("`{name}`"), parse_request(name, given)?);
         let (operation, questions, answers) = match (self, task) {
-            (_, Task::Service(whose, options)) => {
-                let (servers, questions, answers) = self.servers_of(&whose)?.asking(hooks)?;
+            (_, OperationRequest::Service(whose, options)) => {
+                let (servers, questions, answers) = self.service_targets(&whose)?.asking(hooks)?;
                 (
                     servers.service(&options).into_json(),
                     Some(questions),
                     answers,
                 )
             }
-            (_, Task::Repair(whose, options)) => {
-                let (servers, questions, answers) = self.servers_of(&whose)?.asking(hooks)?;
+            (_, OperationRequest::Repair(whose, options)) => {
+                let (servers, questions, answers) = self.service_targets(&whose)?.asking(hooks)?;
                 (
                     servers.repair(&options).into_json(),
                     Some(questions),
@@ -110,62 +110,68 @@ impl AnyDriver {
             (Self::Pools(driver), task) => {
                 let (driver, questions, answers) = driver.as_ref().clone().asking(hooks)?;
                 let driver = Self::Pools(Box::new(driver));
-                (driver.begin(&called, task)?, Some(questions), answers)
+                (driver.dispatch(&called, task)?, Some(questions), answers)
             }
-            (_, task) => (self.begin(&called, task)?, None, Answers::default()),
+            (_, task) => (self.dispatch(&called, task)?, None, Answers::default()),
         };
         Ok(Asking::new(operation, questions, answers))
     }
 
-    pub(super) fn servers_of(&self, whose: &Existing) -> Result<Servers, Error> {
+    pub(super) fn service_targets(&self, whose: &Target) -> Result<Servers, Error> {
         match whose {
-            Existing::Name(name) => self.servers(name, None),
-            Existing::Document(written) => {
+            Target::Name(name) => self.servers(name, None),
+            Target::Document(written) => {
                 let document = written.read_for(self)?;
                 self.servers(document.name(), Some(&document))
             }
         }
     }
 
-    fn begin(&self, called: &str, task: Task) -> Result<Operation<String>, Error> {
+    fn dispatch(&self, called: &str, task: OperationRequest) -> Result<Operation<String>, Error> {
         let palette = || self.palette(called);
         Ok(match task {
-            Task::Apply(written, options) => {
+            OperationRequest::Apply(written, options) => {
                 let document = written.read_for(self)?;
                 self.apply(&document, &options, Path::new(""))?.into_json()
             }
-            Task::Delete(Existing::Name(name)) => self.delete(&name, None)?.into_json(),
-            Task::Delete(Existing::Document(written)) => {
+            OperationRequest::Delete(Target::Name(name)) => self.delete(&name, None)?.into_json(),
+            OperationRequest::Delete(Target::Document(written)) => {
                 let document = written.read_for(self)?;
                 self.delete(document.name(), Some(&document))?.into_json()
             }
-            Task::Create(written) => {
+            OperationRequest::Create(written) => {
                 let cluster = written.cluster()?;
                 palette()?.create(&cluster, &cluster.positions).into_json()
             }
-            Task::Update(written, options) => {
+            OperationRequest::Update(written, options) => {
                 palette()?.update(&written.cluster()?, &options).into_json()
             }
-            Task::DeleteGateway(gateway) => palette()?.delete_gateway(&gateway).into_json(),
+            OperationRequest::DeleteGateway(gateway) => {
+                palette()?.delete_gateway(&gateway).into_json()
+            }
             // There it is the same.
-            Task::Abort(cluster) if matches!(self, Self::ClusterApi(_)) => {
+            OperationRequest::Abort(cluster) if matches!(self, Self::ClusterApi(_)) => {
                 self.delete(&cluster, None)?.into_json()
             }
-            Task::Abort(cluster) => palette()?.abort(&cluster).into_json(),
-            Task::ForceDelete(cluster, reason) => {
+            OperationRequest::Abort(cluster) => palette()?.abort(&cluster).into_json(),
+            OperationRequest::ForceDelete(cluster, reason) => {
                 palette()?.force_delete(&cluster, &reason).into_json()
             }
-            Task::InstallGateway(written, manifest) => {
+            OperationRequest::InstallGateway(written, manifest) => {
                 let (gateway, positions) = written.gateway()?;
                 let installing = palette()?.install_gateway(&gateway, &positions, manifest);
                 installing.into_json()
             }
-            Task::Service(whose, options) => self.servers_of(&whose)?.service(&options).into_json(),
-            Task::Repair(whose, options) => self.servers_of(&whose)?.repair(&options).into_json(),
-            Task::Watch(watched) => {
+            OperationRequest::Service(whose, options) => {
+                self.service_targets(&whose)?.service(&options).into_json()
+            }
+            OperationRequest::Repair(whose, options) => {
+                self.service_targets(&whose)?.repair(&options).into_json()
+            }
+            OperationRequest::Watch(watched) => {
                 let source: PoolsSource = match watched {
-                    Watched::File(path) => path.into(),
-                    Watched::Document(written) => written.read_for(self)?.pools()?.into(),
+                    WatchSource::File(path) => path.into(),
+                    WatchSource::Document(written) => written.read_for(self)?.pools()?.into(),
                 };
                 self.pools(called)?.keep(source).into_json()
             }
@@ -180,6 +186,6 @@ impl Driver {
     /// As there.
     pub fn start(&self, name: &str, given: Value) -> Result<Operation<String>, Error> {
         let driver = AnyDriver::Clusters(Box::new(self.clone()));
-        driver.begin(&format!("`{name}`"), named(name, given)?)
+        driver.dispatch(&format!("`{name}`"), parse_request(name, given)?)
     }
 }

@@ -6,8 +6,8 @@ use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::documents::{Existing, Written};
-use super::{json, named};
+use super::documents::{DocumentArg, Target};
+use super::{parse_request, to_json};
 use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
 use crate::palette::gateway::{GatewayAnswers, vendor_installers};
@@ -16,25 +16,25 @@ use crate::{Created, Driver};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Asked {
-    Check(Written),
-    Preview(Written),
-    PreviewDelete(Existing),
+enum Query {
+    Check(DocumentArg),
+    Preview(DocumentArg),
+    PreviewDelete(Target),
     Status(String),
     Describe(String),
     Kubeconfig(String),
     // Of clusters and gateways in Palette.
-    Preflight(Written),
-    PreviewUpdate(Written),
-    Observe(Existing),
+    Preflight(DocumentArg),
+    PreviewUpdate(DocumentArg),
+    Observe(Target),
     ReadBack(Created),
-    PreflightGateway(Written),
+    PreflightGateway(DocumentArg),
     PreviewDeleteGateway(String),
     GatewayQuestion(GatewayAnswers),
-    VendorInstallers(Written),
+    VendorInstallers(DocumentArg),
     // Of servers.
-    PreviewService(Existing, ServiceOptions, #[serde(default)] Vec<String>),
-    PreviewRepair(Existing, RepairOptions),
+    PreviewService(Target, ServiceOptions, #[serde(default)] Vec<String>),
+    PreviewRepair(Target, RepairOptions),
     // Of pools of machines.
     List,
     Get(String),
@@ -45,7 +45,7 @@ enum Asked {
     Pause(String),
     Resume(String),
     Scale(String, Option<String>, u32),
-    CheckManifests(Written),
+    CheckManifests(DocumentArg),
 }
 
 impl AnyDriver {
@@ -62,90 +62,93 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput), and those of the method of this name.
     pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
         Box::pin(async move {
-            let asked = named(name, given)?;
+            let asked = parse_request(name, given)?;
             let called = format!("`{name}`");
             let (palette, pools) = (|| self.palette(&called), || self.pools(&called));
             match asked {
-                Asked::Check(written) => {
+                Query::Check(written) => {
                     let is_gateway = |name: &str| written.fields.get(name).is_some();
-                    let document = match (self, DocumentKind::with_fields(is_gateway)) {
+                    let document = match (self, DocumentKind::detect(is_gateway)) {
                         (Self::Clusters(_), DocumentKind::Gateway) => {
                             written.read(DocumentKind::Gateway)?
                         }
                         _ => written.read_for(self)?,
                     };
-                    json(&self.check(&document).await?)
+                    to_json(&self.check(&document).await?)
                 }
-                Asked::Preview(written) => json(&self.preview(&written.read_for(self)?).await?),
-                Asked::PreviewDelete(Existing::Name(name)) => {
-                    json(&self.preview_delete(&name, None).await?)
+                Query::Preview(written) => to_json(&self.preview(&written.read_for(self)?).await?),
+                Query::PreviewDelete(Target::Name(name)) => {
+                    to_json(&self.preview_delete(&name, None).await?)
                 }
-                Asked::PreviewDelete(Existing::Document(written)) => {
+                Query::PreviewDelete(Target::Document(written)) => {
                     let document = written.read_for(self)?;
-                    json(
+                    to_json(
                         &self
                             .preview_delete(document.name(), Some(&document))
                             .await?,
                     )
                 }
-                Asked::Status(name) => json(&self.status(&name).await?),
-                Asked::Describe(name) => match self {
-                    Self::Pools(driver) => json(&driver.describe(&name).await?),
-                    _ => json(&self.describe(&name).await?),
+                Query::Status(name) => to_json(&self.status(&name).await?),
+                Query::Describe(name) => match self {
+                    Self::Pools(driver) => to_json(&driver.describe(&name).await?),
+                    _ => to_json(&self.describe(&name).await?),
                 },
-                Asked::Kubeconfig(cluster) => json(&self.kubeconfig(&cluster).await?.expose()),
-                Asked::Preflight(written) => {
+                Query::Kubeconfig(cluster) => to_json(&self.kubeconfig(&cluster).await?.expose()),
+                Query::Preflight(written) => {
                     let cluster = written.cluster()?;
-                    json(&palette()?.preflight(&cluster, &cluster.positions).await)
+                    to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
                 }
-                Asked::PreviewUpdate(written) => {
-                    json(&palette()?.preview_update(&written.cluster()?).await?)
+                Query::PreviewUpdate(written) => {
+                    to_json(&palette()?.preview_update(&written.cluster()?).await?)
                 }
-                Asked::Observe(Existing::Name(cluster)) => {
+                Query::Observe(Target::Name(cluster)) => {
                     let document = self.describe(&cluster).await?;
-                    json(&palette()?.observe(&document).await?)
+                    to_json(&palette()?.observe(&document).await?)
                 }
-                Asked::Observe(Existing::Document(written)) => {
-                    json(&palette()?.observe(&written.cluster()?.document).await?)
+                Query::Observe(Target::Document(written)) => {
+                    to_json(&palette()?.observe(&written.cluster()?.document).await?)
                 }
-                Asked::ReadBack(created) => json(&palette()?.read_back(&created).await?),
-                Asked::PreflightGateway(written) => {
+                Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
+                Query::PreflightGateway(written) => {
                     let (gateway, positions) = written.gateway()?;
-                    json(&palette()?.preflight_gateway(&gateway, &positions).await)
+                    to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
                 }
-                Asked::PreviewDeleteGateway(gateway) => {
-                    json(&palette()?.preview_delete_gateway(&gateway).await?)
+                Query::PreviewDeleteGateway(gateway) => {
+                    to_json(&palette()?.preview_delete_gateway(&gateway).await?)
                 }
-                Asked::GatewayQuestion(answers) => {
-                    json(&palette()?.gateway_question(&answers).await?)
+                Query::GatewayQuestion(answers) => {
+                    to_json(&palette()?.gateway_question(&answers).await?)
                 }
-                Asked::VendorInstallers(written) => {
+                Query::VendorInstallers(written) => {
                     let installers = vendor_installers(&written.gateway()?.0);
-                    json(&installers.map(|installer| installer.to_string()))
+                    to_json(&installers.map(|installer| installer.to_string()))
                 }
-                Asked::List => json(&pools()?.list().await?),
-                Asked::Get(name) => json(&pools()?.get(&name).await?),
-                Asked::Remove(name, machine) => json(&pools()?.remove(&name, &machine).await?),
-                Asked::Readmit(name, machine) => json(&pools()?.readmit(&name, &machine).await?),
-                Asked::BeginMaintenance(set) => json(&pools()?.begin_maintenance(&set).await?),
-                Asked::EndMaintenance(set) => json(&pools()?.end_maintenance(&set).await?),
-                Asked::Pause(name) => json(&pools()?.pause(&name).await?),
-                Asked::Resume(name) => json(&pools()?.resume(&name).await?),
-                Asked::Scale(name, pool, size) => {
-                    json(&pools()?.scale(&name, pool.as_deref(), size).await?)
+                Query::List => to_json(&pools()?.list().await?),
+                Query::Get(name) => to_json(&pools()?.get(&name).await?),
+                Query::Remove(name, machine) => to_json(&pools()?.remove(&name, &machine).await?),
+                Query::Readmit(name, machine) => to_json(&pools()?.readmit(&name, &machine).await?),
+                Query::BeginMaintenance(set) => to_json(&pools()?.begin_maintenance(&set).await?),
+                Query::EndMaintenance(set) => to_json(&pools()?.end_maintenance(&set).await?),
+                Query::Pause(name) => to_json(&pools()?.pause(&name).await?),
+                Query::Resume(name) => to_json(&pools()?.resume(&name).await?),
+                Query::Scale(name, pool, size) => {
+                    to_json(&pools()?.scale(&name, pool.as_deref(), size).await?)
                 }
-                Asked::PreviewService(whose, options, hooks) => {
+                Query::PreviewService(whose, options, hooks) => {
                     // None of them is called, but what they could do counts.
                     let (servers, _questions, _answers) =
-                        self.servers_of(&whose)?.asking(&hooks)?;
-                    json(&servers.preview_service(&options).await?)
+                        self.service_targets(&whose)?.asking(&hooks)?;
+                    to_json(&servers.preview_service(&options).await?)
                 }
-                Asked::PreviewRepair(whose, options) => {
-                    json(&self.servers_of(&whose)?.preview_repair(&options).await?)
-                }
-                Asked::CheckManifests(written) => {
+                Query::PreviewRepair(whose, options) => to_json(
+                    &self
+                        .service_targets(&whose)?
+                        .preview_repair(&options)
+                        .await?,
+                ),
+                Query::CheckManifests(written) => {
                     let cluster = written.cluster()?;
-                    json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
+                    to_json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
                 }
             }
         })

@@ -19,14 +19,14 @@ use crate::{
 /// Types whose values print as words rather than as their fields.
 macro_rules! worded {
     ($($kind:ident),*) => {
-        /// The types of which [`in_words`] knows something to say.
+        /// The types of which [`format_value`] knows something to say.
         pub const WORDED: &[&str] = &[$(stringify!($kind)),*];
 
         /// What Rust prints of a value of this type, such as the table of a `Plan`; none for types that print as their fields.
         ///
         /// # Errors
         /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the value is not of this type.
-        pub fn in_words(kind: &str, value: Value) -> Result<Option<String>, Error> {
+        pub fn format_value(kind: &str, value: Value) -> Result<Option<String>, Error> {
             let words = match kind {
                 $(stringify!($kind) => serde_json::from_value::<$kind>(value).map(|value| value.to_string()),)*
                 _ => return Ok(None),

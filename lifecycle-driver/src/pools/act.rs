@@ -11,15 +11,15 @@ use super::addresses;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::marks::{
-    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE, NOTHING_KEPT, OURS, REVISION,
-    STARTED, TESTED, WORKER,
+    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT, OURS,
+    REVISION, STARTED, TESTED, WORKER,
 };
 use super::poll::Poll;
 use super::refusals::is_refused_machine;
 use super::seen::Seen;
 use super::template::Template;
 use super::whose::{Origin, is_same_node, node_name};
-use crate::facts::maas::images;
+use crate::facts::maas::list_images;
 use crate::tolerated::if_found;
 use crate::{IN_MAINTENANCE, Problem};
 
@@ -54,7 +54,7 @@ impl Poll<'_> {
                 if let Verb::Deploy { system_id, .. } = &action.verb {
                     self.kept.refused(system_id, &error);
                 }
-                self.kept.warn(Problem::of_error(&error), self.report);
+                self.kept.warn(Problem::from_error(&error), self.report);
                 Ok(())
             }
             done => done,
@@ -109,7 +109,7 @@ impl Poll<'_> {
         }
         addresses::secure(driver, &now, self.report).await?;
         let step = format!("switching {} on", now.hostname);
-        self.report.begin(step).await;
+        self.report.announce(step).await;
         self.kept.unagreed.has_acted();
         driver.gate().power_on_if_off(&now).await.map(drop)
     }
@@ -161,13 +161,13 @@ impl Poll<'_> {
         let system_id = &machine.system_id;
         let node = node_name(pool, system_id);
         let mut marks = vec![
-            (NODE, format!("{cluster}/{pool}/{node}")),
+            (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),
             (CREATED, report.now_ms().to_string()),
             // Of an earlier time.
             (TESTED, String::new()),
         ];
         marks.extend(self.kept.signature(report));
-        let agreed = driver.bounds.agreed.as_ref();
+        let agreed = driver.limits.agreement.as_ref();
         marks.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
         match template.map(|template| template.erase) {
             Some(Erase::Quick) => marks.push((ERASE, "quick".to_owned())),
@@ -217,13 +217,13 @@ impl Poll<'_> {
             return Ok(());
         }
         self.report
-            .begin(format!("deploying {}", now.hostname))
+            .announce(format!("deploying {}", now.hostname))
             .await;
         // Whoever hears that may take long, and somebody else the machine.
         let now = driver.still_ours(seen, machine).await?.filter(is_allocated);
         let Some(now) = now else { return Ok(()) };
         self.prepare(&now, template).await?;
-        let node = now.workload_annotations.get(NODE);
+        let node = now.workload_annotations.get(NODE_ANNOTATION);
         let origin = Origin {
             node: node.cloned().unwrap_or_default(),
             revision: template.revision.clone(),
@@ -243,10 +243,10 @@ impl Poll<'_> {
 impl PoolDriver {
     /// Images that MAAS does not have: nothing begins then.
     pub(super) async fn missing_images(&self, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
-        let known = images(&self.maas).await?;
+        let known = list_images(&self.maas).await?;
         let pools = file.document.pools.iter().enumerate();
         let missing =
-            pools.filter(|(_, pool)| !known.iter().any(|image| image.is_called(&pool.image)));
+            pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
         let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
         names.dedup();
         let problems = missing.map(|(index, pool)| {
@@ -276,7 +276,7 @@ impl PoolDriver {
         if !file.document.pools.iter().any(is_number) {
             return Ok(Cow::Borrowed(file));
         }
-        let known = images(&self.maas).await?;
+        let known = list_images(&self.maas).await?;
         let mut file = file.clone();
         for pool in file
             .document
@@ -284,7 +284,7 @@ impl PoolDriver {
             .iter_mut()
             .filter(|pool| is_number(pool))
         {
-            if let Some(image) = known.iter().find(|image| image.is_called(&pool.image)) {
+            if let Some(image) = known.iter().find(|image| image.has_name(&pool.image)) {
                 pool.image.clone_from(&image.name);
             }
         }
@@ -305,7 +305,7 @@ impl PoolDriver {
             .system_id([system_id.to_owned()])
             .agent_name([agent_name]);
         let found = self.machines(&filter).await?;
-        let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE);
+        let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE_ANNOTATION);
         let caller = self.identity.caller(&found).await?;
         Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
     }
@@ -324,7 +324,7 @@ impl PoolDriver {
         if !self.identity.owns(&now).await? {
             return Ok(None);
         }
-        if now.workload_annotations.contains_key(NODE) {
+        if now.workload_annotations.contains_key(NODE_ANNOTATION) {
             return Ok(Some(now));
         }
         // Nothing is written on it: only its agent name tells, which MAAS never shows.

@@ -12,7 +12,7 @@ use super::codes::ADDRESS_RESERVED;
 use super::driver::PoolDriver;
 use super::marks::{ADDRESSES, RESERVED_ADDRESSES};
 use crate::Problem;
-use crate::follow::may_pass;
+use crate::follow::is_transient;
 use crate::operation::Reporter;
 
 fn annotated<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
@@ -118,7 +118,7 @@ async fn reserve(driver: &PoolDriver, machine: &Machine, address: &str) -> Resul
     if own.iter().any(|it| it.ip.as_deref() == Some(address)) {
         return Ok(());
     }
-    if may_pass(&error) {
+    if is_transient(&error) {
         return Err(error);
     }
     let (name, id) = (&machine.hostname, &machine.system_id);

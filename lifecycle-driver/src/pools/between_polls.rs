@@ -216,7 +216,7 @@ impl BetweenPolls {
         let tried = tried.or_insert_with(|| Unreturned::new(machine, now));
         tried.again(machine, refusal, now);
         if let Some(error) = refusal {
-            let mut problem = Problem::of_error(error);
+            let mut problem = Problem::from_error(error);
             problem.message = format!(
                 "{} is not given back yet: {}",
                 machine.hostname, problem.message

@@ -5,8 +5,8 @@ use sdk_transport::ErrorKind;
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
-use crate::preflight::no_entry;
-use crate::problem::problems_of;
+use crate::preflight::access_failure_checks;
+use crate::problem::problems_from_error;
 use crate::{Check, CheckName, Preflight};
 
 impl PoolDriver {
@@ -24,12 +24,14 @@ impl PoolDriver {
                     vec![Check::new(CheckName::Plan, headline, problems)]
                 }
                 Err(error) if error.kind() == ErrorKind::InvalidInput => {
-                    let problems = problems_of(&error);
+                    let problems = problems_from_error(&error);
                     vec![Check::new(CheckName::Document, "cannot be used", problems)]
                 }
-                Err(error) => no_entry(CheckName::MaasServer, CheckName::MaasKey, &error),
+                Err(error) => {
+                    access_failure_checks(CheckName::MaasServer, CheckName::MaasKey, &error)
+                }
             };
-            Preflight::of(checks, None)
+            Preflight::from_checks(checks, None)
         })
     }
 }

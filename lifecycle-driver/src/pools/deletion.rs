@@ -92,15 +92,15 @@ impl PoolDriver {
             let seen = Seen::look(self, name, None).await?.or_foreign();
             let mut blockers = match seen.held().and_then(|_| seen.check_maintenance()) {
                 Ok(()) => Vec::new(),
-                Err(error) => vec![Problem::of_error(&error)],
+                Err(error) => vec![Problem::from_error(&error)],
             };
             let owned = seen.check_owner(NOT_RELEASED);
             let unlocked = owned.and_then(|()| check_unlocked(seen.held_machines(), NOT_RELEASED));
-            blockers.extend(unlocked.err().iter().map(Problem::of_error));
+            blockers.extend(unlocked.err().iter().map(Problem::from_error));
             if let Some(file) = file.filter(|file| file.document.kubernetes.is_some()) {
                 blockers.extend(self.preview(&emptied(file)).await?.blockers);
             }
-            let agreement = self.to_delete(&seen).sealed();
+            let agreement = self.to_delete(&seen).seal();
             Ok(DeletionPreview::new(agreement, blockers))
         })
     }
@@ -117,22 +117,22 @@ impl PoolDriver {
         name: &str,
         report: &Reporter,
     ) -> Result<ReleasedPools, Error> {
-        let began = report.moment();
+        let began = report.local_timestamp();
         let seen = Seen::look(self, name, None).await?;
-        let began = report.ms_at(began);
+        let began = report.corrected_ms(began);
         let Some(machines) = self.to_release(&seen).await? else {
             return Ok(ReleasedPools::left_over(name));
         };
         check_unlocked(seen.held_machines(), NOT_RELEASED)?;
-        let needed = self.to_delete(&seen).sealed();
-        self.bounds.check(&needed, needed.machines_lost(), None)?;
-        let unagreed = Unagreed::compare(self.bounds.agreed.as_deref(), &needed, &seen);
+        let needed = self.to_delete(&seen).seal();
+        self.limits.check(&needed, needed.machines_lost(), None)?;
+        let unagreed = Unagreed::compare(self.limits.agreement.as_deref(), &needed, &seen);
         let mut spec = seen.empty_pools();
         spec.delete_requested_ms = Some(began);
         report
-            .begin(format!("giving back the machines of {name}"))
+            .announce(format!("giving back the machines of {name}"))
             .await;
-        report.goes_on(format!(
+        report.set_resume_hint(format!(
             "machines of {name} may be left: the same call goes on"
         ));
         // Whether all pools were ever complete makes no difference here.

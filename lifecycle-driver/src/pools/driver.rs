@@ -6,7 +6,7 @@ use sdk_transport::{Clock, Error};
 
 use super::hooks::{Hook, Hooks, hook_setters};
 use super::ownership::Identity;
-use crate::agreement::Bounds;
+use crate::agreement::OperationLimits;
 use crate::{NodeSeen, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
@@ -51,7 +51,7 @@ pub struct PoolDriver {
     pub(super) policy: Policy,
     pub(crate) watch: WatchOptions,
     pub(super) hooks: Hooks,
-    pub(crate) bounds: Bounds,
+    pub(crate) limits: OperationLimits,
 }
 
 impl PoolDriver {
@@ -91,7 +91,7 @@ impl PoolDriver {
             policy,
             watch: WatchOptions::default(),
             hooks: Hooks::default(),
-            bounds: Bounds::default(),
+            limits: OperationLimits::default(),
         }
     }
 

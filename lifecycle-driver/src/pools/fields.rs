@@ -61,7 +61,7 @@ impl Poll<'_> {
             if let Some(now) = driver.still_ours(seen, machine).await?
                 && let Err(error) = addresses::secure(driver, &now, self.report).await
             {
-                self.kept.warn(Problem::of_error(&error), self.report);
+                self.kept.warn(Problem::from_error(&error), self.report);
             }
         }
         Ok(())

@@ -10,8 +10,8 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::PoolsGoal;
 use crate::Problem;
-use crate::problem::refused_all;
-use crate::turnover::does;
+use crate::problem::problems_to_error;
+use crate::turnover::has_action;
 
 /// The problems in each pool's user data, which is in `texts`. Unusable data is an error if a machine may be deployed with it.
 pub(super) fn left_out(
@@ -25,7 +25,7 @@ pub(super) fn left_out(
         let Some(text) = texts.get(&pool.name) else {
             continue;
         };
-        let may_deploy = does(plan, "deploy", &pool.name) || is_unfinished(world, &pool.name);
+        let may_deploy = has_action(plan, "deploy", &pool.name) || is_unfinished(world, &pool.name);
         let is_fatal = may_deploy && user_data_error(text).is_some();
         problems.extend(user_data_problems(text).iter().map(|what| match is_fatal {
             true => problem(file, index, what),
@@ -50,7 +50,7 @@ pub(super) fn check_size(file: &PoolsFile) -> Result<(), Error> {
         });
     match &*problems.collect::<Vec<_>>() {
         [] => Ok(()),
-        problems => Err(refused_all(problems)),
+        problems => Err(problems_to_error(problems)),
     }
 }
 
@@ -78,7 +78,7 @@ pub(super) fn hold_back(goal: &PoolsGoal, actions: &mut Vec<Action>) -> Option<E
             problems.push(unlocated_problem(&pool.name, index, &what));
         }
     }
-    (!problems.is_empty()).then(|| refused_all(&problems))
+    (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
 fn problem(file: &PoolsFile, index: usize, what: &str) -> Problem {

@@ -9,8 +9,8 @@ use sdk_transport::{Clock, Error};
 use super::driver::PoolDriver;
 use super::news::{FULL_POLL, changed_since};
 use super::seen::Seen;
-use crate::backend::{Backend, Next, Then};
-use crate::follow::{reconcile, without_end};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::follow::{reconcile, without_timeout};
 use crate::operation::Reporter;
 use crate::{Look, Operation, WatchOptions};
 
@@ -43,7 +43,7 @@ impl PoolDriver {
                 follows_own: None,
                 warned: BTreeSet::new(),
             };
-            let options = without_end(&driver.watch);
+            let options = without_timeout(&driver.watch);
             Box::pin(reconcile(&mut following, &driver.clock, &options, &report)).await
         })
     }
@@ -61,8 +61,8 @@ struct Following<'a> {
     warned: BTreeSet<String>,
 }
 
-impl Backend for Following<'_> {
-    type Seen = ();
+impl Reconciler for Following<'_> {
+    type Observation = ();
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<(), Error> {
@@ -85,25 +85,25 @@ impl Backend for Following<'_> {
         // Pools that are not paused have no word for their state.
         look.state.get_or_insert_with(|| "Active".to_owned());
         for change in look.changes(&self.last) {
-            report.tell(change);
+            report.emit(change);
         }
         self.last = look;
         Ok(())
     }
 
-    fn next(&mut self, (): ()) -> Result<Next<Infallible>, Error> {
+    fn plan(&mut self, (): ()) -> Result<Next<Infallible>, Error> {
         let is_gone = self.last.nodes.is_empty();
         Ok(if is_gone { Next::Done } else { Next::Wait })
     }
 
-    async fn send(&mut self, step: Infallible, _: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
         match step {}
     }
 
     /// Rests until MAAS has events of these machines, or it is time for a full poll.
-    async fn rest(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         for _ in 0..FULL_POLL {
-            clock.sleep(options.pause()).await;
+            clock.sleep(options.poll_interval()).await;
             let changed = changed_since(&self.driver.maas, &mut self.newest).await;
             let is_ours = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
             // The next poll tells why it failed.

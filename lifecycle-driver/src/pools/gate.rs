@@ -12,25 +12,25 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
-use super::marks::{AGREED, CREATED, JOINED, LEAVING, NODE, moment};
+use super::marks::{AGREED, CREATED, JOINED, LEAVING, NODE_ANNOTATION, moment};
 use super::ownership::Identity;
 use super::seen::{RETURNING, Seen};
-use crate::agreement::{Agreement, Lost, Place, plan_changed};
+use crate::agreement::{Agreement, Lost, Place, plan_changed_error};
 use crate::{ResourceKind, agreement};
 
 impl PoolDriver {
-    agreement::bounds_setters!();
+    agreement::limit_setters!();
 
     pub(super) fn gate(&self) -> Gate<'_> {
         Gate {
             maas: &self.maas,
             identity: &self.identity,
-            agreed: self.bounds.agreed.as_deref(),
+            agreed: self.limits.agreement.as_deref(),
         }
     }
 
     pub(super) fn place(&self) -> Place {
-        Place::on_maas(&self.maas)
+        Place::for_maas(&self.maas)
     }
 }
 
@@ -56,8 +56,9 @@ impl Gate<'_> {
         }
         let notes = &machine.workload_annotations;
         // The process that allocated it stopped before it wrote the annotations.
-        let is_nameless = machine.status == NodeStatus::Allocated && !notes.contains_key(NODE);
-        is_nameless || is_taken_under(machine, agreed) || agreed.names(&as_lost(machine, None))
+        let is_nameless =
+            machine.status == NodeStatus::Allocated && !notes.contains_key(NODE_ANNOTATION);
+        is_nameless || is_taken_under(machine, agreed) || agreed.covers(&as_lost(machine, None))
     }
 
     /// Reads the machine again, and fails unless the caller owns it.
@@ -80,8 +81,8 @@ impl Gate<'_> {
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.agreed {
             Some(agreed) if !self.covers(machine, has_joined) => {
-                let more = [as_lost(machine, None).would_go()];
-                Err(plan_changed(&agreed.name, &more, "it stays as it is"))
+                let more = [as_lost(machine, None).describe_loss()];
+                Err(plan_changed_error(&agreed.name, &more, "it stays as it is"))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
         }
@@ -261,7 +262,7 @@ impl Unagreed {
             *count += counts.get(pool).map_or(0, |it| it.taken);
         }
         Self {
-            before: agreed.lacks(&with_earlier),
+            before: agreed.describe_excess(&with_earlier),
             ..Self::default()
         }
     }
@@ -295,7 +296,7 @@ impl Unagreed {
                     format!("another machine for {pool}")
                 }
                 (_, Some(machine)) if !gate.covers(machine, has_been_ready(machine, seen)) => {
-                    as_lost(machine, Some(&pool.to_owned())).would_go()
+                    as_lost(machine, Some(&pool.to_owned())).describe_loss()
                 }
                 (Verb::Allocate { .. }, _) => {
                     count.taken += 1;
@@ -341,7 +342,7 @@ impl Unagreed {
             true => "what was begun is finished",
             false => "nothing was changed",
         };
-        (!more.is_empty()).then(|| plan_changed(name, &more, then))
+        (!more.is_empty()).then(|| plan_changed_error(name, &more, then))
     }
 }
 
@@ -363,7 +364,11 @@ fn counts(agreed: &Agreement, seen: &Seen, leave: &BTreeSet<&str>) -> BTreeMap<S
         count.present += u32::from(stays);
         if is_taken_under(machine, agreed) {
             count.taken += u32::from(stays);
-        } else if agreed.lost.iter().any(|it| it.is(&as_lost(machine, None))) {
+        } else if agreed
+            .lost
+            .iter()
+            .any(|it| it.is_same_resource(&as_lost(machine, None)))
+        {
             count.left += u32::from(!RETURNING.contains(&machine.status));
         }
     }

@@ -111,5 +111,5 @@ pub(super) fn api_server_of(file: &PoolsFile) -> Result<Option<ApiServer>, Error
         return Ok(None);
     };
     let path = file.folder.join(&kubernetes.kubeconfig);
-    ApiServer::read(&path, kubernetes.context.as_deref()).map(Some)
+    ApiServer::from_kubeconfig(&path, kubernetes.context.as_deref()).map(Some)
 }

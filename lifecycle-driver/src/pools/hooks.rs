@@ -213,7 +213,7 @@ impl HookRuns {
             return;
         };
         let pause = (PAUSE_MS << before.min(10)).min(LONGEST_PAUSE_MS);
-        let mut problem = Problem::of_error(&error);
+        let mut problem = Problem::from_error(&error);
         let seconds = u32::try_from(pause / 1000).unwrap_or(u32::MAX);
         problem.message = format!(
             "{} of {name} failed: {}; it is called again in {}",

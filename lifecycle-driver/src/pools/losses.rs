@@ -13,7 +13,7 @@ use super::gate::serves;
 use super::goal::PoolsGoal;
 use super::marks::{CREATED, JOINED, LEAVING, REMOVED, moment};
 use super::seen::{RETURNING, Seen};
-use crate::agreement::{Agreement, Bounds};
+use crate::agreement::{Agreement, OperationLimits};
 use crate::look::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
@@ -99,13 +99,13 @@ impl Losses {
     /// replacements that have started.
     pub(super) fn decide(
         &mut self,
-        bounds: &Bounds,
+        limits: &OperationLimits,
         goal: &PoolsGoal,
         seen: &Seen,
         world: &mut World,
     ) -> Decision {
         let mut decision = decide(world);
-        self.enforce(bounds, goal, seen, world, &mut decision.actions);
+        self.enforce(limits, goal, seen, world, &mut decision.actions);
         let Some(refusal) = self.refusal.take() else {
             return decision;
         };
@@ -113,7 +113,7 @@ impl Losses {
         let actual = world.clone();
         self.suspend_change(seen, world);
         let mut decision = decide(world);
-        self.enforce(bounds, goal, seen, &actual, &mut decision.actions);
+        self.enforce(limits, goal, seen, &actual, &mut decision.actions);
         self.refusal = Some(refusal);
         decision
     }
@@ -150,7 +150,7 @@ impl Losses {
     /// Removes the actions that would start or prepare a loss, if the change as a whole exceeds the limit.
     fn enforce(
         &mut self,
-        bounds: &Bounds,
+        limits: &OperationLimits,
         goal: &PoolsGoal,
         seen: &Seen,
         world: &World,
@@ -167,7 +167,7 @@ impl Losses {
             self.assess(&of_pool, size, &mut pending);
         }
         let of_document = goal.document.as_ref().and_then(|it| it.max_lost);
-        let limit = bounds.loss_limit(of_document.filter(|_| !self.ignores_document_limit));
+        let limit = limits.loss_limit(of_document.filter(|_| !self.ignores_document_limit));
         self.refusal = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
             // A change that created the pools began without any machine.

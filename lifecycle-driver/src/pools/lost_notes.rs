@@ -8,7 +8,7 @@ use sdk_transport::Error;
 use super::between_polls::BetweenPolls;
 use super::codes::UNCLEAR_MACHINE;
 use super::driver::PoolDriver;
-use super::marks::{self, BY, CREATED, DOCUMENT, NODE, REVISION};
+use super::marks::{self, BY, CREATED, DOCUMENT, NODE_ANNOTATION, REVISION};
 use super::others::Trace;
 use super::program::Program;
 use super::seen::Seen;
@@ -30,7 +30,7 @@ fn lost(
     let own = format!("{name}/");
     let origin = origin.filter(|it| it.node.starts_with(&own));
     let mut found = Vec::new();
-    if !notes.contains_key(NODE) {
+    if !notes.contains_key(NODE_ANNOTATION) {
         // Its agent name says that it belongs to these pools. If there is one only, that is it; if all are given back, any will do.
         let pools = &spec.workers;
         let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
@@ -39,7 +39,7 @@ fn lost(
             format!("{name}/{}/{node}", pool.id)
         });
         let node = origin.map(|it| it.node.clone()).or(only);
-        found.extend(node.map(|node| (NODE, node)));
+        found.extend(node.map(|node| (NODE_ANNOTATION, node)));
     }
     if !notes.contains_key(REVISION) {
         found.extend(origin.map(|it| (REVISION, it.revision.clone())));
@@ -59,7 +59,8 @@ impl PoolDriver {
     ) -> Result<(), Error> {
         let is_incomplete = |machine: &Machine| {
             let notes = &machine.workload_annotations;
-            is_in_use(machine) && !(notes.contains_key(NODE) && notes.contains_key(REVISION))
+            is_in_use(machine)
+                && !(notes.contains_key(NODE_ANNOTATION) && notes.contains_key(REVISION))
         };
         let incomplete = seen.held_machines().filter(|it| is_incomplete(it));
         let incomplete: Vec<Machine> = incomplete.cloned().collect();
@@ -161,7 +162,7 @@ impl Seen {
                 "{hostname} is in use and was taken for {name}, but nothing says for which pool: it is left as it is"
             );
             let hint = format!(
-                "to keep it, write its pool on it: `maas <profile> machine set-workload-annotations {id} {NODE}={name}/POOL/{hostname}`; \
+                "to keep it, write its pool on it: `maas <profile> machine set-workload-annotations {id} {NODE_ANNOTATION}={name}/POOL/{hostname}`; \
                  if nobody needs it, `maas <profile> machine release {id}`"
             );
             Problem::warning(UNCLEAR_MACHINE, message).hint(hint)

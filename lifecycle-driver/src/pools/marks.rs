@@ -7,7 +7,7 @@ use maas_client::Machine;
 
 use crate::holder::Holder;
 
-pub(super) use crate::holder::NODE;
+pub(super) use crate::holder::NODE_ANNOTATION;
 
 /// How the names of all notes begin.
 pub(super) const OURS: &str = "palette-maas.";
@@ -67,7 +67,10 @@ pub(super) fn agent_name(name: &str) -> String {
 
 /// Whose a machine is.
 pub(super) fn owner(annotations: &BTreeMap<String, String>) -> Option<Owner> {
-    let mut parts = annotations.get(NODE)?.splitn(3, '/').map(str::to_owned);
+    let mut parts = annotations
+        .get(NODE_ANNOTATION)?
+        .splitn(3, '/')
+        .map(str::to_owned);
     Some(Owner {
         cluster: parts.next()?,
         pool: parts.next(),
@@ -83,7 +86,7 @@ pub fn rename_notes(
 ) -> BTreeMap<String, String> {
     let mut renamed = BTreeMap::new();
     for (key, note) in notes {
-        if key == NODE {
+        if key == NODE_ANNOTATION {
             let parts: Vec<String> = note.splitn(3, '/').map(&mut rename).collect();
             renamed.insert(key.clone(), parts.join("/"));
         } else if key.starts_with(OURS) && note.parse::<Millis>().is_ok() {
@@ -107,7 +110,7 @@ pub(super) fn holder(owner: &Owner) -> Holder {
     let parts: Vec<&str> = parts.into_iter().flatten().map(|part| &**part).collect();
     Holder {
         owner: None,
-        annotations: BTreeMap::from([(NODE.to_owned(), parts.join("/"))]),
+        annotations: BTreeMap::from([(NODE_ANNOTATION.to_owned(), parts.join("/"))]),
     }
 }
 

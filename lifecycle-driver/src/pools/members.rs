@@ -11,7 +11,7 @@ use super::driver::PoolDriver;
 use super::goal::PoolsGoal;
 use super::marks;
 use super::seen::Seen;
-use crate::facts::maas::status;
+use crate::facts::maas::to_engine_status;
 use crate::tolerated::{if_found, tolerate};
 
 /// Has the engine plan as the document says. A pool's own machines are reserved for it, and it takes no others, once it has enough of them, or `now` one of
@@ -56,7 +56,8 @@ pub(super) fn is_coming_back(document: &PoolsDocument, seen: &Seen, decision: &D
     let given: Vec<&str> = given.collect();
     seen.ours().any(|(machine, owner)| {
         let mut pools = document.pools.iter().filter(|pool| pool.same_machine);
-        let is_back = status(machine.status).is_returning() || given.contains(&&*machine.system_id);
+        let is_back =
+            to_engine_status(machine.status).is_returning() || given.contains(&&*machine.system_id);
         is_back && pools.any(|pool| owner.pool.as_ref() == Some(&pool.name))
     })
 }

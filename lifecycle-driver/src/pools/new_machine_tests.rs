@@ -13,7 +13,7 @@ use super::scripts::unknown_tests;
 use super::template::Template;
 use super::whose::is_same_node;
 use crate::Problem;
-use crate::turnover::does;
+use crate::turnover::has_action;
 
 /// So long another program may take to begin tests that it has announced.
 const BEGUN_WITHIN_MS: Millis = 120_000;
@@ -30,7 +30,7 @@ fn has_failed(machine: &Machine) -> bool {
 pub(super) fn tested_first(document: &PoolsDocument, plan: &Plan) -> Option<Problem> {
     let mut pools = document.pools.iter().enumerate();
     let is_tested =
-        |pool: &MachinePool| !pool.tests.is_empty() && does(plan, "allocate", &pool.name);
+        |pool: &MachinePool| !pool.tests.is_empty() && has_action(plan, "allocate", &pool.name);
     let (index, pool) = pools.find(|(_, pool)| is_tested(pool))?;
     let tests = pool.tests.join(", ");
     let message = format!("new machines first pass {tests}: the times leave that out");
@@ -104,7 +104,7 @@ impl Poll<'_> {
             }
         }
         let words = format!("testing {}: {}", machine.hostname, tests.join(", "));
-        self.report.begin(words).await;
+        self.report.announce(words).await;
         // Somebody else may have taken it meanwhile.
         let now = driver.maas.machine(id).get().await?;
         if now.status != NodeStatus::Allocated || !is_same_node(machine, &now) {
@@ -133,7 +133,7 @@ impl Poll<'_> {
             );
             let error = Error::refused(TESTS_FAILED, message)
                 .with_hint("`palette-maas maas machine mark-fixed` has it taken again");
-            self.report.warn(Problem::of_error(&error));
+            self.report.warn(Problem::from_error(&error));
         }
         Ok(())
     }

@@ -299,7 +299,7 @@ impl Seen {
         let held = self.held_machines().filter(|it| !is_serviced(it));
         let worked_on = held.filter(|it| self.is_in_maintenance(it));
         let hostnames = worked_on.map(|it| &*it.hostname).collect();
-        maintenance::refusal(hostnames, "nothing is given back")
+        maintenance::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
 
     /// Whether somebody has paused these pools.

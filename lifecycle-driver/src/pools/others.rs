@@ -166,7 +166,7 @@ pub(super) fn not_mentioned(file: &PoolsFile, seen: &Seen) -> Option<Problem> {
     let message = format!("{name} has machines in {pools}, which this document does not mention");
     let hint = "if they are to go, write the pool with `size: 0`; if another document has this name, give one of them another";
     let error = Error::refused(NOT_MENTIONED, message).with_hint(hint);
-    let mut problem = Problem::of_error(&error);
+    let mut problem = Problem::from_error(&error);
     problem.position = file.positions.locate("/pools");
     Some(problem)
 }

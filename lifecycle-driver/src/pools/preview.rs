@@ -18,8 +18,10 @@ use super::others::{got_by, not_mentioned};
 use super::seen::Seen;
 use super::{between_polls, first_boot, new_machine_tests, reinstallation};
 use crate::look::count;
-use crate::preview_text::{Note, counted, duration, names, share, write_notes};
-use crate::steps::in_words;
+use crate::preview_text::{
+    Notice, format_count, format_estimate, format_names, format_share, write_notices,
+};
+use crate::steps::describe_actions;
 use crate::turnover::Turnover;
 use crate::{Agreement, Problem, Purpose};
 
@@ -62,7 +64,7 @@ impl PoolsPreview {
         match (self.feasible, self.steps.is_empty()) {
             (false, _) => format!("{name} cannot be made like this"),
             (true, true) => format!("{name} is as described"),
-            (true, false) => self.turnover(&Turnover::of(&self.plan)),
+            (true, false) => self.turnover(&Turnover::from_plan(&self.plan)),
         }
     }
 
@@ -71,10 +73,10 @@ impl PoolsPreview {
         let name = &self.name;
         let replaced = turnover.replaced().min(self.releases.len());
         let given_back = self.releases.len() - replaced;
-        let share = |count| share(count, self.in_use, "machine");
+        let share = |count| format_share(count, self.in_use, "machine");
         let mut parts = Vec::new();
         if replaced > 0 {
-            let at_a_time = turnover.at_a_time();
+            let at_a_time = turnover.describe_parallelism();
             parts.push(format!(
                 "{} of {name} will be replaced{at_a_time}",
                 share(replaced)
@@ -89,7 +91,10 @@ impl PoolsPreview {
         match turnover.added() {
             0 if parts.is_empty() => parts.push(format!("No machine of {name} will be given back")),
             0 => {}
-            added => parts.push(format!("{name} will get {}", counted(added, "machine"))),
+            added => parts.push(format!(
+                "{name} will get {}",
+                format_count(added, "machine")
+            )),
         }
         parts.join("; ")
     }
@@ -100,22 +105,22 @@ impl fmt::Display for PoolsPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{}", self.headline())?;
         if self.feasible {
-            f.write_str(&duration(&self.plan))?;
+            f.write_str(&format_estimate(&self.plan))?;
         }
         writeln!(f)?;
         if self.feasible && !self.releases.is_empty() {
-            let releases = names(&self.releases, f.alternate());
+            let releases = format_names(&self.releases, f.alternate());
             write_line!(f, "  Machines that will be given back: {releases}")?;
-            if let Some(hint) = Turnover::of(&self.plan).hint() {
+            if let Some(hint) = Turnover::from_plan(&self.plan).parallelism_hint() {
                 write_line!(f, "  {hint}")?;
             }
         }
         if let Some(got_by) = &self.got_by {
             write_line!(f, "  {got_by}")?;
         }
-        write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
-        write_notes(f, '!', self.warnings.iter().map(Note::from))?;
-        write_notes(f, '!', self.plan.risks.iter().map(Note::from))?;
+        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
+        write_notices(f, '!', self.warnings.iter().map(Notice::from))?;
+        write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
         if !self.feasible {
             return Ok(());
         }
@@ -201,7 +206,7 @@ impl PoolDriver {
             let nodes = seen.ours().filter_map(|(machine, owner)| {
                 Some((owner.node.clone()?, machine.hostname.clone()))
             });
-            let words = in_words(&plan, &hostnames.chain(nodes).collect());
+            let words = describe_actions(&plan, &hostnames.chain(nodes).collect());
             let start = plan.steps.first().map_or(0, |step| step.at_ms);
             let steps = words.steps.iter().map(|step| {
                 let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
@@ -219,14 +224,14 @@ impl PoolDriver {
             let feasible = plan.feasible && blockers.is_empty();
             let in_use = count(seen.ours().filter(|(machine, _)| serves(machine)));
             let limited = without_repairs(&agreement, &seen);
-            let too_many = self
-                .bounds
-                .warning(Some(&limited), in_use, file.document.max_lost);
+            let too_many =
+                self.limits
+                    .limit_warning(Some(&limited), in_use, file.document.max_lost);
             Ok(PoolsPreview {
                 name: file.document.name.clone(),
                 feasible,
                 in_use,
-                agreement: feasible.then(|| agreement.sealed()),
+                agreement: feasible.then(|| agreement.seal()),
                 releases,
                 got_by: got_by(&seen),
                 blockers,
@@ -301,7 +306,7 @@ mod tests {
         let names: Vec<String> = names.collect();
         let alike = |name: &String| {
             let message = format!("{name} is locked and stays as it is");
-            Problem::of_error(&Error::refused("LEFT_ALONE", message)).into_warning()
+            Problem::from_error(&Error::refused("LEFT_ALONE", message)).into_warning()
         };
         let preview = json!({
             "name": "lab",

@@ -104,7 +104,7 @@ impl PoolDriver {
                 Ok(Some(_)) => {}
                 Ok(None) => return false,
                 Err(error) => {
-                    report.look_failed(&error);
+                    report.poll_failed(&error);
                     return false;
                 }
             }

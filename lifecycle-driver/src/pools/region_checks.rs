@@ -7,7 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::driver::PoolDriver;
 use super::fields::needs_administrator;
 use crate::Problem;
-use crate::delete::ERASES_DISKS;
+use crate::delete::ERASE_ON_RELEASE_SETTING;
 use crate::facts::in_memory;
 
 /// How the region erases disks where it erases those of every released machine, whatever a request asks for: the setting, and what it has to be
@@ -25,7 +25,7 @@ impl PoolDriver {
     ) -> Result<Option<Problem>, Error> {
         match self.check_region(document).await {
             Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
-                Ok(Some(Problem::of_error(&error)))
+                Ok(Some(Problem::from_error(&error)))
             }
             checked => checked.map(|()| None),
         }
@@ -36,7 +36,7 @@ impl PoolDriver {
         let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
             return Ok(());
         };
-        in_memory::check(&self.maas.version().await?.version, &pool.name)
+        in_memory::check_in_memory_support(&self.maas.version().await?.version, &pool.name)
     }
 
     /// Whether the region erases disks as a document promises.
@@ -63,7 +63,7 @@ impl PoolDriver {
                     pool.name
                 );
                 return Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
-                    "set MAAS's setting {setting} to {needed}, or switch {ERASES_DISKS} off"
+                    "set MAAS's setting {setting} to {needed}, or switch {ERASE_ON_RELEASE_SETTING} off"
                 )));
             }
         }
@@ -86,7 +86,12 @@ impl PoolDriver {
 
     /// Whether the region erases the disks of every released machine, whatever a request asks for.
     pub(super) async fn erases_disks(&self) -> Result<bool, Error> {
-        Ok(self.maas.configuration().get(ERASES_DISKS).await? != false)
+        Ok(self
+            .maas
+            .configuration()
+            .get(ERASE_ON_RELEASE_SETTING)
+            .await?
+            != false)
     }
 }
 
@@ -95,6 +100,6 @@ pub(super) fn erases_kept_disks(pool: &str) -> Error {
     let message =
         format!("MAAS erases the disks of every released machine, also those that {pool} keeps");
     Error::refused("E_UNSUPPORTED", message).with_hint(format!(
-        "switch MAAS's setting {ERASES_DISKS} off, or leave `keep_disks` out"
+        "switch MAAS's setting {ERASE_ON_RELEASE_SETTING} off, or leave `keep_disks` out"
     ))
 }

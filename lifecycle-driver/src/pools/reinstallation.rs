@@ -78,7 +78,7 @@ impl PoolDriver {
                 .into_iter()
                 .filter_map(|it| match choose(it, keeps, &comment) {
                     Ok(chosen) => unknown_disks(it, &chosen, &path),
-                    Err(error) => Some(Problem::of_error(&error).at(&path)),
+                    Err(error) => Some(Problem::from_error(&error).at(&path)),
                 });
             problems.extend(lost.map(|problem| problem.located(&file.positions)));
         }

@@ -9,13 +9,13 @@ use super::between_polls::BetweenPolls;
 use super::disk_notes::notes_in;
 use super::driver::PoolDriver;
 use super::hooks::Hook;
-use super::marks::{self, BY, ERASE, JOINED, LEAVING, NEW, NODE, RENEWED, moment};
+use super::marks::{self, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, moment};
 use super::poll::Poll;
 use super::region_checks::erases_kept_disks;
 use super::repair::remembered;
 use super::template::Template;
 use super::whose::{RENEWED_AFTER_MS, comment, let_go_by};
-use crate::facts::maas::status;
+use crate::facts::maas::to_engine_status;
 use crate::maintenance;
 use crate::operation::Reporter;
 
@@ -35,7 +35,7 @@ impl Poll<'_> {
             return Ok(false);
         }
         if now.tag_names.contains(&driver.policy.maintenance_tag) {
-            maintenance::refusal(vec![&now.hostname], "it stays")?;
+            maintenance::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
         }
         let since = moment(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
         let is_renewed = moment(&now.workload_annotations, RENEWED)
@@ -61,7 +61,8 @@ impl Poll<'_> {
         for machine in self.seen.held_machines() {
             let notes = &machine.workload_annotations;
             let is_own = notes.get(BY) == Some(&own.to_string());
-            let is_leaving = notes.contains_key(LEAVING) && !status(machine.status).is_returning();
+            let is_leaving =
+                notes.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
             if is_own && is_leaving && !self.seen.is_in_maintenance(machine) {
                 self.let_go(machine).await?;
             }
@@ -93,7 +94,8 @@ impl Poll<'_> {
         let (driver, report) = (self.driver, self.report);
         let notes = &machine.workload_annotations;
         // A program that has allocated a machine writes on it right afterwards whose it is.
-        if !notes.contains_key(NODE) && self.kept.is_just_taken(&machine.system_id, report.now_ms())
+        if !notes.contains_key(NODE_ANNOTATION)
+            && self.kept.is_just_taken(&machine.system_id, report.now_ms())
         {
             return Ok(());
         }

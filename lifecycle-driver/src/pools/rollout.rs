@@ -12,7 +12,7 @@ use super::poll::Poll;
 use super::repair::Repairs;
 use super::seen::Seen;
 use super::{act, first_boot, marks, members};
-use crate::backend::{Backend, Next, Then};
+use crate::backend::{Next, Reconciler, Requeue};
 use crate::follow::reconcile;
 use crate::look::{Look, count};
 use crate::operation::Reporter;
@@ -84,11 +84,11 @@ impl<'a> PoolsRollout<'a> {
         if outcome.is_err() && self.kept.is_given_back {
             let leaving = driver.leave_nothing(goal, &mut self.kept, report);
             if let Err(error) = Box::pin(leaving).await {
-                report.look_failed(&error);
+                report.poll_failed(&error);
             }
         }
         outcome?;
-        let mut last = self.last.take().ok_or_else(|| self.late())?;
+        let mut last = self.last.take().ok_or_else(|| self.timeout_error())?;
         let carrying_on = driver.carry_on(&mut last, goal, &mut self.kept, report);
         Box::pin(carrying_on).await?;
         Ok(last)
@@ -102,25 +102,29 @@ impl<'a> PoolsRollout<'a> {
     }
 }
 
-impl Backend for PoolsRollout<'_> {
-    type Seen = Box<Polled>;
+impl Reconciler for PoolsRollout<'_> {
+    type Observation = Box<Polled>;
     type Step = Box<Polled>;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Self::Seen, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
         self.last = None;
         let polled = self.driver.poll(self.goal, &mut self.kept, report);
         Ok(Box::new(Box::pin(polled).await?))
     }
 
-    fn next(&mut self, polled: Self::Seen) -> Result<Next<Self::Step>, Error> {
+    fn plan(&mut self, polled: Self::Observation) -> Result<Next<Self::Step>, Error> {
         if polled.is_done {
             self.last = Some(polled);
             return Ok(Next::Done);
         }
-        Ok(Next::Send(polled))
+        Ok(Next::Execute(polled))
     }
 
-    async fn send(&mut self, mut polled: Self::Step, report: &Reporter) -> Result<Then, Error> {
+    async fn execute(
+        &mut self,
+        mut polled: Self::Step,
+        report: &Reporter,
+    ) -> Result<Requeue, Error> {
         let (driver, goal) = (self.driver, self.goal);
         Box::pin(driver.carry_on(&mut polled, goal, &mut self.kept, report)).await?;
         let unagreed = self.kept.unagreed.changed(&goal.spec.id);
@@ -140,14 +144,14 @@ impl Backend for PoolsRollout<'_> {
             return Err(stuck(&self.goal.spec.id, &polled.decision, &self.kept));
         }
         self.last = Some(polled);
-        Ok(Then::Rest)
+        Ok(Requeue::AfterInterval)
     }
 
-    fn may_pass(&self, error: &Error) -> bool {
+    fn is_transient(&self, error: &Error) -> bool {
         act::may_pass(error)
     }
 
-    async fn rest(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
+    async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
         let is_quiet = self.last.as_ref().is_some_and(|polled| polled.is_quiet());
         let resting = self.driver.pause_between(is_quiet, &mut self.kept, report);
         Box::pin(resting).await;
@@ -157,7 +161,7 @@ impl Backend for PoolsRollout<'_> {
         Some(self.kept.progress(&self.goal.spec))
     }
 
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         let message = format!("{} is not as described yet", self.goal.spec.id);
         Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
     }
@@ -180,7 +184,7 @@ impl PoolDriver {
         for _ in 0..QUIET_PAUSES {
             let must_look = !is_quiet || kept.is_waiting(report.now_ms());
             for _ in 0..questions {
-                let pause = self.clock.sleep(self.watch.pause() / questions);
+                let pause = self.clock.sleep(self.watch.poll_interval() / questions);
                 let pause = kept.repairs.rest(pause);
                 kept.hooks.rest(pause, report).await;
                 if must_look && !kept.awaits_server {
@@ -280,7 +284,7 @@ impl PoolDriver {
         kept.done = count(world.observed.nodes.iter().filter(is_done));
         let mut decision = match kept.repairs.is_alone {
             true => decide(&world),
-            false => kept.losses.decide(&self.bounds, goal, &seen, &mut world),
+            false => kept.losses.decide(&self.limits, goal, &seen, &mut world),
         };
         let document = goal.document.as_ref();
         kept.awaits_server =
@@ -293,8 +297,8 @@ impl PoolDriver {
         let look = seen.shown(status.map(|status| status.state.to_string()));
         for (machine, owner) in seen.ours().filter(|_| !kept.is_endless) {
             let id = Some(machine.system_id.clone());
-            let held = Resource::machine(&machine.hostname, id).held_by(marks::holder(owner));
-            report.ledger(|left| left.put(held.clone()));
+            let held = Resource::machine(&machine.hostname, id).with_holder(marks::holder(owner));
+            report.update_created(|left| left.put(held.clone()));
         }
         let changes = look.changes(&kept.before);
         let has_changed = !changes.is_empty();
@@ -304,7 +308,7 @@ impl PoolDriver {
             _ => true,
         };
         let news = changes.into_iter().filter(is_news);
-        news.for_each(|change| report.tell(change));
+        news.for_each(|change| report.emit(change));
         kept.before = look.clone();
         let is_running = status.is_some_and(|status| status.state == State::Running);
         let is_done = if kept.losses.is_exceeded() {
@@ -389,7 +393,7 @@ impl Poll<'_> {
                 }
             }
             if let Some(words) = seen.in_words(action) {
-                report.begin(words).await;
+                report.announce(words).await;
                 self.kept.unagreed.has_acted();
                 acted = true;
             }

@@ -21,9 +21,9 @@ use super::rollout::PoolsRollout;
 use super::seen::Seen;
 use crate::look::Look;
 use crate::operation::Reporter;
-use crate::preview_text::counted;
-use crate::problem::refused_all;
-use crate::until::repeat;
+use crate::preview_text::format_count;
+use crate::problem::problems_to_error;
+use crate::until::retry;
 use crate::{Operation, Problem, Purpose, TOO_MANY_LOST};
 
 /// Pools that are as described.
@@ -43,7 +43,7 @@ pub struct AppliedPools {
 
 impl fmt::Display for AppliedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let machines = counted(self.look.nodes.len(), "machine");
+        let machines = format_count(self.look.nodes.len(), "machine");
         let time = duration_text(self.duration_s);
         write_escaped!(f, "{} is as described after {time}: {machines}", self.name)?;
         let mut warnings = self.warnings.iter();
@@ -76,24 +76,24 @@ impl PoolDriver {
         let name = &goal.spec.id;
         report.step(format!("looking at the machines of {name}"));
         // From now on another program that wants something else is the later one.
-        let began = report.moment();
+        let began = report.local_timestamp();
         let mut kept = BetweenPolls::default();
         let (preview, seen) = self.look_ahead(file, report).await?;
-        kept.began(report.ms_at(began));
+        kept.began(report.corrected_ms(began));
         let there = seen.held_machines();
         let there = there.map(|it| (it.system_id.clone(), it.hostname.clone()));
         kept.there = there.collect();
         let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
-            return Err(refused_all(&preview.blockers));
+            return Err(problems_to_error(&preview.blockers));
         };
-        let needed = &needed.meant_to(purpose);
+        let needed = &needed.with_purpose(purpose);
         // Whoever deletes means all of them.
         let of_document = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
-        self.bounds.check_saved_plan(needed)?;
+        self.limits.check_saved_plan(needed)?;
         let counted = without_repairs(needed, &seen);
-        self.bounds
+        self.limits
             .check_limit(&counted, preview.in_use, of_document)?;
-        kept.unagreed = Unagreed::compare(self.bounds.agreed.as_deref(), needed, &seen);
+        kept.unagreed = Unagreed::compare(self.limits.agreement.as_deref(), needed, &seen);
         if purpose != Purpose::Apply {
             kept.losses.ignore_document_limit();
         }
@@ -102,8 +102,8 @@ impl PoolDriver {
         for problem in warnings.filter(|warning| warning.code != TOO_MANY_LOST) {
             kept.warn(problem, report);
         }
-        report.will_take(preview.plan.duration_p50_s);
-        report.goes_on(format!(
+        report.set_eta(preview.plan.duration_p50_s);
+        report.set_resume_hint(format!(
             "machines of {name} may be on their way: the same call goes on"
         ));
         let ended = PoolsRollout::new(self, &goal, kept).finish(report).await?;
@@ -132,7 +132,7 @@ impl PoolDriver {
             error.is_some_and(|error: &Error| error.kind() == ErrorKind::Unavailable)
         };
         let begin = || self.begin_and_preview(file, options.clone());
-        repeat(&self.clock, &self.watch, Some(report), is_away, begin).await
+        retry(&self.clock, &self.watch, Some(report), is_away, begin).await
     }
 
     fn begin_and_preview<'a>(

@@ -19,7 +19,7 @@ use super::unready::Unready;
 use super::whose::{is_in_use, is_set_aside, let_go_by, owner, runs_other_image, tell_apart};
 use crate::Problem;
 use crate::cluster_manager::ManagedWorkers;
-use crate::facts::maas::status;
+use crate::facts::maas::to_engine_status;
 use crate::look::{Look, MachineSeen, NodeSeen};
 
 /// On their way back. MAAS forgets the agent name when a release begins, and the annotations when it has ended.
@@ -171,7 +171,7 @@ impl Seen {
     /// [`Seen::check_owner`] as the blocker of a plan.
     pub(super) fn owner_blocker(&self) -> Option<Problem> {
         let refusal = self.check_owner("nothing of these pools can be changed");
-        refusal.err().as_ref().map(Problem::of_error)
+        refusal.err().as_ref().map(Problem::from_error)
     }
 
     /// Warnings about foreign machines that are ignored in favour of the caller's own.
@@ -375,7 +375,7 @@ impl Seen {
             look.machines.push(MachineSeen {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
-                status: status(machine.status),
+                status: to_engine_status(machine.status),
                 label: machine.status_name.clone(),
                 pool: owner.pool.clone().unwrap_or_default(),
                 since_ms: self.at_ms,

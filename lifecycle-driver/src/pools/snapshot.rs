@@ -17,7 +17,7 @@ const ALLOWED: &[&str] = &[
     marks::LEAVING,
     marks::MEMORY,
     marks::NEW,
-    marks::NODE,
+    marks::NODE_ANNOTATION,
     marks::NOTHING_KEPT,
     marks::PAUSED,
     marks::READMITTED,

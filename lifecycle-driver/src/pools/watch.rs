@@ -19,11 +19,11 @@ use super::others::not_mentioned;
 use super::repair::Repairs;
 use super::rollout::Polled;
 use super::seen::Seen;
-use crate::backend::{Backend, Next, Then};
-use crate::follow::{reconcile, without_end};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::follow::{reconcile, without_timeout};
 use crate::operation::Reporter;
-use crate::preview_text::counted;
-use crate::problem::refused_all;
+use crate::preview_text::format_count;
+use crate::problem::problems_to_error;
 use crate::{Operation, Problem, WatchOptions};
 
 /// At rest MAAS is asked once in this time whether anything has changed.
@@ -100,7 +100,7 @@ impl PoolDriver {
             failures: 0,
             last: None,
         };
-        let options = without_end(&self.watch);
+        let options = without_timeout(&self.watch);
         Box::pin(reconcile(&mut keeping, &self.clock, &options, report)).await
     }
 }
@@ -149,7 +149,7 @@ impl Keeping<'_> {
         problems.extend(seen.owner_blocker().filter(|_| !self.kept.has_had_members));
         problems.extend(driver.unusable_user_data(file).await?);
         if !problems.is_empty() {
-            return Err(refused_all(&problems));
+            return Err(problems_to_error(&problems));
         }
         let goal = PoolsGoal::described(file)?;
         if !self.kept.repairs.is_alone {
@@ -167,15 +167,15 @@ impl Keeping<'_> {
         seen: &Seen,
         fingerprint: String,
     ) -> Result<(), Error> {
-        let (bounds, of_document) = (&self.driver.bounds, file.document.max_lost);
+        let (limits, of_document) = (&self.driver.limits, file.document.max_lost);
         let is_checked = self.kept.within_limit.as_ref() == Some(&fingerprint);
-        if is_checked || bounds.loss_limit(of_document).is_none() {
+        if is_checked || limits.loss_limit(of_document).is_none() {
             return Ok(());
         }
         let preview = self.driver.preview(file).await?;
         if let Some(needed) = &preview.agreement {
-            bounds.check_saved_plan(needed)?;
-            bounds.check_limit(&without_repairs(needed, seen), preview.in_use, of_document)?;
+            limits.check_saved_plan(needed)?;
+            limits.check_limit(&without_repairs(needed, seen), preview.in_use, of_document)?;
         }
         self.kept.within_limit = Some(fingerprint);
         Ok(())
@@ -233,7 +233,7 @@ impl Keeping<'_> {
     /// Reports an error that is new, with what follows from it.
     fn warn_once(&mut self, error: &Error, then: &str, report: &Reporter) {
         if self.reported.insert(error.to_string()) {
-            let mut problem = Problem::of_error(error);
+            let mut problem = Problem::from_error(error);
             problem.message = format!("{}; {then}", problem.message);
             report.warn(problem);
         }
@@ -248,7 +248,7 @@ impl Keeping<'_> {
                 }
             }
         } else if self.reported.insert("done".to_owned()) {
-            let machines = counted(polled.look.nodes.len(), "machine");
+            let machines = format_count(polled.look.nodes.len(), "machine");
             report.step(format!("all is as described: {machines}"));
             for problem in left_alone(&polled.decision) {
                 self.kept.warn(problem, report);
@@ -263,11 +263,11 @@ impl Keeping<'_> {
     }
 }
 
-impl Backend for Keeping<'_> {
-    type Seen = Option<Box<Polled>>;
+impl Reconciler for Keeping<'_> {
+    type Observation = Option<Box<Polled>>;
     type Step = Box<Polled>;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Self::Seen, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
         self.read_again(report);
         match Box::pin(self.poll(report)).await {
             Ok(polled) => Ok(Some(Box::new(polled))),
@@ -278,21 +278,25 @@ impl Backend for Keeping<'_> {
         }
     }
 
-    fn next(&mut self, polled: Self::Seen) -> Result<Next<Self::Step>, Error> {
-        Ok(polled.map_or(Next::Wait, Next::Send))
+    fn plan(&mut self, polled: Self::Observation) -> Result<Next<Self::Step>, Error> {
+        Ok(polled.map_or(Next::Wait, Next::Execute))
     }
 
-    async fn send(&mut self, mut polled: Self::Step, report: &Reporter) -> Result<Then, Error> {
+    async fn execute(
+        &mut self,
+        mut polled: Self::Step,
+        report: &Reporter,
+    ) -> Result<Requeue, Error> {
         if let Some(goal) = &self.goal {
             let kept = &mut self.kept;
             let carrying_on = self.driver.carry_on(&mut polled, goal, kept, report);
             if let Err(error) = Box::pin(carrying_on).await {
                 self.has_failed(&error, report);
-                return Ok(Then::Rest);
+                return Ok(Requeue::AfterInterval);
             }
         }
         if let Some(refusal) = self.kept.take_refusal() {
-            self.kept.warn(Problem::of_error(&refusal), report);
+            self.kept.warn(Problem::from_error(&refusal), report);
         }
         if self.failures > 0 {
             report.step("the cause is gone, and it goes on");
@@ -305,12 +309,12 @@ impl Backend for Keeping<'_> {
             self.tell_rest(&polled, report).await;
         }
         self.last = Some(polled);
-        Ok(Then::Rest)
+        Ok(Requeue::AfterInterval)
     }
 
-    async fn rest(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
         let Some(polled) = self.last.take() else {
-            let pause = options.pause() * 2_u32.pow(self.failures.saturating_sub(1));
+            let pause = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
             return clock.sleep(pause.min(LONGEST_PAUSE)).await;
         };
         let kept = &mut self.kept;

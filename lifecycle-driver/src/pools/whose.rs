@@ -8,7 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::{Millis, Owner};
 use maas_client::{Machine, NodeStatus};
 
-use super::marks::{self, BY, CREATED, LEAVING, NODE, RENEWED, REVISION, STARTED, moment};
+use super::marks::{
+    self, BY, CREATED, LEAVING, NODE_ANNOTATION, RENEWED, REVISION, STARTED, moment,
+};
 use super::program::Program;
 
 /// A program that lets a machine go says so again after this time,
@@ -19,7 +21,7 @@ pub(super) const LEASE_MS: Millis = 300_000;
 /// Whether a machine is held for the same node as when it was seen: it can have been given back since, and taken by anybody.
 pub(super) fn is_same_node(seen: &Machine, now: &Machine) -> bool {
     let of = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
-    [NODE, CREATED]
+    [NODE_ANNOTATION, CREATED]
         .iter()
         .all(|key| of(seen, key) == of(now, key))
         && seen.owner == now.owner
@@ -78,12 +80,15 @@ pub(super) struct Origin {
 
 impl Origin {
     pub(super) fn comment(&self) -> String {
-        comment(&[(NODE, self.node.clone()), (REVISION, self.revision.clone())])
+        comment(&[
+            (NODE_ANNOTATION, self.node.clone()),
+            (REVISION, self.revision.clone()),
+        ])
     }
 
     pub(super) fn read(description: &str) -> Option<Self> {
         Some(Self {
-            node: commented(description, NODE)?,
+            node: commented(description, NODE_ANNOTATION)?,
             revision: commented(description, REVISION)?,
         })
     }

@@ -17,7 +17,7 @@ use super::marks::{
 use super::repair::BROKEN;
 use super::seen::{Seen, is_running};
 use super::unready::Unready;
-use crate::facts::maas::observed;
+use crate::facts::maas::to_engine_machine;
 
 /// So long a machine that was removed is not taken again.
 pub(super) const REMOVED_FOR_MS: Millis = 7 * 86_400_000;
@@ -52,7 +52,7 @@ impl Seen {
         }
         world.memory = kept.memory.clone();
         for machine in &self.machines {
-            let mut shown = observed(machine);
+            let mut shown = to_engine_machine(machine);
             shown.owner = self.owners.get(&machine.system_id).cloned();
             if shown.owner.is_some() {
                 shown.excluded = self.exclusion(machine);
@@ -97,7 +97,7 @@ impl Seen {
     fn node(&self, machine: &Machine, owner: &Owner, kept: &BetweenPolls) -> Option<Node> {
         let marks = &machine.workload_annotations;
         let mut node = Node::new(&self.name, owner.pool.as_ref()?, owner.node.as_ref()?);
-        let shown = observed(machine);
+        let shown = to_engine_machine(machine);
         node.system_id = Some(machine.system_id.clone());
         let unready = self.unready.get(&machine.system_id);
         let given_up = unready.filter(|it| it.is_given_up(self.at_ms));

@@ -134,8 +134,8 @@ impl Check {
         Self::new(name, summary, vec![problem])
     }
 
-    pub(crate) fn error(name: CheckName, summary: impl Into<String>, error: &Error) -> Self {
-        Self::failed(name, summary, Problem::of_error(error))
+    pub(crate) fn from_error(name: CheckName, summary: impl Into<String>, error: &Error) -> Self {
+        Self::failed(name, summary, Problem::from_error(error))
     }
 
     pub(crate) fn skipped(name: CheckName, because: &str) -> Self {
@@ -160,7 +160,7 @@ pub struct Preflight {
 }
 
 impl Preflight {
-    pub(crate) fn of(checks: Vec<Check>, addresses: Option<NetworkOwner>) -> Self {
+    pub(crate) fn from_checks(checks: Vec<Check>, addresses: Option<NetworkOwner>) -> Self {
         let mut problems = checks.iter().flat_map(|check| &check.problems);
         let ok = !problems.any(Problem::is_error);
         Self {
@@ -204,7 +204,7 @@ impl Preflight {
             return Ok(());
         }
         let problems: Vec<Problem> = self.problems().cloned().collect();
-        Err(crate::problem::refused_all(&problems))
+        Err(crate::problem::problems_to_error(&problems))
     }
 }
 

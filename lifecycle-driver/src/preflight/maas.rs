@@ -9,38 +9,41 @@ use lifecycle_core::{
 };
 
 use super::check::{Check, CheckName};
-use super::vm_hosts::no_room;
+use super::vm_hosts::check_vm_host_capacity;
 use crate::Problem;
 use crate::facts::vm_hosts::is_virtual;
-use crate::facts::{MaasFacts, known_names};
-use crate::world::Parts;
+use crate::facts::{MaasInventory, suggest_name};
+use crate::world::EngineInput;
 
 /// The checks that are skipped where MAAS does not answer.
-pub(crate) fn unasked() -> [Check; 4] {
+pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};
     [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, "MAAS could not be asked"))
 }
 
 /// Whether MAAS has the domain, the image, the zones and the resource pools that a document names.
-pub(crate) fn named_resources(document: &ClusterDocument, facts: &MaasFacts) -> [Check; 3] {
-    [domain, image, placement].map(|check| check(document, facts))
+pub(crate) fn check_named_resources(
+    document: &ClusterDocument,
+    facts: &MaasInventory,
+) -> [Check; 3] {
+    [check_domain, check_image, check_placement].map(|check| check(document, facts))
 }
 
-pub(crate) fn domain(document: &ClusterDocument, facts: &MaasFacts) -> Check {
+pub(crate) fn check_domain(document: &ClusterDocument, facts: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Domain;
     match &facts.domains {
-        Err(error) => Check::error(NAME, "cannot be read", error),
+        Err(error) => Check::from_error(NAME, "cannot be read", error),
         Ok(domains) if domains.contains(&document.domain) => Check::passed(NAME, &document.domain),
         Ok(domains) => {
             let message = format!("MAAS has no DNS domain {}", document.domain);
-            let hint = known_names(&document.domain, domains.iter().map(String::as_str));
+            let hint = suggest_name(&document.domain, domains.iter().map(String::as_str));
             let problem = Problem::new(Code::NotFound, "/domain", message).hint(hint);
             Check::failed(NAME, "not there", problem)
         }
     }
 }
 
-fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
+fn check_image(document: &ClusterDocument, facts: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Image;
     let Some(wanted) = &document.image else {
         return Check::skipped(
@@ -50,7 +53,7 @@ fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
     };
     let images = match &facts.images {
         Ok(images) => images,
-        Err(error) => return Check::error(NAME, "cannot be read", error),
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let mut arches = BTreeSet::new();
     for arch in document.plan().pools().filter_map(|it| it.arch.as_ref()) {
@@ -60,9 +63,9 @@ fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
     let mut problems = Vec::new();
     for arch in &arches {
         let known = images.iter().filter(|image| image.arch == *arch);
-        if !known.clone().any(|image| image.is_called(wanted)) {
+        if !known.clone().any(|image| image.has_name(wanted)) {
             let message = format!("MAAS has no image {wanted} for {arch}");
-            let hint = known_names(wanted, known.map(|image| image.name.as_str()));
+            let hint = suggest_name(wanted, known.map(|image| image.name.as_str()));
             problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));
         }
     }
@@ -73,18 +76,20 @@ fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
     Check::passed(NAME, format!("{wanted} for {arches}"))
 }
 
-pub(crate) fn placement(document: &ClusterDocument, facts: &MaasFacts) -> Check {
+pub(crate) fn check_placement(document: &ClusterDocument, facts: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Placement;
     let (zones, pools) = match (&facts.zones, &facts.pools) {
         (Ok(zones), Ok(pools)) => (zones, pools),
-        (Err(error), _) | (_, Err(error)) => return Check::error(NAME, "cannot be read", error),
+        (Err(error), _) | (_, Err(error)) => {
+            return Check::from_error(NAME, "cannot be read", error);
+        }
     };
     let mut problems = Vec::new();
     let plan = document.plan();
     for (path, pool) in pool_paths(&plan) {
         if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
             let message = format!("MAAS has no resource pool {}", pool.resource_pool);
-            let hint = known_names(&pool.resource_pool, pools.iter().map(String::as_str));
+            let hint = suggest_name(&pool.resource_pool, pools.iter().map(String::as_str));
             let place = format!("{path}/machines/resource_pool");
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
@@ -92,7 +97,7 @@ pub(crate) fn placement(document: &ClusterDocument, facts: &MaasFacts) -> Check 
         for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
             let place = format!("{path}/machines/availability_zones/{index}");
             let problem = Problem::new(Code::AzUnknown, place, format!("MAAS has no zone {zone}"));
-            let hint = known_names(zone, zones.iter().map(String::as_str));
+            let hint = suggest_name(zone, zones.iter().map(String::as_str));
             problems.push(problem.hint(hint).arg("zone", zone.clone()));
         }
     }
@@ -119,10 +124,14 @@ pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &Po
 }
 
 /// What keeps machines out that a pool could take otherwise, and what MAAS would do in their place.
-pub(crate) fn shortage_hint(pool: &PoolSpec, found: &PoolCapacity, facts: &MaasFacts) -> String {
+pub(crate) fn shortage_hint(
+    pool: &PoolSpec,
+    found: &PoolCapacity,
+    facts: &MaasInventory,
+) -> String {
     let excluded = found.excluded.iter();
     let excluded = excluded.map(|(why, count)| format!("{count} {}", why.text()));
-    let instead = facts.in_place_of_missing(pool).unwrap_or_default();
+    let instead = facts.composition_hint(pool).unwrap_or_default();
     match &*excluded.collect::<Vec<_>>().join(", ") {
         "" => format!("there are no other machines in these resource pools{instead}"),
         some => format!("the other machines of these resource pools are: {some}{instead}"),
@@ -130,23 +139,23 @@ pub(crate) fn shortage_hint(pool: &PoolSpec, found: &PoolCapacity, facts: &MaasF
 }
 
 /// Enough machines, and those that Expand First needs beside.
-pub(crate) fn machines(
+pub(crate) fn check_machines(
     document: &ClusterDocument,
-    facts: &MaasFacts,
+    facts: &MaasInventory,
     policy: &Policy,
     now_ms: Millis,
 ) -> Check {
     const NAME: CheckName = CheckName::Machines;
     let machines = match &facts.machines {
         Ok(machines) => machines,
-        Err(error) => return Check::error(NAME, "cannot be read", error),
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let plan = document.plan();
-    let parts = Parts {
+    let parts = EngineInput {
         machines: Some(machines.clone()),
-        ..Parts::default()
+        ..EngineInput::default()
     };
-    let report = check_capacity(&plan, &parts.world(now_ms, policy));
+    let report = check_capacity(&plan, &parts.into_world(now_ms, policy));
     let mut problems = Vec::new();
     for ((path, pool), found) in pool_paths(&plan).into_iter().zip(&report.pools) {
         let kind = format!(
@@ -159,7 +168,7 @@ pub(crate) fn machines(
             format!("zones {}", pool.azs.join(", "))
         };
         if is_virtual(pool) {
-            problems.extend(no_room(pool, found, facts, &path));
+            problems.extend(check_vm_host_capacity(pool, found, facts, &path));
         } else if found.missing() > 0 {
             let message = format!(
                 "pool {} needs {} machines {kind} in {}, {zones}: {} missing ({} available, {} on their way back)",
@@ -189,8 +198,8 @@ pub(crate) fn machines(
             );
         }
     }
-    problems.extend(not_chosen_by(document, machines));
-    problems.extend(unfit(facts));
+    problems.extend(ignored_constraint_warnings(document, machines));
+    problems.extend(undeployable_warnings(facts));
     let pools: Vec<String> = report
         .pools
         .iter()
@@ -200,8 +209,8 @@ pub(crate) fn machines(
 }
 
 /// Warns of free machines that would fail if they were taken.
-pub(crate) fn unfit(facts: &MaasFacts) -> impl Iterator<Item = Problem> {
-    facts.unfit.iter().map(|(hostname, reasons)| {
+pub(crate) fn undeployable_warnings(facts: &MaasInventory) -> impl Iterator<Item = Problem> {
+    facts.undeployable.iter().map(|(hostname, reasons)| {
         let message = format!("{hostname} is free, but {reasons}");
         let hint =
             "it may be taken all the same: mend it, or keep it out with a tag or a resource pool";
@@ -211,7 +220,10 @@ pub(crate) fn unfit(facts: &MaasFacts) -> impl Iterator<Item = Problem> {
 }
 
 /// What a document asks of machines, and neither Palette nor Cluster API's provider asks of MAAS, where it matters.
-pub(crate) fn not_chosen_by(document: &ClusterDocument, machines: &[Machine]) -> Vec<Problem> {
+pub(crate) fn ignored_constraint_warnings(
+    document: &ClusterDocument,
+    machines: &[Machine],
+) -> Vec<Problem> {
     let chooser = match document.managed_by {
         ManagedBy::Engine => return Vec::new(),
         ManagedBy::Palette => "Palette",
@@ -270,15 +282,15 @@ pub(crate) fn not_chosen_by(document: &ClusterDocument, machines: &[Machine]) ->
 }
 
 /// The address plan. Without MAAS it says only what the document alone tells.
-pub(crate) fn network(
+pub(crate) fn check_network(
     document: &ClusterDocument,
-    facts: Option<&MaasFacts>,
+    facts: Option<&MaasInventory>,
     policy: &Policy,
 ) -> (Check, Option<NetworkOwner>) {
     const NAME: CheckName = CheckName::Network;
     let subnets = match facts.map(|facts| &facts.subnets) {
         Some(Ok(subnets)) => subnets.clone(),
-        Some(Err(error)) => return (Check::error(NAME, "cannot be read", error), None),
+        Some(Err(error)) => return (Check::from_error(NAME, "cannot be read", error), None),
         None => Vec::new(),
     };
     let plan = document.plan();

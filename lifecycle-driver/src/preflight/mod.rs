@@ -11,19 +11,23 @@ use sdk_transport::{Error, ErrorKind};
 pub use self::check::{Check, CheckName, CheckOutcome, Preflight};
 
 /// A server that does not let us in: its key if it said so, or else the server itself.
-pub(crate) fn no_entry(server: CheckName, key: CheckName, error: &Error) -> Vec<Check> {
+pub(crate) fn access_failure_checks(
+    server: CheckName,
+    key: CheckName,
+    error: &Error,
+) -> Vec<Check> {
     match error.kind() {
         ErrorKind::Unauthorized | ErrorKind::Forbidden | ErrorKind::ClockSkew => {
-            vec![Check::error(key, "not accepted", error)]
+            vec![Check::from_error(key, "not accepted", error)]
         }
         _ => vec![
-            Check::error(server, "does not answer as it should", error),
+            Check::from_error(server, "does not answer as it should", error),
             Check::skipped(key, "the server could not be asked"),
         ],
     }
 }
 
-pub(crate) fn is_about_addresses(code: Code) -> bool {
+pub(crate) fn is_address_code(code: Code) -> bool {
     matches!(
         code,
         Code::IpShort

@@ -7,7 +7,7 @@ use super::{Check, CheckName, CheckOutcome, Preflight};
 use crate::{ClusterPreview, Problem};
 
 /// What only a new cluster needs. What an existing one lacks is known from its plan.
-const OF_CREATION: [CheckName; 4] = [
+const CREATION_ONLY_CHECKS: [CheckName; 4] = [
     CheckName::CloudAccount,
     CheckName::Name,
     CheckName::Machines,
@@ -22,16 +22,21 @@ impl Preflight {
     pub(crate) fn with_plan(mut self, preview: Result<ClusterPreview, Error>) -> Self {
         let preview = match preview {
             Ok(preview) => preview,
-            Err(_) if !self.ok => return self.with(Check::skipped(CheckName::Plan, SEE_ABOVE)),
-            Err(error) => return self.with(Check::error(CheckName::Plan, "not known", &error)),
+            Err(_) if !self.ok => {
+                return self.with_check(Check::skipped(CheckName::Plan, SEE_ABOVE));
+            }
+            Err(error) => {
+                return self.with_check(Check::from_error(CheckName::Plan, "not known", &error));
+            }
         };
         if !preview.is_new {
-            self.checks.retain(|it| !OF_CREATION.contains(&it.name));
+            self.checks
+                .retain(|it| !CREATION_ONLY_CHECKS.contains(&it.name));
             self.addresses = None;
         }
         for check in &mut self.checks {
             let problems = check.problems.iter_mut();
-            for problem in problems.filter(|it| !is_among(it, &preview.blockers)) {
+            for problem in problems.filter(|it| !is_listed(it, &preview.blockers)) {
                 problem.severity = Severity::Warning;
             }
             if check.outcome == CheckOutcome::Failed
@@ -44,9 +49,9 @@ impl Preflight {
         let headline = preview.headline();
         let mut problems = preview.blockers;
         problems.extend(preview.warnings);
-        problems.retain(|problem| !is_among(problem, &known));
+        problems.retain(|problem| !is_listed(problem, &known));
         let check = Check::new(CheckName::Plan, headline, problems);
-        self.with(match check.outcome {
+        self.with_check(match check.outcome {
             CheckOutcome::Failed => check,
             _ if !preview.feasible => Check::skipped(CheckName::Plan, SEE_ABOVE),
             _ => check,
@@ -54,14 +59,14 @@ impl Preflight {
     }
 
     /// Adds a check.
-    pub(crate) fn with(mut self, check: Check) -> Self {
+    pub(crate) fn with_check(mut self, check: Check) -> Self {
         self.checks.push(check);
-        Self::of(self.checks, self.addresses)
+        Self::from_checks(self.checks, self.addresses)
     }
 }
 
 /// Whether the same is said there, whatever weight it has.
-fn is_among(problem: &Problem, others: &[Problem]) -> bool {
+fn is_listed(problem: &Problem, others: &[Problem]) -> bool {
     others.iter().any(|it| {
         it.code == problem.code && it.path == problem.path && it.message == problem.message
     })

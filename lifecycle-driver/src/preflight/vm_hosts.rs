@@ -4,16 +4,16 @@ use lifecycle_core::{Code, PoolCapacity, PoolSpec, Strategy};
 use maas_client::VmHost;
 
 use crate::Problem;
-use crate::facts::MaasFacts;
-use crate::facts::vm_hosts::is_meant;
+use crate::facts::MaasInventory;
+use crate::facts::vm_hosts::matches_pool;
 
 /// What a host has for a pool, or why nothing.
-fn of_host(host: &VmHost, pool: &PoolSpec, facts: &MaasFacts) -> String {
+fn describe_vm_host(host: &VmHost, pool: &PoolSpec, facts: &MaasInventory) -> String {
     let server = host.host.as_ref().and_then(|it| it.system_id.as_ref());
     let why = match server {
         None => "has a server that MAAS does not know".to_owned(),
-        _ if !facts.in_service.contains(&host.id) => "is not in service".to_owned(),
-        _ if !is_meant(host, pool) => {
+        _ if !facts.usable_vm_host_ids.contains(&host.id) => "is not in service".to_owned(),
+        _ if !matches_pool(host, pool) => {
             "is in another resource pool or zone, or lacks a tag".to_owned()
         }
         _ => {
@@ -25,10 +25,10 @@ fn of_host(host: &VmHost, pool: &PoolSpec, facts: &MaasFacts) -> String {
 }
 
 /// What VM hosts lack for the virtual machines of a pool.
-pub(crate) fn no_room(
+pub(crate) fn check_vm_host_capacity(
     pool: &PoolSpec,
     found: &PoolCapacity,
-    facts: &MaasFacts,
+    facts: &MaasInventory,
     path: &str,
 ) -> Option<Problem> {
     let needs_spare = pool.strategy == Strategy::ExpandFirst && pool.size > 0;
@@ -56,7 +56,7 @@ pub(crate) fn no_room(
     let hosts: Vec<String> = facts
         .vm_hosts
         .iter()
-        .map(|it| of_host(it, pool, facts))
+        .map(|it| describe_vm_host(it, pool, facts))
         .collect();
     let hint = match &*hosts {
         [] => "MAAS has no VM host: create a cluster with `vm_hosts: true` first".to_owned(),

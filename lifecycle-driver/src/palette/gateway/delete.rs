@@ -4,10 +4,10 @@ use futures_util::future::BoxFuture;
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 
-use crate::delete::{DeletedCluster, machines_left};
+use crate::delete::{DeletedCluster, leftover_machines};
 use crate::operation::{Operation, Reporter};
 use crate::palette::watch::Watch;
-use crate::taken_machines::TakenMachines;
+use crate::taken_machines::AllocationTracker;
 use crate::tolerated::if_found;
 use crate::{Agreement, DeletionPreview, Driver, Problem, Resource, ResourceKind};
 
@@ -38,7 +38,7 @@ impl Driver {
             let driver = self.of_tenant();
             let gateway = driver.palette.gateways().find(name).await?;
             let (needed, blocker) = driver.needed_without(&gateway).await?;
-            let blockers = blocker.iter().map(Problem::of_error).collect();
+            let blockers = blocker.iter().map(Problem::from_error).collect();
             Ok(DeletionPreview::new(needed, blockers))
         })
     }
@@ -46,10 +46,10 @@ impl Driver {
     /// What the deletion of a gateway costs, and why it cannot go.
     async fn needed_without(&self, gateway: &Gateway) -> Result<(Agreement, Option<Error>), Error> {
         let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
-        let mut needed = Agreement::to_delete(ResourceKind::Gateway, name, uid, self.place());
+        let mut needed = Agreement::for_delete(ResourceKind::Gateway, name, uid, self.place());
         let cluster_uid = &gateway.spec.spectro_cluster_uid;
         if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
-            return Ok((needed.sealed(), None));
+            return Ok((needed.seal(), None));
         }
         let clusters = self.palette.gateway(uid).clusters().await?.into_iter();
         let clusters: Vec<String> = clusters.map(|cluster| cluster.metadata.name).collect();
@@ -58,14 +58,14 @@ impl Driver {
             let error = Error::new(ErrorKind::StateConflict, message).with_hint(
                 "hand them to another gateway with `migrate()`; once no cluster needs it, it can go",
             );
-            return Ok((needed.sealed(), Some(error)));
+            return Ok((needed.seal(), Some(error)));
         }
         let present = self.present(cluster_uid).await?;
         let before = Watch::of(self, name, &present).before().await?;
-        needed.lose(&before.nodes);
+        needed.add_lost_nodes(&before.nodes);
         let then = format!("{name} is not deleted");
         let blocker = self.check_maintenance(&before, &then).await.err();
-        Ok((needed.sealed(), blocker))
+        Ok((needed.seal(), blocker))
     }
 
     async fn remove_gateway(&self, name: &str, report: &Reporter) -> Result<DeletedCluster, Error> {
@@ -75,8 +75,8 @@ impl Driver {
         if let Some(error) = blocker {
             return Err(error);
         }
-        self.bounds.check(&needed, needed.machines_lost(), None)?;
-        let permit = self.bounds.permit(&needed, None)?;
+        self.limits.check(&needed, needed.machines_lost(), None)?;
+        let permit = self.limits.permit(&needed, None)?;
         let uid = gateway.metadata.uid;
         let handle = self.palette.gateway(&uid);
         let resource = Resource::gateway(name, Some(uid.clone()));
@@ -88,26 +88,28 @@ impl Driver {
             let mut watch = Watch::of(self, name, &present);
             hosts = present.api_hosts;
             let before = watch.before().await?;
-            report.ledger(|created| created.put(resource.clone()));
-            TakenMachines::default().note(&before, |machine| watch.resource(machine), report);
+            report.update_created(|created| created.put(resource.clone()));
+            AllocationTracker::default().record(&before, |machine| watch.resource(machine), report);
             report
-                .begin(format!("giving back the machines of {name}"))
+                .announce(format!("giving back the machines of {name}"))
                 .await;
-            report.goes_on(format!(
+            report.set_resume_hint(format!(
                 "Palette goes on giving back the machines of {name}: the same call waits for it"
             ));
             // Palette forgets the machines of a gateway that is deleted before.
             permit.reset_gateway(&handle).await?;
             let look = self.watch_removal(&mut watch, report).await?;
-            leftovers = machines_left(&look, |machine| watch.resource(machine));
+            leftovers = leftover_machines(&look, |machine| watch.resource(machine));
             machines = look.machines;
         }
-        report.begin(format!("deleting the gateway {name}")).await;
+        report
+            .announce(format!("deleting the gateway {name}"))
+            .await;
         if_found(permit.delete_gateway(&handle).await)?;
-        report.removed(&resource);
+        report.record_removed(&resource);
         let dns_names = match &*hosts {
             [] => Vec::new(),
-            hosts => crate::delete::names_left(&self.maas, name, hosts, report).await,
+            hosts => crate::delete::leftover_dns_names(&self.maas, name, hosts, report).await,
         };
         Ok(DeletedCluster {
             name: name.to_owned(),

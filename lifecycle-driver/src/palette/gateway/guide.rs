@@ -15,8 +15,8 @@ use super::LEAST_DISK_GIB;
 use super::question::{
     AnswerKind, Choice, Entry, GatewayAnswers, GatewayQuestion, GatewayStep, QUESTIONS, Reply,
 };
-use crate::document::findings_of;
-use crate::facts::maas::{observed, pools, subnets_of, zones};
+use crate::document::collect_findings;
+use crate::facts::maas::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::part::pools::gb_of_gib;
 use crate::{Driver, Problem};
 
@@ -76,7 +76,7 @@ impl Driver {
                 Ok(document) => Ok(GatewayStep::Done(Box::new(document))),
                 Err(findings) => {
                     let problems: Vec<Problem> = findings.into_iter().map(Problem::from).collect();
-                    Err(crate::problem::refused_all(&problems))
+                    Err(crate::problem::problems_to_error(&problems))
                 }
             }
         })
@@ -176,7 +176,7 @@ impl Driver {
             }
             "/machines/availability_zones" => {
                 let machines = self.for_a_gateway(document).await?;
-                let zones = zones(&self.maas).await?;
+                let zones = list_zones(&self.maas).await?;
                 let choices = zones.into_iter().map(|zone| {
                     let fit = machines
                         .iter()
@@ -188,7 +188,7 @@ impl Driver {
             }
             "/machines/resource_pool" => {
                 let machines = self.for_a_gateway(document).await?;
-                let pools = pools(&self.maas).await?;
+                let pools = list_resource_pools(&self.maas).await?;
                 let mut choices: Vec<(usize, String)> = pools
                     .into_iter()
                     .map(|pool| {
@@ -240,12 +240,16 @@ impl Driver {
                 })
                 && pool.is_none_or(|pool| machine.resource_pool == pool)
         };
-        Ok(machines.iter().map(observed).filter(fits).collect())
+        Ok(machines
+            .iter()
+            .map(to_engine_machine)
+            .filter(fits)
+            .collect())
     }
 
     /// The first of these ranges that meets no subnet of MAAS.
     async fn free_range(&self, ranges: &[&str]) -> Result<String, Error> {
-        let taken = subnets_of(&self.maas).await?;
+        let taken = list_subnet_cidrs(&self.maas).await?;
         let free = ranges.iter().find(|range| {
             let range: Option<ipnet::IpNet> = range.parse().ok();
             range.is_some_and(|range| {
@@ -263,7 +267,7 @@ impl Driver {
         let mut direct = Vec::from_iter(host.map(str::to_owned));
         let domains = self.maas.domains().list().await?.complete()?;
         direct.extend(domains.into_iter().map(|domain| domain.name));
-        let subnets = subnets_of(&self.maas).await?;
+        let subnets = list_subnet_cidrs(&self.maas).await?;
         direct.extend(subnets.iter().map(ToString::to_string));
         direct.push(self.free_range(PODS).await?);
         direct.push(self.free_range(SERVICES).await?);
@@ -317,7 +321,7 @@ fn put(document: &mut Value, path: &str, value: Value) {
 /// What is wrong with the answers so far; what was not asked yet is no mistake.
 fn errors(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
-    let findings = findings_of(&root, GatewayDocument::read, GatewayDocument::check);
+    let findings = collect_findings(&root, GatewayDocument::read, GatewayDocument::check);
     findings
         .into_iter()
         .filter(|finding| finding.severity == Severity::Error)

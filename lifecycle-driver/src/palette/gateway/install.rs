@@ -142,24 +142,28 @@ impl Driver {
             preflight.into_result()?;
         }
         let about = fingerprint(document);
-        let needed = self.needed_for_new(&as_cluster(document)).about(about);
-        self.bounds.check(&needed, 0, None)?;
+        let needed = self
+            .needed_for_new(&as_cluster(document))
+            .with_document(about);
+        self.limits.check(&needed, 0, None)?;
         let mut gateway = match found {
             Some(gateway) => {
                 let uid = Some(gateway.metadata.uid.clone());
-                report.reused(Resource::gateway(&document.name, uid));
+                report.report_reused(Resource::gateway(&document.name, uid));
                 gateway
             }
             None => {
                 let gateway = self.registered(document, manifest, report).await?;
                 let uid = Some(gateway.metadata.uid.clone());
-                report.exists(Resource::gateway(&gateway.metadata.name, uid));
+                report.record_created(Resource::gateway(&gateway.metadata.name, uid));
                 gateway
             }
         };
         let mut handle = self.palette.gateway(&gateway.metadata.uid);
         if gateway.spec.cloud_account_uid.is_empty() {
-            report.begin("creating the gateway's cloud account").await;
+            report
+                .announce("creating the gateway's cloud account")
+                .await;
             let maas = document.maas.as_ref();
             let options = GatewayAccountOptions::new()
                 .credentials(self.gateway_credentials(document)?)
@@ -170,17 +174,17 @@ impl Driver {
                 Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                     let other = if_any(self.palette.gateways().find(&document.name).await)?;
                     gateway = other.ok_or(error)?;
-                    let permit = self.bounds.permit(&needed, None)?;
+                    let permit = self.limits.permit(&needed, None)?;
                     // Somebody else installs it as well, and was faster: a second one would serve nobody.
                     permit.delete_gateway(&handle).await?;
-                    report.removed(&Resource::gateway(&own, Some(own_uid)));
+                    report.record_removed(&Resource::gateway(&own, Some(own_uid)));
                     let uid = Some(gateway.metadata.uid.clone());
-                    report.reused(Resource::gateway(&document.name, uid));
+                    report.report_reused(Resource::gateway(&document.name, uid));
                     handle = self.palette.gateway(&gateway.metadata.uid);
                 }
                 created => {
                     let uid = Some(created?);
-                    report.exists(Resource::cloud_account(&document.name, uid));
+                    report.record_created(Resource::cloud_account(&document.name, uid));
                     gateway = handle.get().await?;
                 }
             }
@@ -192,12 +196,12 @@ impl Driver {
                 report.warn(problem);
             }
             // What it takes by itself for being registered is nothing.
-            let permit = self.bounds.permit(&needed, None)?;
-            report.begin("creating the gateway's cluster").await;
+            let permit = self.limits.permit(&needed, None)?;
+            report.announce("creating the gateway's cluster").await;
             let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
             let config = config(document, profile);
             let begun = permit.install_gateway(&handle, &config).await;
-            report.goes_on(format!(
+            report.set_resume_hint(format!(
                 "Palette goes on installing {}: the same call waits for it",
                 document.name
             ));
@@ -228,7 +232,7 @@ impl Driver {
     async fn running(&self, uid: &str, report: &Reporter) -> Result<Gateway, Error> {
         let wait = sdk_transport::WaitOptions::new()
             .timeout(report.time_left(&self.watch))
-            .delays(self.watch.pause(), self.watch.pause());
+            .delays(self.watch.poll_interval(), self.watch.poll_interval());
         self.palette.gateway(uid).wait_running(&wait).await
     }
 }

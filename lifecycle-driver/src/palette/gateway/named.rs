@@ -7,7 +7,7 @@ use sdk_transport::{Error, TlsOptions};
 use url::Url;
 
 use super::read_secret;
-use crate::problem::refused_all;
+use crate::problem::problems_to_error;
 use crate::{Driver, Problem};
 
 /// Whether a document means the key that the program has given to its client or its driver: programs can have it from elsewhere than this variable.
@@ -54,7 +54,7 @@ impl Driver {
                 palette,
                 ..self.clone()
             }),
-            Err(error) => Err(Box::new(Problem::of_error(&error).at("/palette/api_key"))),
+            Err(error) => Err(Box::new(Problem::from_error(&error).at("/palette/api_key"))),
         }
     }
 
@@ -64,7 +64,7 @@ impl Driver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document's key is missing, or names a Palette for which this driver has none.
     pub fn for_gateway(&self, gateway: &GatewayDocument) -> Result<Self, Error> {
         let driver = self.named_by(gateway);
-        driver.map_err(|problem| refused_all(&[*problem]))
+        driver.map_err(|problem| problems_to_error(&[*problem]))
     }
 }
 

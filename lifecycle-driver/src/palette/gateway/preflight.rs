@@ -13,12 +13,12 @@ use tokio::net::lookup_host;
 use url::Url;
 
 use super::{LEAST_DISK_GIB, as_cluster, place};
-use crate::facts::MaasFacts;
+use crate::facts::MaasInventory;
 use crate::palette::clusters::if_any;
 use crate::palette::facts::accepted;
 use crate::palette::part::metadata::not_for_palette;
 use crate::palette::part::pools::gb_of_gib;
-use crate::preflight::{is_about_addresses, maas, no_entry};
+use crate::preflight::{access_failure_checks, is_address_code, maas};
 use crate::{Check, CheckName, Driver, Preflight, Problem};
 
 /// More than this apart, certificates and signed requests begin to be refused.
@@ -45,7 +45,7 @@ impl Driver {
             let named = self.named_by(gateway).unwrap_or_else(|_| self.clone());
             let palette = named.palette.with_response_log(palette_log.clone());
             let (mut maas, palette, dns, elsewhere) = tokio::join!(
-                MaasFacts::gather(&maas, &placed),
+                MaasInventory::fetch(&maas, &placed),
                 named.existing_gateway(&palette, gateway),
                 self.names(gateway),
                 self.elsewhere(gateway),
@@ -66,7 +66,11 @@ impl Driver {
                     }
                 }
                 Err(error) => {
-                    checks.extend(no_entry(CheckName::MaasServer, CheckName::MaasKey, error));
+                    checks.extend(access_failure_checks(
+                        CheckName::MaasServer,
+                        CheckName::MaasKey,
+                        error,
+                    ));
                 }
             }
             match &palette {
@@ -75,7 +79,7 @@ impl Driver {
                     checks.push(name(gateway, *existing));
                 }
                 Err(error) => {
-                    checks.extend(no_entry(
+                    checks.extend(access_failure_checks(
                         CheckName::PaletteServer,
                         CheckName::PaletteKey,
                         error,
@@ -94,9 +98,9 @@ impl Driver {
             ));
             match &maas {
                 Ok(facts) => checks.extend([
-                    maas::domain(&placed, facts),
-                    maas::placement(&placed, facts),
-                    maas::machines(&placed, facts, &self.policy, self.now_ms()),
+                    maas::check_domain(&placed, facts),
+                    maas::check_placement(&placed, facts),
+                    maas::check_machines(&placed, facts, &self.policy, self.now_ms()),
                 ]),
                 Err(_) => checks.extend(
                     [CheckName::Domain, CheckName::Placement, CheckName::Machines]
@@ -104,11 +108,12 @@ impl Driver {
                 ),
             }
             placed.control_plane.size = gateway.size;
-            let (network, addresses) = maas::network(&placed, maas.as_ref().ok(), &self.policy);
+            let (network, addresses) =
+                maas::check_network(&placed, maas.as_ref().ok(), &self.policy);
             checks.push(network);
             let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
             problems.for_each(place);
-            Preflight::of(checks, addresses).located(positions)
+            Preflight::from_checks(checks, addresses).located(positions)
         })
     }
 
@@ -144,7 +149,7 @@ impl Driver {
     fn key(
         &self,
         gateway: &GatewayDocument,
-        facts: &MaasFacts,
+        facts: &MaasInventory,
         existing: Option<Existing>,
     ) -> Check {
         const NAME: CheckName = CheckName::MaasKey;
@@ -155,10 +160,10 @@ impl Driver {
             .gateway_credentials(gateway)
             .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
         if let Err(error) = key {
-            let problem = Problem::of_error(&error).at("/maas/api_key");
+            let problem = Problem::from_error(&error).at("/maas/api_key");
             return Check::failed(NAME, "the gateway has none", problem);
         }
-        Check::passed(NAME, facts.accepted())
+        Check::passed(NAME, facts.describe_user())
     }
 
     /// What is wrong with the servers that the document names.
@@ -231,7 +236,7 @@ struct Existing {
 fn of_document(gateway: &GatewayDocument) -> Check {
     let findings = gateway.check().into_iter();
     let problems = findings
-        .filter(|finding| !is_about_addresses(finding.code))
+        .filter(|finding| !is_address_code(finding.code))
         .map(Problem::from);
     // The document's own check names Cluster API.
     let is_for_engine = gateway.managed_by == ManagedBy::Engine;
@@ -283,7 +288,7 @@ fn clocks(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) 
             );
             let error = Error::new(ErrorKind::ClockSkew, message)
                 .with_hint("set both by NTP: certificates and signed requests depend on it");
-            problems.push(Problem::of_error(&error));
+            problems.push(Problem::from_error(&error));
         }
     }
     match asked.as_slice() {

@@ -66,7 +66,7 @@ impl Driver {
             }
             preview.feasible = preview.blockers.is_empty();
             let needed = needed.filter(|_| preview.feasible);
-            preview.agreement = needed.map(|needed| needed.about(fingerprint(gateway)));
+            preview.agreement = needed.map(|needed| needed.with_document(fingerprint(gateway)));
             Ok(preview)
         })
     }

@@ -9,9 +9,9 @@ use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 
 use super::install::write_secret;
-use crate::follow::without_end;
+use crate::follow::without_timeout;
 use crate::operation::Reporter;
-use crate::until::until;
+use crate::until::poll_until;
 use crate::{Driver, EventKind, Problem};
 
 /// How a manifest begins that was written for a gateway of this name.
@@ -43,17 +43,17 @@ impl Driver {
         for other in &waiting {
             report.warn(not_ours(name, other));
         }
-        report.begin("asking Palette for a pairing code").await;
+        report.announce("asking Palette for a pairing code").await;
         let code = gateways.pairing_code().await?;
         let text = gateways.manifest(&code).await?;
         let new = gateway_of(text.expose());
         own.extend(new.clone());
         let text = format!("{FOR}{name}\n{}", text.expose());
         write_secret(manifest, &text.into())?;
-        report.tell(EventKind::ApplyManifest {
+        report.emit(EventKind::ApplyManifest {
             file: manifest.display().to_string(),
         });
-        report.goes_on(
+        report.set_resume_hint(
             "the manifest can still be applied: the same call goes on with the gateway that registers",
         );
         let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
@@ -72,7 +72,7 @@ impl Driver {
             if new.is_none() && !waiting.is_empty() {
                 return Err(which_one(name, &waiting));
             }
-            if report.is_late(&self.watch) {
+            if report.is_timed_out(&self.watch) {
                 let message = "no gateway has registered with the manifest";
                 let error = Error::new(ErrorKind::Timeout, message).with_hint(format!(
                     "apply {} to a cluster that reaches Palette, and repeat the call",
@@ -82,7 +82,7 @@ impl Driver {
             }
             Ok(ControlFlow::Continue(String::new()))
         };
-        until(&self.clock, &without_end(&self.watch), report, look).await?
+        poll_until(&self.clock, &without_timeout(&self.watch), report, look).await?
     }
 }
 

@@ -3,14 +3,14 @@
 use lifecycle_core::spec::{ClusterDocument, Rebuild, rebuilds};
 
 use super::sources::Sources;
-use crate::differing::Differing;
+use crate::differing::FieldDiff;
 
 /// A document beside what the cluster has.
 pub(crate) struct Compared<'a> {
     pub(crate) sources: &'a Sources<'a>,
     pub(crate) document: &'a ClusterDocument,
     /// The fields that differ and whose edit is carried out.
-    pub(super) fields: Vec<Differing>,
+    pub(super) fields: Vec<FieldDiff>,
     /// What the differences do to the nodes of each pool.
     pub(super) rebuilds: Vec<Rebuild>,
 }
@@ -20,7 +20,7 @@ impl<'a> Compared<'a> {
         sources: &'a Sources<'a>,
         described: &ClusterDocument,
         document: &'a ClusterDocument,
-        fields: Vec<Differing>,
+        fields: Vec<FieldDiff>,
     ) -> Self {
         Self {
             sources,
@@ -32,7 +32,7 @@ impl<'a> Compared<'a> {
 
     /// The differing fields at these places, with what becomes of them.
     pub(super) fn told(&self, places: &[&str]) -> Vec<String> {
-        let is_here = |field: &&Differing| {
+        let is_here = |field: &&FieldDiff| {
             let rests = places
                 .iter()
                 .filter_map(|place| field.path.strip_prefix(place));
@@ -41,7 +41,7 @@ impl<'a> Compared<'a> {
                 .any(|rest| rest.is_empty() || rest.starts_with('/'))
         };
         let here = self.fields.iter().filter(is_here);
-        here.map(|field| format!("{} {}", field.name(), field.change()))
+        here.map(|field| format!("{} {}", field.name(), field.describe_change()))
             .collect()
     }
 

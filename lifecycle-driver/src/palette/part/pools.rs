@@ -11,7 +11,7 @@ use super::pool_shape::{control_plane, described, held};
 use super::sending::Sending;
 use super::sources::Sources;
 use crate::agreement::Permit;
-use crate::differing::{differing, unescaped};
+use crate::differing::{diff_fields, unescape_pointer};
 use crate::look::{Look, NodeSeen};
 use crate::operation::Reporter;
 use crate::palette::changes::{Changes, Replaces, Step};
@@ -113,7 +113,11 @@ fn compare_those(compared: &Compared<'_>, are_skipping: bool, changes: &mut Chan
         let fields = fields.filter_map(|field| Some((field.path.strip_prefix(&place)?, field)));
         let fields = fields.map(|(field, differing)| {
             let field = field.strip_prefix("machines/").unwrap_or(field);
-            format!("{} {}", unescaped(field), differing.change())
+            format!(
+                "{} {}",
+                unescape_pointer(field),
+                differing.describe_change()
+            )
         });
         let mut fields: Vec<String> = fields.collect();
         if fields.is_empty() {
@@ -228,10 +232,10 @@ pub(crate) fn unheld(document: &ClusterDocument) -> Vec<Problem> {
     let mut held = held(document);
     held.addons.clear();
     let json = |document| serde_json::to_value(document).unwrap_or_default();
-    differing(&json(&held), &json(document))
+    diff_fields(&json(&held), &json(document))
         .iter()
         .filter_map(|field| match Edit::of(&field.path) {
-            Some(Edit::OnlyRead(why)) => Some(field.only_read(why)),
+            Some(Edit::OnlyRead(why)) => Some(field.no_effect_warning(why)),
             _ => None,
         })
         .collect()
@@ -284,7 +288,7 @@ pub(crate) async fn remove(
 ) -> Result<(), Error> {
     let config_uid = &planned_update.present.config_uid;
     for pool in &planned_update.changes.removed() {
-        report.begin(format!("removing the pool {pool}")).await;
+        report.announce(format!("removing the pool {pool}")).await;
         let pool = driver.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;
     }

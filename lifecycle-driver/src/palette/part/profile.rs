@@ -16,11 +16,11 @@ use super::sending::Sending;
 use super::sources::Sources;
 use super::variables::{is_in_nodes, variables};
 use crate::Change;
-use crate::follow::without_end;
+use crate::follow::without_timeout;
 use crate::palette::changes::{Changes, Replaces, Step};
 use crate::palette::clusters::{Present, look_at};
 use crate::palette::preflight::{packs, profile_misfits, runs_image};
-use crate::until::until;
+use crate::until::poll_until;
 
 /// So long after a change of the profile Palette may still find that it replaces nodes.
 const ASKS_WITHIN_MS: Millis = 30_000;
@@ -276,7 +276,7 @@ async fn downloaded(sending: &Sending<'_>) -> Result<(), Error> {
         if !look.is("Running") || look.repave_pending || (has_it && !may_ask) {
             return Ok(ControlFlow::Break(Ok(())));
         }
-        if report.is_late(&driver.watch) {
+        if report.is_timed_out(&driver.watch) {
             let message = format!("the agent of {name} does not have the change");
             let error = Error::new(ErrorKind::Timeout, message).with_hint(
                 "look in Palette whether the cluster still reports; Palette goes on by itself: repeat the call to wait for it",
@@ -286,5 +286,5 @@ async fn downloaded(sending: &Sending<'_>) -> Result<(), Error> {
         let waits = format!("waiting until the agent of {name} has the change");
         Ok(ControlFlow::Continue(waits))
     };
-    until(&driver.clock, &without_end(&driver.watch), report, look).await?
+    poll_until(&driver.clock, &without_timeout(&driver.watch), report, look).await?
 }

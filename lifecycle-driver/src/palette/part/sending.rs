@@ -24,12 +24,12 @@ impl Sending<'_> {
 
     /// Tells what is sent next, and that Palette goes on with it by itself.
     pub(super) async fn begin(&self, what: String) {
-        self.report.begin(what).await;
+        self.report.announce(what).await;
         let (name, call) = match gateway::is_gateway(self.document) {
             true => (&self.document.name, "`install_gateway`"),
             false => (&self.document.name, "`update`"),
         };
-        self.report.goes_on(format!(
+        self.report.set_resume_hint(format!(
             "Palette goes on changing {name}: {call} with the same document waits for it"
         ));
     }

@@ -12,7 +12,7 @@ use super::details::Variable;
 use super::pack::{of_pack, wanted_values};
 use super::sending::Sending;
 use crate::Problem;
-use crate::facts::known_names;
+use crate::facts::suggest_name;
 use crate::palette::changes::{Changes, Replaces};
 use crate::palette::preflight::packs;
 
@@ -87,7 +87,7 @@ pub(super) fn variables(
                 let name = name.replace('~', "~0").replace('/', "~1");
                 let message = "the cluster's profile has no such variable";
                 let known = details.variables.iter().map(|now| now.name.as_str());
-                let hint = known_names(&name, known);
+                let hint = suggest_name(&name, known);
                 let place = format!("{VARIABLES}/{name}");
                 let problem = Problem::new(Code::NotFound, place, message).hint(hint);
                 changes.problems.push(problem);

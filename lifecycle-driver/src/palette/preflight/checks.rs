@@ -5,7 +5,7 @@ use lifecycle_core::spec::ClusterProfile as ProfileDocument;
 use lifecycle_core::spec::{BackupPolicy, ClusterDocument};
 use palette_client::{ClusterProfile, Pack, PackLayer};
 
-use crate::facts::known_names;
+use crate::facts::suggest_name;
 use crate::palette::facts::PaletteFacts;
 use crate::palette::facts::{BackupLocation, ProfileFound, accepted};
 use crate::palette::part::pack::{of_layer, version};
@@ -31,7 +31,7 @@ impl Driver {
                     let summary = format!("{place}MAAS cloud accounts that are visible: {count}");
                     Check::passed(CheckName::Project, summary)
                 }
-                Err(error) => Check::error(CheckName::Project, "cannot be worked in", error),
+                Err(error) => Check::from_error(CheckName::Project, "cannot be worked in", error),
             },
             gateway(document, facts),
             self.account(document, facts).await,
@@ -76,7 +76,9 @@ impl Driver {
         let handle = self.palette.cluster_profile(&found.metadata.uid);
         let variables = match handle.variables().await {
             Ok(variables) => variables,
-            Err(error) => return Check::error(CheckName::ClusterProfile, "cannot be read", &error),
+            Err(error) => {
+                return Check::from_error(CheckName::ClusterProfile, "cannot be read", &error);
+            }
         };
         let known = variables.iter().map(|variable| variable.name.as_str());
         let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
@@ -85,7 +87,7 @@ impl Driver {
             let place = name.replace('~', "~0").replace('/', "~1");
             let message = format!("the profile has no variable named {name}");
             let place = format!("/cluster_profile/variables/{place}");
-            let hint = known_names(name, known.clone());
+            let hint = suggest_name(name, known.clone());
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
         let unsaid = variables.iter().filter(|variable| {
@@ -113,7 +115,7 @@ impl Driver {
             return Check::skipped(NAME, "the document names none");
         };
         if let Err(error) = &facts.accounts {
-            return Check::error(NAME, "cannot be read", error);
+            return Check::from_error(NAME, "cannot be read", error);
         }
         let Some(gateway) = facts.gateway(&wanted.gateway) else {
             return Check::skipped(NAME, "its gateway is not there");
@@ -133,11 +135,11 @@ impl Driver {
         }
         let credentials = match self.maas_credentials() {
             Ok(credentials) => credentials,
-            Err(error) => return Check::error(NAME, "cannot be created", &error),
+            Err(error) => return Check::from_error(NAME, "cannot be created", &error),
         };
         let gateway = self.palette.gateway(&gateway.metadata.uid);
         if let Err(error) = gateway.validate_account(&credentials).await {
-            return Check::error(NAME, "the gateway does not reach MAAS", &error);
+            return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
         }
         let summary = format!("{name} will be created; the gateway reaches MAAS");
         Check::new(NAME, summary, Vec::from_iter(self.namesake(name).await))
@@ -160,7 +162,11 @@ fn name(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
             taken(message).hint(hint).arg("uid", cluster.uid.clone())
         }
         Err(error) => {
-            return Check::failed(NAME, "cannot be used", Problem::of_error(error).at("/name"));
+            return Check::failed(
+                NAME,
+                "cannot be used",
+                Problem::from_error(error).at("/name"),
+            );
         }
     };
     Check::failed(NAME, "taken", problem)
@@ -173,11 +179,11 @@ fn gateway(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
     };
     let gateways = match &facts.gateways {
         Ok(gateways) => gateways,
-        Err(error) => return Check::error(NAME, "cannot be read", error),
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let (path, name) = ("/cloud_account/gateway", &account.gateway);
     let Some(gateway) = facts.gateway(name) else {
-        let hint = known_names(name, gateways.iter().map(|it| it.metadata.name.as_str()));
+        let hint = suggest_name(name, gateways.iter().map(|it| it.metadata.name.as_str()));
         let message = format!("there is no gateway named {name}");
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
         return Check::failed(NAME, "not there", problem);
@@ -203,7 +209,7 @@ fn profile(document: &ClusterDocument, facts: &PaletteFacts, variables: Vec<Prob
     const NAME: CheckName = CheckName::ClusterProfile;
     let wanted = document.cluster_profile.clone().unwrap_or_default();
     let profile = match &facts.profile {
-        Err(error) => return Check::error(NAME, "cannot be read", error),
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
         Ok(ProfileFound::NotNamed) => return Check::skipped(NAME, "the document names none"),
         Ok(ProfileFound::Profile(profile)) => profile,
         Ok(missing) => {
@@ -252,7 +258,7 @@ pub(crate) fn profile_misfits(
     let mut problems = Vec::new();
     for (index, over) in overrides.enumerate() {
         if !packs.iter().any(|pack| pack.name == over.name) {
-            let hint = known_names(&over.name, packs.iter().map(|pack| pack.name.as_str()));
+            let hint = suggest_name(&over.name, packs.iter().map(|pack| pack.name.as_str()));
             let message = format!("the profile has no pack named {}", over.name);
             let place = format!("/cluster_profile/packs/{index}/name");
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
@@ -329,7 +335,7 @@ fn backups(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
         return Check::skipped(NAME, "the document wants none");
     };
     match &facts.locations {
-        Err(error) => Check::error(NAME, "cannot be read", error),
+        Err(error) => Check::from_error(NAME, "cannot be read", error),
         Ok(_) if facts.location(&policy.location).is_some() => {
             Check::passed(NAME, format!("to {}", policy.location))
         }
@@ -364,7 +370,7 @@ pub(crate) fn missing_profile(wanted: &ProfileDocument, found: &ProfileFound) ->
         }
     };
     let known = known.iter().map(String::as_str);
-    Problem::new(Code::NotFound, path, message).hint(known_names(&wrong, known))
+    Problem::new(Code::NotFound, path, message).hint(suggest_name(&wrong, known))
 }
 
 /// The document's backups have nowhere to go.
@@ -372,5 +378,5 @@ pub(crate) fn missing_location(policy: &BackupPolicy, known: &[BackupLocation]) 
     let message = format!("there is no backup location named {}", policy.location);
     let known = known.iter().map(|location| location.name.as_str());
     Problem::new(Code::NotFound, "/features/backup_policy/location", message)
-        .hint(known_names(&policy.location, known))
+        .hint(suggest_name(&policy.location, known))
 }

@@ -15,8 +15,8 @@ use super::facts::PaletteFacts;
 use super::part::metadata::not_for_palette;
 use super::part::pools::unheld;
 use crate::Problem;
-use crate::facts::MaasFacts;
-use crate::preflight::{Check, CheckName, Preflight, is_about_addresses, maas, no_entry};
+use crate::facts::MaasInventory;
+use crate::preflight::{Check, CheckName, Preflight, access_failure_checks, is_address_code, maas};
 
 impl Driver {
     /// Looks at everything that a creation needs, changes nothing, and says everything that it found at once.
@@ -38,9 +38,9 @@ impl Driver {
     pub(crate) async fn gather(
         &self,
         document: &ClusterDocument,
-    ) -> (Result<MaasFacts, Error>, Result<PaletteFacts, Error>) {
+    ) -> (Result<MaasInventory, Error>, Result<PaletteFacts, Error>) {
         let (maas, mut palette) = tokio::join!(
-            MaasFacts::gather(&self.maas, document),
+            MaasInventory::fetch(&self.maas, document),
             PaletteFacts::gather(&self.palette, document),
         );
         if let (Ok(facts), Some(refusal)) = (&mut palette, self.project.refusal()) {
@@ -53,20 +53,24 @@ impl Driver {
         &self,
         document: &ClusterDocument,
         positions: &Positions,
-        maas: &Result<MaasFacts, Error>,
+        maas: &Result<MaasInventory, Error>,
         palette: &Result<PaletteFacts, Error>,
     ) -> Preflight {
         let mut checks = vec![of_document(document)];
         match maas {
-            Ok(facts) => checks.push(Check::passed(CheckName::MaasKey, facts.accepted())),
+            Ok(facts) => checks.push(Check::passed(CheckName::MaasKey, facts.describe_user())),
             Err(error) => {
-                checks.extend(no_entry(CheckName::MaasServer, CheckName::MaasKey, error));
+                checks.extend(access_failure_checks(
+                    CheckName::MaasServer,
+                    CheckName::MaasKey,
+                    error,
+                ));
             }
         }
         match palette {
             Ok(facts) => checks.extend(self.palette_checks(document, facts).await),
             Err(error) => {
-                checks.extend(no_entry(
+                checks.extend(access_failure_checks(
                     CheckName::PaletteServer,
                     CheckName::PaletteKey,
                     error,
@@ -86,17 +90,17 @@ impl Driver {
             }
         }
         if let Ok(facts) = maas {
-            checks.extend(maas::named_resources(document, facts));
-            let machines = maas::machines(document, facts, &self.policy, self.now_ms());
+            checks.extend(maas::check_named_resources(document, facts));
+            let machines = maas::check_machines(document, facts, &self.policy, self.now_ms());
             let known = facts.machines.as_deref().unwrap_or_default();
             let problems = [machines.problems, self.may_be_taken(document, known)].concat();
             checks.push(Check::new(machines.name, machines.summary, problems));
         } else {
-            checks.extend(maas::unasked());
+            checks.extend(maas::skipped_maas_checks());
         }
-        let (check, addresses) = maas::network(document, maas.as_ref().ok(), &self.policy);
+        let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &self.policy);
         checks.push(check);
-        Preflight::of(checks, addresses).located(positions)
+        Preflight::from_checks(checks, addresses).located(positions)
     }
 }
 
@@ -105,7 +109,7 @@ fn of_document(document: &ClusterDocument) -> Check {
         .check()
         .into_iter()
         // The address plan is made again below, with MAAS's subnets.
-        .filter(|finding| !is_about_addresses(finding.code))
+        .filter(|finding| !is_address_code(finding.code))
         .map(Problem::from)
         .chain(unheld(document))
         .chain(not_for_palette(document.managed_by))

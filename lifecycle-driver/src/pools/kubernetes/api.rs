@@ -24,14 +24,14 @@ pub(super) struct Metadata {
     pub(super) uid: String,
     pub(super) labels: BTreeMap<String, String>,
     pub(super) annotations: BTreeMap<String, String>,
-    pub(super) owner_references: Vec<Owner>,
+    pub(super) owner_references: Vec<OwnerReference>,
     /// When its time to end is over.
     pub(super) deletion_timestamp: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Owner {
+pub(super) struct OwnerReference {
     pub(super) kind: String,
     pub(super) controller: bool,
 }
@@ -96,14 +96,14 @@ struct EvictionStatus {
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-struct Budget {
+struct DisruptionBudget {
     metadata: Metadata,
-    status: BudgetStatus,
+    status: DisruptionBudgetStatus,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct BudgetStatus {
+struct DisruptionBudgetStatus {
     disruptions_allowed: u32,
     expected_pods: u32,
 }
@@ -168,17 +168,17 @@ impl Pod {
 }
 
 impl ApiServer {
-    pub(super) async fn nodes(&self) -> Result<Vec<Node>, Error> {
+    pub(super) async fn list_nodes(&self) -> Result<Vec<Node>, Error> {
         self.list("kubernetes.nodes", "/api/v1/nodes", "").await
     }
 
-    pub(super) async fn pods_on(&self, node: &Node) -> Result<Vec<Pod>, Error> {
+    pub(super) async fn list_pods_on(&self, node: &Node) -> Result<Vec<Pod>, Error> {
         let filter = format!("&fieldSelector=spec.nodeName%3D{}", node.metadata.name);
         self.list("kubernetes.pods", "/api/v1/pods", &filter).await
     }
 
     /// A list that a drain can do without: nothing where this user may not read it, or the cluster has no such kind.
-    pub(super) async fn readable<T: DeserializeOwned>(
+    pub(super) async fn list_if_permitted<T: DeserializeOwned>(
         &self,
         operation: &'static str,
         path: &str,
@@ -188,16 +188,17 @@ impl ApiServer {
     }
 
     /// The disruption budgets that let no pod go now, as `namespace/name`. Whoever may not see them learns it from the evictions.
-    pub(super) async fn strict_budgets(&self) -> Result<Vec<String>, Error> {
+    pub(super) async fn list_blocking_budgets(&self) -> Result<Vec<String>, Error> {
         let path = "/apis/policy/v1/poddisruptionbudgets";
-        let budgets: Option<Vec<Budget>> = self.readable("kubernetes.budgets", path).await?;
+        let budgets: Option<Vec<DisruptionBudget>> =
+            self.list_if_permitted("kubernetes.budgets", path).await?;
         let mut budgets = budgets.unwrap_or_default();
         budgets.retain(|it| it.status.expected_pods > 0 && it.status.disruptions_allowed == 0);
         Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
     }
 
     /// Merges this into a Node.
-    pub(super) async fn change_node(&self, node: &Node, change: &Value) -> Result<(), Error> {
+    pub(super) async fn patch_node(&self, node: &Node, change: &Value) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
         self.patch("kubernetes.change_node", &path, change).await
     }
@@ -206,7 +207,7 @@ impl ApiServer {
     pub(super) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
         let this = delete_options(&node.metadata);
-        gone(self.delete("kubernetes.delete_node", &path, &this).await)
+        ignore_if_gone(self.delete("kubernetes.delete_node", &path, &this).await)
     }
 
     /// Has a pod end, if the disruption budgets allow it.
@@ -217,20 +218,20 @@ impl ApiServer {
             "metadata": {"name": pod.metadata.name, "namespace": pod.metadata.namespace},
             "deleteOptions": delete_options(&pod.metadata),
         });
-        let call = self.call("kubernetes.evict", Method::POST, &path, Some(&eviction))?;
+        let call = self.build_call("kubernetes.evict", Method::POST, &path, Some(&eviction))?;
         let answer = self.execute(&call).await;
-        gone(answer.and_then(|answer| agreed(answer.body())))
+        ignore_if_gone(answer.and_then(|answer| check_eviction_status(answer.body())))
     }
 
     /// Has a pod end, whatever the disruption budgets say.
     pub(super) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
         let (path, this) = (pod.path(), delete_options(&pod.metadata));
-        gone(self.delete("kubernetes.delete_pod", &path, &this).await)
+        ignore_if_gone(self.delete("kubernetes.delete_pod", &path, &this).await)
     }
 }
 
 /// An eviction that fails can be answered with 201: what counts is the `Status` in it.
-fn agreed(answer: &[u8]) -> Result<(), Error> {
+fn check_eviction_status(answer: &[u8]) -> Result<(), Error> {
     let answer: EvictionStatus = serde_json::from_slice(answer).unwrap_or_default();
     if answer.status == "Failure" {
         return Err(Error::new(ErrorKind::StateConflict, answer.message)
@@ -245,11 +246,11 @@ fn delete_options(object: &Metadata) -> Value {
 }
 
 /// What is gone already, or is another object by now, needs no further call.
-fn gone(outcome: Result<(), Error>) -> Result<(), Error> {
+fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
     match outcome {
         Err(error)
             if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::StateConflict)
-                && budget(&error).is_none()
+                && blocking_budget(&error).is_none()
                 && error.server_code() != Some(EVICTION_FAILED) =>
         {
             Ok(())
@@ -259,7 +260,7 @@ fn gone(outcome: Result<(), Error>) -> Result<(), Error> {
 }
 
 /// The disruption budget that refuses an eviction.
-pub(super) fn budget(error: &Error) -> Option<&str> {
+pub(super) fn blocking_budget(error: &Error) -> Option<&str> {
     if error.server_code() != Some(DISRUPTION_BUDGET) {
         return None;
     }

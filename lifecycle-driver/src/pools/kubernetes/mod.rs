@@ -33,7 +33,7 @@ use super::marks::{self, LEAVING, moment};
 use super::poll::Poll;
 use super::seen::Seen;
 use crate::Problem;
-use crate::facts::maas::status;
+use crate::facts::maas::to_engine_status;
 use crate::kubernetes::ApiServer;
 use crate::operation::Reporter;
 
@@ -76,7 +76,7 @@ impl Workers {
         seen: &Seen,
         document: Option<&PoolsDocument>,
     ) -> Result<Self, Error> {
-        let matched = Matched::new(&seen.machines, api.nodes().await?);
+        let matched = Matched::new(&seen.machines, api.list_nodes().await?);
         matched.check_cluster(seen, &api.file)?;
         let Matched {
             by_machine: mut found,
@@ -105,9 +105,10 @@ impl Workers {
             .into_iter()
             .map(|(machine, owner, node)| async move {
                 let since = moment(&machine.workload_annotations, LEAVING);
-                let is_leaving = since.is_some() && !status(machine.status).is_returning();
+                let is_leaving =
+                    since.is_some() && !to_engine_status(machine.status).is_returning();
                 let pods = if is_leaving {
-                    api.pods_on(&node).await?
+                    api.list_pods_on(&node).await?
                 } else {
                     Vec::new()
                 };
@@ -116,7 +117,7 @@ impl Workers {
                 let rules = PodRules::default();
                 let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
                     .into_iter()
-                    .partition(|pod| rules.must_leave(pod, is_patient, seen.at_ms));
+                    .partition(|pod| rules.blocks_drain(pod, is_patient, seen.at_ms));
                 let pool = of_owner(document, owner);
                 let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
                 let is_over = since.is_none_or(|since| seen.at_ms - since >= deadline_ms);
@@ -125,7 +126,7 @@ impl Workers {
                     volumes: if is_over {
                         0
                     } else {
-                        api.attached(&node, &staying).await?
+                        api.count_volumes_to_detach(&node, &staying).await?
                     },
                     node,
                     is_leaving,
@@ -139,10 +140,11 @@ impl Workers {
         let others = others.into_iter().map(|node| (None, node));
         let left_over = free.chain(others).filter_map(|(system_id, node)| {
             let owner = marks::owner(&node.metadata.annotations)?;
-            let annotation = node.metadata.annotations.get(marks::NODE);
+            let annotation = node.metadata.annotations.get(marks::NODE_ANNOTATION);
             let mut foreign = seen.foreign.machines();
             let is_ours = owner.cluster == seen.name
-                && !foreign.any(|it| it.workload_annotations.get(marks::NODE) == annotation);
+                && !foreign
+                    .any(|it| it.workload_annotations.get(marks::NODE_ANNOTATION) == annotation);
             // One that reports runs on a machine that somebody else has by now.
             let is_over = system_id.is_some() || !node.is_ready().is_true();
             let mut shown = Node::new(&owner.cluster, owner.pool?, owner.node?);
@@ -162,8 +164,9 @@ impl Seen {
     /// Whether Kubernetes still has the Node of a machine that was given back.
     pub(super) fn has_left_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
-            let is_left =
-                |it: &Machine| status(it.status).is_returning() && workers.has(&it.system_id);
+            let is_left = |it: &Machine| {
+                to_engine_status(it.status).is_returning() && workers.has(&it.system_id)
+            };
             !workers.left_over.is_empty() || self.held_machines().any(is_left)
         })
     }
@@ -185,7 +188,7 @@ impl PoolDriver {
         let rights = &RIGHTS[..RIGHTS.len() - usize::from(!deletes)];
         let answers = rights
             .iter()
-            .map(|(verb, resource)| api.can(verb, resource));
+            .map(|(verb, resource)| api.is_allowed(verb, resource));
         let answers = try_join_all(answers).await?;
         let missing = rights.iter().zip(answers).filter(|(_, can)| !can);
         let missing: Vec<String> = missing
@@ -203,7 +206,7 @@ impl PoolDriver {
             let message = format!("the user of {} may not {}", api.file, missing.join(", "));
             Error::new(ErrorKind::Forbidden, message).with_hint(GRANT)
         };
-        let problem = Problem::of_error(&error).at("/kubernetes/kubeconfig");
+        let problem = Problem::from_error(&error).at("/kubernetes/kubeconfig");
         Ok(Some(problem.located(&file.positions)))
     }
 
@@ -253,7 +256,7 @@ impl Poll<'_> {
                 let mut actions = decision.actions.iter();
                 actions.any(|it| it.node() == Some(node) && it.verb.name() == verb)
             };
-            if status(machine.status).is_returning() || decided("release") {
+            if to_engine_status(machine.status).is_returning() || decided("release") {
                 continue;
             }
             let since = moment(&machine.workload_annotations, LEAVING);
@@ -261,11 +264,13 @@ impl Poll<'_> {
             let whose = format!("{}/{pool}/{node}", owner.cluster);
             if let Some(change) = worker.node.change(&whose, leaves, seen.at_ms) {
                 if leaves {
-                    report.begin(format!("cordoning and draining {name}")).await;
+                    report
+                        .announce(format!("cordoning and draining {name}"))
+                        .await;
                 } else if worker.node.is_cordoned_here() {
-                    report.begin(format!("uncordoning {name}")).await;
+                    report.announce(format!("uncordoning {name}")).await;
                 }
-                workers.api.change_node(&worker.node, &change).await?;
+                workers.api.patch_node(&worker.node, &change).await?;
             }
             if !leaves {
                 self.kept.held_up.remove(id);
@@ -277,7 +282,7 @@ impl Poll<'_> {
             let is_forced = is_late && forces(Some(document), owner);
             goes_on |= !is_late || is_forced || self.kept.is_endless;
             if worker.pods.is_empty() && worker.volumes > 0 {
-                let waits = volumes::in_words(worker.volumes);
+                let waits = volumes::describe_attached_volumes(worker.volumes);
                 if self.kept.warned.insert(format!("{name}: {waits}")) {
                     report.step(format!("{name} is drained, and {waits}"));
                 }

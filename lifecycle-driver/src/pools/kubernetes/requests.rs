@@ -29,7 +29,7 @@ impl Workers {
         };
         let labels = Map::from_iter([(key.to_owned(), Value::Null)]);
         let change = json!({"metadata": {"labels": labels}});
-        self.api.change_node(node, &change).await
+        self.api.patch_node(node, &change).await
     }
 
     /// Writes an event of the node of a machine, if this user may: `kubectl describe node` shows it.
@@ -59,7 +59,7 @@ impl Workers {
             "lastTimestamp": now,
             "count": 1,
         });
-        let call = self.api.call(
+        let call = self.api.build_call(
             "kubernetes.create_event",
             Method::POST,
             EVENTS,

@@ -22,7 +22,7 @@ pub(in crate::pools) struct Staying {
 impl Workers {
     /// The disruption budgets that let no pod go now.
     pub(in crate::pools) async fn strict_budgets(&self) -> Result<Vec<String>, Error> {
-        self.api.strict_budgets().await
+        self.api.list_blocking_budgets().await
     }
 
     /// What Kubernetes knows the last start of a machine by.
@@ -57,7 +57,7 @@ impl Workers {
             "metadata": {"annotations": annotations},
             "spec": {"unschedulable": value(true.into())},
         });
-        self.api.change_node(node, &change).await
+        self.api.patch_node(node, &change).await
     }
 }
 
@@ -69,7 +69,7 @@ impl Seen {
         system_id: &str,
     ) -> Result<PodRules, Error> {
         let worker = self.cluster.worker(system_id);
-        PodRules::of_machine(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
+        PodRules::load(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
     }
 
     /// Has the pods leave a server that is out of service since then, and says what stays. `found` has the uids of the pods that were there first: those that
@@ -91,12 +91,12 @@ impl Seen {
             return Ok(None);
         };
         let is_forced = forces(goal.document.as_ref(), owner);
-        let pods = workers.api.pods_on(&worker.node).await?;
+        let pods = workers.api.list_pods_on(&worker.node).await?;
         let rules = self.rules_for(workers, system_id).await?;
         let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
         let found = found.get_or_insert_with(uids);
         let leaves = |pod: &Pod| {
-            rules.must_leave(pod, !is_forced, self.at_ms) && found.contains(&pod.metadata.uid)
+            rules.blocks_drain(pod, !is_forced, self.at_ms) && found.contains(&pod.metadata.uid)
         };
         let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods.into_iter().partition(leaves);
         let pool = owner.pool.as_deref().and_then(|pool| goal.spec.pool(pool));
@@ -107,10 +107,15 @@ impl Seen {
             // A volume that does not come off is no reason to keep a server in service.
             let volumes = match is_over {
                 true => 0,
-                false => workers.api.attached(&worker.node, &staying).await?,
+                false => {
+                    workers
+                        .api
+                        .count_volumes_to_detach(&worker.node, &staying)
+                        .await?
+                }
             };
             return Ok((volumes > 0).then(|| Staying {
-                why: volumes::in_words(volumes),
+                why: volumes::describe_attached_volumes(volumes),
                 is_late: false,
             }));
         }

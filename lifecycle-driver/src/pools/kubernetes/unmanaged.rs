@@ -4,7 +4,7 @@ use futures_util::future::try_join_all;
 use sdk_transport::Error;
 
 use super::api::Pod;
-use super::leaving::Fate;
+use super::leaving::PodAction;
 use crate::Problem;
 use crate::pools::codes::PODS_END;
 use crate::pools::seen::Seen;
@@ -27,12 +27,12 @@ impl Seen {
             goes.then_some((system_id, worker))
         });
         let going = going.map(|(system_id, worker)| async move {
-            let mut pods = workers.api.pods_on(&worker.node).await?;
+            let mut pods = workers.api.list_pods_on(&worker.node).await?;
             let rules = self.rules_for(workers, system_id).await?;
             pods.retain(|pod| {
                 let mut owners = pod.metadata.owner_references.iter();
-                rules.must_leave(pod, true, self.at_ms)
-                    && matches!(rules.fate(pod), Fate::Leaves(_))
+                rules.blocks_drain(pod, true, self.at_ms)
+                    && matches!(rules.action_for(pod), PodAction::Evict(_))
                     && !owners.any(|owner| owner.controller)
             });
             Ok::<_, Error>(pods)

@@ -26,7 +26,7 @@ impl Seen {
             return Ok(Vec::new());
         };
         let mut warnings = Vec::new();
-        if let Some(why) = &self.cluster.unread_rules {
+        if let Some(why) = &self.cluster.drain_rules_error {
             let hint = "grant `list` on machinedrainrules in the group cluster.x-k8s.io to it";
             warnings.push(warning(why.clone(), hint));
         }
@@ -34,7 +34,9 @@ impl Seen {
         let has_rules = servers.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
         let namespaces = has_rules.then_some(NAMESPACES);
         let wanted: Vec<&str> = ALWAYS.into_iter().chain(namespaces).collect();
-        let answers = wanted.iter().map(|kind| workers.api.can("list", kind));
+        let answers = wanted
+            .iter()
+            .map(|kind| workers.api.is_allowed("list", kind));
         let answers = try_join_all(answers).await?;
         let missing = wanted.into_iter().zip(answers).filter(|(_, can)| !can);
         let missing: Vec<&str> = missing.map(|(kind, _)| kind).collect();
@@ -51,5 +53,5 @@ impl Seen {
 
 fn warning(message: String, hint: &str) -> Problem {
     let error = Error::new(ErrorKind::Forbidden, message).with_hint(hint);
-    Problem::of_error(&error).into_warning()
+    Problem::from_error(&error).into_warning()
 }

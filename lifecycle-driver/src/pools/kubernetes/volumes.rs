@@ -60,8 +60,8 @@ struct CsiVolume {
 }
 
 /// The claims of pods that run, as `namespace/name`.
-fn claims(pods: &[Pod]) -> BTreeSet<String> {
-    let running = pods.iter().filter(|pod| !pod.has_ended());
+fn claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
+    let running = pods.iter().filter(|pod| !pod.is_finished());
     let claims = running.flat_map(|pod| {
         let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
         pod.spec.volumes.iter().filter_map(move |volume| {
@@ -80,14 +80,20 @@ fn claims(pods: &[Pod]) -> BTreeSet<String> {
 
 impl ApiServer {
     /// So many volumes are to be detached before a machine goes. Those of pods that stay come off with it, and a silent node detaches none.
-    pub(super) async fn attached(&self, node: &Node, staying: &[Pod]) -> Result<usize, Error> {
+    pub(super) async fn count_volumes_to_detach(
+        &self,
+        node: &Node,
+        staying: &[Pod],
+    ) -> Result<usize, Error> {
         if node.is_ready() == Tri::Unknown {
             return Ok(0);
         }
         let volumes = node.status.volumes_attached.iter();
         let mut attached: BTreeSet<String> = volumes.map(|it| it.name.clone()).collect();
         let path = "/apis/storage.k8s.io/v1/volumeattachments";
-        let attachments = self.readable("kubernetes.volume_attachments", path).await?;
+        let attachments = self
+            .list_if_permitted("kubernetes.volume_attachments", path)
+            .await?;
         let attachments = attachments.into_iter().flatten();
         let here = attachments.filter(|it: &VolumeAttachment| {
             it.status.attached && it.spec.node_name == node.metadata.name
@@ -102,7 +108,7 @@ impl ApiServer {
             return Ok(0);
         }
         let path = "/api/v1/persistentvolumes";
-        let volumes = self.readable("kubernetes.volumes", path).await?;
+        let volumes = self.list_if_permitted("kubernetes.volumes", path).await?;
         if volumes.is_none() && !attached.is_empty() {
             // Both name the same volumes, each in its own way.
             by_driver.clear();
@@ -123,7 +129,7 @@ impl ApiServer {
             }
             known.insert(claim);
         }
-        let kept = claims(staying);
+        let kept = claims_in_use(staying);
         // Without the volumes nobody knows which of the node's are kept, only how many.
         let unknown = kept.difference(&known).count();
         let nameless = (attached.len() + by_driver.len()).saturating_sub(unknown);
@@ -132,7 +138,7 @@ impl ApiServer {
 }
 
 /// `2 volumes are still attached`
-pub(super) fn in_words(count: usize) -> String {
+pub(super) fn describe_attached_volumes(count: usize) -> String {
     match count {
         1 => "a volume is still attached".to_owned(),
         count => format!("{count} volumes are still attached"),

@@ -8,9 +8,9 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 use super::api::{self, Pod};
-use super::leaving::{Fate, PodRules};
+use super::leaving::{PodAction, PodRules};
 use crate::kubernetes::ApiServer;
-use crate::pools::marks::{LEAVING, NODE};
+use crate::pools::marks::{LEAVING, NODE_ANNOTATION};
 
 /// What keeps a node from being drained, and which pods that concerns.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,8 +77,14 @@ impl api::Node {
     /// Whose it is, and whether it takes pods, as far as that has to change.
     pub(super) fn change(&self, owner: &str, leaves: bool, now: Millis) -> Option<Value> {
         let (mut annotations, mut spec) = (Map::new(), Map::new());
-        if self.metadata.annotations.get(NODE).map(|it| &**it) != Some(owner) {
-            annotations.insert(NODE.to_owned(), owner.into());
+        if self
+            .metadata
+            .annotations
+            .get(NODE_ANNOTATION)
+            .map(|it| &**it)
+            != Some(owner)
+        {
+            annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
         }
         if leaves && !self.spec.unschedulable {
             annotations.insert(LEAVING.to_owned(), now.to_string().into());
@@ -202,11 +208,11 @@ impl Workers {
         worker: &Worker,
         is_forced: bool,
     ) -> Result<Option<HeldUp>, Error> {
-        let next = worker.rules.next(&worker.pods).into_iter();
+        let next = worker.rules.next_batch(&worker.pods).into_iter();
         let outcomes = next.map(|(pod, fate)| async move {
             let outcome = match fate {
                 _ if is_forced => self.api.delete_pod(pod).await,
-                Fate::Ends(why) => {
+                PodAction::WaitCompleted(why) => {
                     let message = format!("{why}, which lets it run to its end,");
                     Err(Error::new(ErrorKind::StateConflict, message))
                 }
@@ -220,7 +226,7 @@ impl Workers {
             if error.kind() == ErrorKind::Unauthorized {
                 return Err(error);
             }
-            let blocker = match api::budget(&error) {
+            let blocker = match api::blocking_budget(&error) {
                 Some(name) => format!("pdb {}/{name}", pod.metadata.namespace),
                 None => error.message().to_owned(),
             };

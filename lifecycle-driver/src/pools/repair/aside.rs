@@ -33,7 +33,7 @@ impl PoolDriver {
             tolerate(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], made)?;
             self.move_to(machine, aside).await?;
         }
-        manager.replace(cluster, &machine.system_id).await
+        manager.replace_machine(cluster, &machine.system_id).await
     }
 
     async fn move_to(&self, machine: &Machine, pool: String) -> Result<(), Error> {

@@ -57,7 +57,7 @@ impl Servers {
                 Whose::Pools(file) if options.watch => {
                     let source = PoolsSource::from((**file).clone());
                     let repairs = Repairs::of(&options);
-                    report.goes_on(left_out_of_service(&goal));
+                    report.set_resume_hint(left_out_of_service(&goal));
                     driver.go_on(&source, repairs, &report).await?;
                     Ok(RepairedServers::of(&goal, &Repairs::default(), &report))
                 }
@@ -130,7 +130,7 @@ impl PoolDriver {
         let mut repairs = Repairs::of(options);
         // Labels may ask for something where all answer.
         if !to_do.is_empty() || goal.kubernetes.is_some() {
-            report.goes_on(left_out_of_service(goal));
+            report.set_resume_hint(left_out_of_service(goal));
             repairs = match goal.document {
                 Some(_) => {
                     let mut kept = BetweenPolls::repairing(repairs);
@@ -238,7 +238,7 @@ impl PoolDriver {
         }
         // It looks after the servers until then, too.
         let first_s = cares.iter().filter_map(|care| care.repair.first_s()).min();
-        if let (Some(given_up_s), Some(first_s)) = (seen.cluster.given_up_s, first_s)
+        if let (Some(given_up_s), Some(first_s)) = (seen.cluster.remediation_timeout_s, first_s)
             && given_up_s <= first_s
         {
             let (given_up, first) = (duration_text(given_up_s), duration_text(first_s));

@@ -34,7 +34,7 @@ impl Poll<'_> {
             if let Some(error) = failure {
                 // What it advises is for those who service a server themselves.
                 self.report
-                    .warn(Problem::of_error(&error).into_warning().hint(""));
+                    .warn(Problem::from_error(&error).into_warning().hint(""));
             }
         }
         self.driver.mark_free(self.kept).await

@@ -9,7 +9,7 @@ use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
-use crate::preview_text::{Note, counted, write_notes};
+use crate::preview_text::{Notice, format_count, write_notices};
 
 /// What is to be repaired.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -84,14 +84,14 @@ impl fmt::Display for RepairPreview {
         match &*self.machines {
             [] => write_line!(f, "all servers of {} answer", self.name)?,
             machines => {
-                let servers = counted(machines.len(), "server");
+                let servers = format_count(machines.len(), "server");
                 write_line!(f, "{servers} of {} to look after", self.name)?;
                 machines
                     .iter()
                     .try_for_each(|it| write_line!(f, "  {it}"))?;
             }
         }
-        write_notes(f, '!', self.warnings.iter().map(Note::from))
+        write_notices(f, '!', self.warnings.iter().map(Notice::from))
     }
 }
 

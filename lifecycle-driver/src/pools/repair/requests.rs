@@ -123,7 +123,7 @@ impl Poll<'_> {
                 care.pool
             ))
         } else if is_replaced {
-            self.seen.cluster.only_restarts.clone()
+            self.seen.cluster.tests_unsupported_reason.clone()
         } else {
             None
         }

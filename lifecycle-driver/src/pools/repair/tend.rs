@@ -180,7 +180,7 @@ impl Poll<'_> {
     ) -> Result<(), Error> {
         let (driver, seen) = (self.driver, self.seen);
         self.report
-            .begin(format!("replacing {}: {why}", machine.hostname))
+            .announce(format!("replacing {}: {why}", machine.hostname))
             .await;
         self.kept.repairs.replaced.insert(machine.hostname.clone());
         if let Some(manager) = &self.goal.manager {

@@ -7,8 +7,8 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use super::options::RepairOptions;
 use super::runs::Repairs;
 use crate::WatchOptions;
-use crate::backend::{Backend, Next, Then};
-use crate::follow::{may_pass, reconcile, without_end};
+use crate::backend::{Next, Reconciler, Requeue};
+use crate::follow::{is_transient, reconcile, without_timeout};
 use crate::operation::Reporter;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::driver::PoolDriver;
@@ -37,7 +37,7 @@ impl PoolDriver {
             is_endless: options.watch,
         };
         let watch = match options.watch {
-            true => without_end(&self.watch),
+            true => without_timeout(&self.watch),
             false => self.watch.clone(),
         };
         Box::pin(reconcile(&mut mending, &self.clock, &watch, report)).await?;
@@ -45,8 +45,8 @@ impl PoolDriver {
     }
 }
 
-impl Backend for Mending<'_> {
-    type Seen = bool;
+impl Reconciler for Mending<'_> {
+    type Observation = bool;
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<bool, Error> {
@@ -56,27 +56,30 @@ impl Backend for Mending<'_> {
         Ok(self.kept.repairs.is_done())
     }
 
-    fn next(&mut self, is_done: bool) -> Result<Next<Infallible>, Error> {
+    fn plan(&mut self, is_done: bool) -> Result<Next<Infallible>, Error> {
         Ok(match is_done && !self.is_endless {
             true => Next::Done,
             false => Next::Wait,
         })
     }
 
-    async fn send(&mut self, step: Infallible, _: &Reporter) -> Result<Then, Error> {
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
         match step {}
     }
 
     /// Whoever looks after servers at night goes on after every failure.
-    fn may_pass(&self, error: &Error) -> bool {
-        self.is_endless || may_pass(error)
+    fn is_transient(&self, error: &Error) -> bool {
+        self.is_endless || is_transient(error)
     }
 
-    async fn rest(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
-        self.kept.repairs.rest(clock.sleep(options.pause())).await;
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+        self.kept
+            .repairs
+            .rest(clock.sleep(options.poll_interval()))
+            .await;
     }
 
-    fn late(&self) -> Error {
+    fn timeout_error(&self) -> Error {
         let message = format!("not all servers of {} answer yet", self.goal.spec.id);
         Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
     }

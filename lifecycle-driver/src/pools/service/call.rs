@@ -8,12 +8,12 @@ use sdk_transport::Error;
 
 use super::note::Job;
 use super::options::ServiceOptions;
-use crate::follow::without_end;
+use crate::follow::without_timeout;
 use crate::operation::Reporter;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::seen::Seen;
-use crate::until::until;
+use crate::until::poll_until;
 
 /// One call, and the servers that it has out of service.
 pub(super) struct Service<'a> {
@@ -36,8 +36,8 @@ impl Service<'_> {
     where
         F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
     {
-        let options = without_end(&self.driver.watch);
-        until(&self.driver.clock, &options, self.report, look).await
+        let options = without_timeout(&self.driver.watch);
+        poll_until(&self.driver.clock, &options, self.report, look).await
     }
 
     /// All servers as they are now. Those that do not answer for a while are waited for.

@@ -18,7 +18,7 @@ use crate::pools::goal::PoolsGoal;
 use crate::pools::hooks::Hook;
 use crate::pools::scripts::{is_good, unknown_tests};
 use crate::pools::seen::Seen;
-use crate::problem::refused_all;
+use crate::problem::problems_to_error;
 use crate::{Agreement, Problem, Purpose};
 
 /// So long a server takes to leave its pods, to start again and to get ready, at most.
@@ -70,13 +70,13 @@ impl PoolDriver {
             blockers.push(refusal(message, "name tests, or service all servers"));
         }
         let (cluster, has_tests) = (&seen.cluster, !job.tests.is_empty());
-        if has_tests && let Some(why) = &cluster.only_restarts {
+        if has_tests && let Some(why) = &cluster.tests_unsupported_reason {
             blockers.push(refusal(why.clone(), "its servers can be restarted"));
         }
         if has_tests && self.maas.whoami().await?.is_no_administrator() {
             let message = "only administrators of MAAS may test servers";
             let error = Error::new(ErrorKind::Forbidden, message);
-            blockers.push(Problem::of_error(&error.with_hint("use the key of one")));
+            blockers.push(Problem::from_error(&error.with_hint("use the key of one")));
         }
         let hosts = self.vm_hosts().await?;
         let mut servers: Vec<_> = seen.ours().collect();
@@ -141,12 +141,12 @@ impl PoolDriver {
             if options.allow_power_cut {
                 warnings.push(shut_down::warning(&names));
             } else {
-                blockers.push(Problem::of_error(&shut_down::refused(&names)));
+                blockers.push(Problem::from_error(&shut_down::refused(&names)));
             }
         }
-        let replaces = cluster.replaces.iter();
+        let replaces = cluster.remediation_warning.iter();
         warnings.extend(replaces.map(|message| Problem::warning(REPLACED, message)));
-        if let Some(why) = &cluster.busy {
+        if let Some(why) = &cluster.busy_reason {
             warnings.push(warning(format!("the first server waits: {why}")));
         }
         if let Some(workers) = &seen.workers {
@@ -189,7 +189,7 @@ impl PoolDriver {
                 name: name.clone(),
                 machines: turns.iter().map(|server| server.hostname.clone()).collect(),
                 done,
-                agreement: blockers.is_empty().then(|| agreement.sealed()),
+                agreement: blockers.is_empty().then(|| agreement.seal()),
                 blockers,
                 warnings,
                 most_s: rounds.saturating_mul(turn_s),
@@ -214,7 +214,7 @@ impl PoolDriver {
             };
             let problems = unfit(&job, &self.scripts(&job.tests).await?);
             if !problems.is_empty() {
-                return Err(refused_all(&problems));
+                return Err(problems_to_error(&problems));
             }
         }
         Ok(())
@@ -293,7 +293,7 @@ fn is_for_others(script: &Script, job: &Job, sets: &[ScriptSet]) -> bool {
 }
 
 fn refusal(message: String, hint: impl Into<String>) -> Problem {
-    Problem::of_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
+    Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
 fn unknown_pools(goal: &PoolsGoal, options: &ServiceOptions) -> Vec<Problem> {
@@ -385,7 +385,7 @@ fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
 /// Why a server has no turn.
 pub(in crate::pools) fn left_out(seen: &Seen, machine: &Machine) -> Option<String> {
     let worker = seen.cluster.worker(&machine.system_id);
-    if let Some(why) = worker.and_then(|it| it.left_out.as_ref()) {
+    if let Some(why) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(why.clone())
     } else if ["", "manual"].contains(&&*machine.power_type) {
         Some("MAAS cannot switch it".to_owned())

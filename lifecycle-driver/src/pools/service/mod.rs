@@ -28,10 +28,10 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::PoolsGoal;
 use super::program::OwnProgram;
-use crate::agreement::plan_changed;
+use crate::agreement::plan_changed_error;
 use crate::look::count;
 use crate::operation::{Operation, Reporter};
-use crate::problem::refused_all;
+use crate::problem::problems_to_error;
 
 pub use options::{ServiceOptions, ServicePreview, ServicedPools};
 pub(super) use servers::Whose;
@@ -71,15 +71,15 @@ impl PoolDriver {
     ) -> Result<ServicedPools, Error> {
         let name = goal.spec.id.clone();
         report.step(format!("looking at the servers of {name}"));
-        let began = report.moment();
+        let began = report.local_timestamp();
         let mut work = self.work_for(goal, options).await?;
-        let began = report.ms_at(began);
+        let began = report.corrected_ms(began);
         let Some(needed) = work.preview.agreement.take() else {
-            return Err(refused_all(&work.preview.blockers));
+            return Err(problems_to_error(&work.preview.blockers));
         };
-        self.bounds.check(&needed, 0, None)?;
-        let agreed = self.bounds.agreed.as_ref();
-        let more = agreed.map_or_else(Vec::new, |agreed| agreed.lacks(&needed));
+        self.limits.check(&needed, 0, None)?;
+        let agreed = self.limits.agreement.as_ref();
+        let more = agreed.map_or_else(Vec::new, |agreed| agreed.describe_excess(&needed));
         if !more.is_empty() {
             // Those that were begun come back into service.
             work.turns.retain(|server| server.begun.is_some());
@@ -89,10 +89,10 @@ impl PoolDriver {
         }
         if let Some(manager) = &goal.manager {
             for system_id in &work.stranded {
-                manager.hold(&name, system_id, None).await?;
+                manager.set_remediation_hold(&name, system_id, None).await?;
             }
         }
-        report.goes_on(format!(
+        report.set_resume_hint(format!(
             "a server of {name} may be out of service: the same call goes on"
         ));
         let mut machines = [&*work.preview.done, &*work.preview.machines].concat();
@@ -111,7 +111,11 @@ impl PoolDriver {
         let left_out = service.run(work.turns, done, most_s).await?;
         machines.retain(|hostname| !left_out.contains(hostname));
         if !more.is_empty() {
-            return Err(plan_changed(&name, &more, "no other server was touched"));
+            return Err(plan_changed_error(
+                &name,
+                &more,
+                "no other server was touched",
+            ));
         }
         service.forget(&machines).await?;
         Ok(ServicedPools {

@@ -8,7 +8,9 @@ use lifecycle_core::{Owner, duration_text};
 use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
-use crate::preview_text::{Note, counted, names, rounded, write_notes};
+use crate::preview_text::{
+    Notice, format_count, format_names, format_rounded_duration, write_notices,
+};
 use crate::{Agreement, Problem};
 
 /// What is done with the servers of pools.
@@ -82,19 +84,30 @@ impl fmt::Display for ServicePreview {
             (false, _) => write_line!(f, "{name} cannot be serviced like this")?,
             (true, []) => write_line!(f, "{name} has nothing to be serviced")?,
             (true, _) => {
-                let (servers, time) = (counted(machines.len(), "server"), rounded(self.most_s));
+                let (servers, time) = (
+                    format_count(machines.len(), "server"),
+                    format_rounded_duration(self.most_s),
+                );
                 write_line!(
                     f,
                     "{servers} of {name} will be out of service in turns; it takes {time} at most"
                 )?;
-                write_line!(f, "  In this order: {}", names(machines, f.alternate()))?;
+                write_line!(
+                    f,
+                    "  In this order: {}",
+                    format_names(machines, f.alternate())
+                )?;
             }
         }
         if !self.done.is_empty() {
-            write_line!(f, "  Done already: {}", names(&self.done, f.alternate()))?;
+            write_line!(
+                f,
+                "  Done already: {}",
+                format_names(&self.done, f.alternate())
+            )?;
         }
-        write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
-        write_notes(f, '!', self.warnings.iter().map(Note::from))
+        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
+        write_notices(f, '!', self.warnings.iter().map(Notice::from))
     }
 }
 

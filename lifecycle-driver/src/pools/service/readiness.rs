@@ -132,7 +132,7 @@ impl Service<'_> {
         });
         let unready = join_all(others).await.into_iter().flatten().next();
         let at_once = self.options.at_once();
-        match (&seen.cluster.busy, unready) {
+        match (&seen.cluster.busy_reason, unready) {
             (Some(why), _) => Missing::Server(String::new(), why.clone()),
             (None, Some((machine, owner, why))) => {
                 let pool = owner.pool.clone().unwrap_or_default();

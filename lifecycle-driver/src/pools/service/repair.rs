@@ -158,7 +158,7 @@ impl Turn<'_> {
             return Ok(());
         }
         self.report
-            .begin(format!("cutting the power of {name}"))
+            .announce(format!("cutting the power of {name}"))
             .await;
         let gate = self.driver.gate();
         gate.power_off(&machine, &PowerOffOptions::new()).await?;

@@ -11,7 +11,7 @@ impl Turn<'_> {
         let (name, service) = (&self.hostname, self.service);
         service.note_out(name, false);
         let seen = service.driver.look_with_workers(service.goal).await;
-        let limit = seen.ok().and_then(|seen| seen.cluster.replaces);
+        let limit = seen.ok().and_then(|seen| seen.cluster.remediation_warning);
         let limit = limit.map_or_else(String::new, |limit| format!(". {limit}"));
         let cluster = &service.goal.spec.id;
         let message = format!(

@@ -9,7 +9,7 @@ use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
-use crate::agreement::Bounds;
+use crate::agreement::OperationLimits;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::pools::driver::PoolDriver;
@@ -67,10 +67,10 @@ impl Servers {
         manager: Arc<dyn ClusterManager>,
         maas: &Client,
         watch: &WatchOptions,
-        bounds: &Bounds,
+        limits: &OperationLimits,
     ) -> Self {
         let mut driver = PoolDriver::new(maas.clone()).watch(watch.clone());
-        driver.bounds = bounds.clone();
+        driver.limits = limits.clone();
         Self {
             driver,
             whose: Whose::Cluster(cluster.to_owned(), manager),
@@ -161,7 +161,10 @@ impl Servers {
             spec.workers.push(pool);
         }
         Ok(PoolsGoal {
-            kubernetes: Some(ApiServer::of_cluster(cluster, kubeconfig.expose())?),
+            kubernetes: Some(ApiServer::from_kubeconfig_text(
+                cluster,
+                kubeconfig.expose(),
+            )?),
             manager: Some(manager.clone()),
             ..PoolsGoal::without_document(spec)
         })

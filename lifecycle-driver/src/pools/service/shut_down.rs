@@ -62,7 +62,7 @@ impl Turn<'_> {
         if is_cut && !driver.hooks.has(Hook::ShutDown) && !options.allow_power_cut {
             return Err(refused(name));
         }
-        self.report.begin(format!("shutting {name} down")).await;
+        self.report.announce(format!("shutting {name} down")).await;
         if is_cut && driver.hooks.has(Hook::ShutDown) {
             return self.call(Hook::ShutDown).await;
         }

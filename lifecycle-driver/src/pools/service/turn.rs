@@ -13,7 +13,7 @@ use tokio::sync::Mutex;
 use super::call::Service;
 use super::note::{Note, Phase, SERVICE};
 use crate::Problem;
-use crate::follow::may_pass;
+use crate::follow::is_transient;
 use crate::operation::Reporter;
 use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
@@ -77,7 +77,7 @@ impl<'a> Turn<'a> {
             Some(note) => note,
             None => {
                 self.report
-                    .begin(format!("taking {name} out of service"))
+                    .announce(format!("taking {name} out of service"))
                     .await;
                 self.call(Hook::BeforeService).await?;
                 self.service.note_out(name, true);
@@ -137,7 +137,7 @@ impl<'a> Turn<'a> {
         };
         let run = is_held.then_some(&*self.service.program);
         manager
-            .hold(&self.service.goal.spec.id, &self.system_id, run)
+            .set_remediation_hold(&self.service.goal.spec.id, &self.system_id, run)
             .await
     }
 
@@ -203,7 +203,9 @@ impl<'a> Turn<'a> {
         let marks = vec![note.written()];
         match self.driver.mark(&self.system_id, marks).await {
             // Another time will do. One that belongs to nobody any more is noticed where it is waited for.
-            Err(error) if may_pass(&error) || error.kind() == ErrorKind::StateConflict => Ok(()),
+            Err(error) if is_transient(&error) || error.kind() == ErrorKind::StateConflict => {
+                Ok(())
+            }
             marked => marked,
         }
     }
@@ -219,7 +221,7 @@ impl<'a> Turn<'a> {
         }
         if self.service.options.tests.is_empty() {
             self.report
-                .begin(format!("restarting {}", self.hostname))
+                .announce(format!("restarting {}", self.hostname))
                 .await;
             return self.ask_to_shut_down().await;
         }
@@ -231,7 +233,9 @@ impl<'a> Turn<'a> {
     async fn test(&self) -> Result<(), Error> {
         let job = &self.service.job;
         let (name, tests) = (&self.hostname, job.tests.join(", "));
-        self.report.begin(format!("testing {name}: {tests}")).await;
+        self.report
+            .announce(format!("testing {name}: {tests}"))
+            .await;
         let mut options = TestOptions::new().testing_scripts(job.tests.clone());
         for (script, values) in self.service.options.parameters.clone() {
             for (name, value) in values {
@@ -289,7 +293,7 @@ impl<'a> Turn<'a> {
             return self.wait_for_test_system().await;
         }
         if let Err(error) = Box::pin(self.keep_addresses()).await {
-            self.report.warn(Problem::of_error(&error));
+            self.report.warn(Problem::from_error(&error));
         }
         tested.map(drop).map_err(|error| match error.kind() {
             ErrorKind::FailedState => error.with_hint(format!(

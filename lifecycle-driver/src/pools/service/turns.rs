@@ -46,8 +46,10 @@ impl Service<'_> {
             let planned_ms = u64::from(most_s) * 1000;
             watch.timeout_ms = watch.timeout_ms.max(planned_ms * 2);
         }
-        let pause = watch.pause().min(Duration::from_millis(watch.timeout_ms));
-        while !self.report.is_late(&watch) {
+        let pause = watch
+            .poll_interval()
+            .min(Duration::from_millis(watch.timeout_ms));
+        while !self.report.is_timed_out(&watch) {
             self.driver.clock.sleep(pause).await;
         }
     }
