@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
-use crate::drain_rule::DrainRule;
+use crate::kubernetes::drain::DrainRule;
 
 /// Who keeps the machines of clusters, and replaces one that is away for too long.
 #[async_trait]

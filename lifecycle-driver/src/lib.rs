@@ -22,81 +22,48 @@
 //! Use [`pools::PoolDriver`] for machine pools without Palette, and [`ClusterApiDriver`] for clusters that Cluster API
 //! manages.
 
-mod agreement;
 pub mod any;
-mod apply;
-mod approval;
-mod backend;
-mod changes;
 mod cluster_api;
 mod cluster_manager;
-mod compare;
-mod created;
-mod delete;
-mod difference;
-mod differing;
+mod deletion;
 #[doc(hidden)]
 pub mod doctor;
 pub mod document;
-mod drain_rule;
-mod edits;
-mod event;
-mod facts;
-mod follow;
-mod holder;
+pub mod ffi;
+mod inventory;
 mod kubernetes;
-mod late;
-mod look;
-mod loss_limit;
-mod machine_failures;
-mod maintenance;
 pub mod manifests;
-mod operation;
 mod palette;
-pub mod plain;
+mod plan;
 pub mod pools;
 mod preflight;
-mod preview;
-mod preview_text;
 mod problem;
-mod progress;
-mod steps;
+mod reconcile;
+mod status;
 pub mod stored_file;
-mod taken_machines;
-mod tolerated;
-mod turnover;
-mod until;
-mod update_plan;
-mod watch_options;
-mod world;
-mod written;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
-pub use agreement::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
-pub use apply::{APPROVAL_NEEDED, AppliedCluster, ApplyOptions};
-pub use changes::Change;
-pub use compare::{Comparison, Figures};
-pub use created::{Created, Resource, ResourceKind};
-pub use delete::{DeletedCluster, DeletionPreview, Leftover};
-pub use difference::{Difference, Figure};
-pub use document::ClusterFile;
-pub use edits::{EDITS, Edit};
-pub use event::{Event, EventKind};
-pub use facts::guests::VM_HOST_IN_USE;
-pub use holder::Holder;
-pub use look::{ConditionSeen, Look, MachineSeen, NodeSeen};
-pub use loss_limit::TOO_MANY_LOST;
-pub use maintenance::IN_MAINTENANCE;
-pub use operation::{Operation, Remainder};
-pub use palette::gateway;
-pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster};
+pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
+pub use document::{ClusterFile, DocumentRef};
+pub use inventory::IN_MAINTENANCE;
+pub use inventory::vm_hosts::VM_HOST_IN_USE;
+pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster, gateway};
+pub use plan::agreement::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
+pub use plan::comparison::{Comparison, Figures};
+pub use plan::diff::{Change, EDITS, Edit};
+pub use plan::limits::TOO_MANY_LOST;
+pub use plan::preview::{
+    APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
+};
 pub use pools::{PoolDriver, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
-pub use preview::{ClusterPreview, Unfinished};
 pub use problem::Problem;
-pub use watch_options::WatchOptions;
-pub use written::DocumentRef;
+pub use reconcile::event::{Difference, Event, EventKind, Figure};
+pub use reconcile::operation::{Operation, Remainder};
+pub use reconcile::options::WatchOptions;
+pub use status::resources::{Created, Holder, Resource, ResourceKind};
+pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
 // Former names, which existing code may still use.
 #[doc(hidden)]
-pub use {DocumentRef as Written, Remainder as Left};
+pub use {DocumentRef as Written, Remainder as Left, ffi as plain};

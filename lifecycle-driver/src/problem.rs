@@ -1,13 +1,14 @@
 //! Something to say about a document or about what it meets.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use call_definitions::plain;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
 use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
-use sdk_transport::write_escaped;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, write_escaped};
+use strsim::normalized_damerau_levenshtein;
 
 /// A finding with a stable code and, where it concerns the document, its place there.
 #[plain(Eq)]
@@ -207,4 +208,50 @@ pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
             ..finding.clone().into()
         })
         .collect()
+}
+
+/// The answer; nothing if it is an error of one of these kinds.
+pub(crate) fn tolerate<T>(
+    kinds: &[ErrorKind],
+    answer: Result<T, Error>,
+) -> Result<Option<T>, Error> {
+    match answer {
+        Err(error) if kinds.contains(&error.kind()) => Ok(None),
+        answer => answer.map(Some),
+    }
+}
+
+/// The answer; nothing if the server has no such thing.
+pub(crate) fn if_found<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
+    tolerate(&[ErrorKind::NotFound], answer)
+}
+
+/// The known name nearest to a wrong one, if any is near.
+pub(crate) fn nearest_name<'a>(
+    wrong: &str,
+    known: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
+    known
+        .into_iter()
+        .map(|name| (normalized_damerau_levenshtein(wrong, name), name))
+        .filter(|(likeness, _)| *likeness > 0.5)
+        .max_by(|(a, _), (b, _)| a.total_cmp(b))
+        .map(|(_, name)| name)
+}
+
+/// What to do about an unknown name: the nearest known one, else all of them.
+pub(crate) fn suggest_name<'a>(
+    wrong: &str,
+    known: impl IntoIterator<Item = &'a str> + Clone,
+) -> String {
+    if let Some(name) = nearest_name(wrong, known.clone()) {
+        return format!("did you mean `{name}`?");
+    }
+    let names: BTreeSet<&str> = known.into_iter().collect();
+    let names: Vec<&str> = names.into_iter().collect();
+    match names.len() {
+        0 => "there is none yet".to_owned(),
+        1..=10 => format!("there is: {}", names.join(", ")),
+        n => format!("there are {n}: {}, …", names[..10].join(", ")),
+    }
 }

@@ -180,8 +180,15 @@ fn each_feature_that_brings_a_crate_shows_its_module() {
     assert_eq!(checked, 6);
 }
 
-/// What the driver's back ends have in common knows none of them, and none knows another one. These files bring them together.
-const ABOVE_BACK_ENDS: &[&str] = &["any", "lib.rs", "manifests.rs", "plain", "plain.rs"];
+/// The only parts of the driver that may import a back end other than their own.
+const ABOVE_BACK_ENDS: &[&str] = &[
+    "any",
+    "cluster_api/interop.rs",
+    "ffi",
+    "lib.rs",
+    "manifests.rs",
+    "palette/interop.rs",
+];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();

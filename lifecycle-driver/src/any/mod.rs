@@ -1,8 +1,10 @@
 //! One driver for documents of every kind. Nothing else knows which of the three drivers carries out which document.
 
-mod answers;
 mod document;
-mod workers;
+mod output;
+
+pub use self::document::{AnyDocument, Described, DocumentKind};
+pub use self::output::{AnyOutcome, AnyPreview};
 
 use std::path::Path;
 use std::sync::Arc;
@@ -14,16 +16,14 @@ use maas_client::Client;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
-pub use answers::{AnyOutcome, AnyPreview};
-pub use document::{AnyDocument, Described, DocumentKind};
-
-use crate::agreement::OperationLimits;
 use crate::cluster_api::without_management;
 use crate::manifests::with_addons;
+use crate::plan::limits::OperationLimits;
+use crate::plan::render;
 use crate::pools::{PoolDriver, Servers};
 use crate::{
     Agreement, ApplyOptions, ClusterApiDriver, ClusterFile, DeletionPreview, Driver, Look,
-    Operation, Preflight, steps,
+    Operation, Preflight,
 };
 
 /// A driver of any kind.
@@ -120,7 +120,7 @@ impl AnyDriver {
         match self {
             Self::Clusters(driver) => driver.plan_in_words(plan).await,
             Self::ClusterApi(_) => Ok(plan.clone()),
-            Self::Pools(driver) => steps::describe_plan(plan, &driver.maas).await,
+            Self::Pools(driver) => render::describe_plan(plan, &driver.maas).await,
         }
     }
 

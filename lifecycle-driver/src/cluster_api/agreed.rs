@@ -7,9 +7,9 @@ use super::ClusterApiDriver;
 use super::object::Object;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
-use crate::agreement::{Agreement, Place};
-use crate::loss_limit::PoolSize;
-use crate::tolerated::tolerate;
+use crate::plan::agreement::{Agreement, Place};
+use crate::plan::limits::PoolSize;
+use crate::problem::tolerate;
 use crate::{NodeSeen, ResourceKind};
 
 impl ClusterApiDriver {

@@ -7,14 +7,14 @@ use sdk_transport::Error;
 use super::ClusterApiDriver;
 use super::rollout::ClusterApiRollout;
 use super::stages::Work;
-use crate::approval::{
+use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_warning,
     approval_needed_error, describe_replacement,
 };
-use crate::look::count;
-use crate::loss_limit::ClusterLosses;
-use crate::operation::{Operation, Reporter};
+use crate::plan::limits::ClusterLosses;
 use crate::problem::problems_to_error;
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::status::count;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef};
 
 impl ClusterApiDriver {

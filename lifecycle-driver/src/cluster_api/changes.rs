@@ -11,7 +11,7 @@ use super::kinds::REFERENCES;
 use super::object::Object;
 use super::observed::{is_on_delete, pool_of};
 use crate::Change;
-use crate::differing::diff_fields;
+use crate::plan::diff::diff_fields;
 
 /// An object as it is, and as it would be.
 #[derive(Clone, Debug)]

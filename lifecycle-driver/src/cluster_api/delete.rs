@@ -12,13 +12,13 @@ use super::object::Object;
 use super::observed::{Observed, in_one_line};
 use super::server::MANAGER;
 use super::watch::{Watch, machine};
-use crate::agreement::Permit;
-use crate::delete::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
-use crate::facts::guests::check_no_guests;
-use crate::look::Look;
-use crate::operation::{Operation, Reporter};
-use crate::taken_machines::AllocationTracker;
-use crate::tolerated::tolerate;
+use crate::deletion::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
+use crate::inventory::vm_hosts::check_no_guests;
+use crate::plan::limits::Permit;
+use crate::problem::tolerate;
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::status::Look;
+use crate::status::machines::AllocationTracker;
 use crate::{DeletedCluster, DeletionPreview, Leftover, Problem, Resource};
 
 /// What has objects follow a repository: it would make the cluster again.

@@ -6,7 +6,8 @@ use cluster_api::document;
 use futures_util::future::{BoxFuture, try_join_all};
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::Kubeconfig;
-use sdk_transport::{Error, ErrorKind, warning::warn};
+use sdk_transport::warning::warn;
+use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
 use super::ClusterApiDriver;
@@ -16,8 +17,8 @@ use super::kinds::{
 use super::object::Object;
 use super::observed::Observed;
 use crate::Problem;
-use crate::look::Look;
 use crate::problem::problems_to_error;
+use crate::status::Look;
 
 impl ClusterApiDriver {
     /// A cluster that exists: all of its objects, and the `Cluster` among them.

@@ -8,9 +8,9 @@ use sdk_transport::Error;
 use super::ClusterApiDriver;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
-use crate::facts::guests::Guests;
-use crate::look::count;
-use crate::maintenance::{IN_MAINTENANCE, list_ids_in_maintenance, reject_machines_in_maintenance};
+use crate::inventory::vm_hosts::Guests;
+use crate::inventory::{IN_MAINTENANCE, list_ids_in_maintenance, reject_machines_in_maintenance};
+use crate::status::count;
 use crate::{Change, Problem};
 
 impl ClusterApiDriver {

@@ -18,6 +18,7 @@ mod check;
 mod delete;
 mod describe;
 mod follow;
+mod interop;
 mod kinds;
 mod maintenance;
 mod object;
@@ -36,18 +37,19 @@ mod watch;
 mod words;
 mod work;
 
-use std::path::{Path, PathBuf};
-
 pub(crate) use self::check::without_management;
+
 pub use self::preflight::check;
+
+use std::path::{Path, PathBuf};
 
 use call_definitions::{Deserialize, Setters};
 use lifecycle_core::{Millis, Policy};
 use sdk_transport::{Clock, Error};
 use serde::Serialize;
 
-use crate::agreement::{OperationLimits, limit_setters};
 use crate::kubernetes::ApiServer;
+use crate::plan::limits::{OperationLimits, limit_setters};
 use crate::{Driver, WatchOptions};
 
 /// Where Cluster API's controllers run, and in which namespace a cluster's objects are.

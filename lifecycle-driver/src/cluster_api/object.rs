@@ -5,7 +5,7 @@ use lifecycle_core::Millis;
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::drain_rule::Labels;
+use crate::kubernetes::drain::Labels;
 
 /// An object of any kind.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]

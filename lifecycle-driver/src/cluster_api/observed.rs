@@ -7,7 +7,7 @@ use lifecycle_core::Millis;
 
 use super::kinds::{MACHINES_OF_CONTROL_PLANE, MACHINES_OF_WORKERS};
 use super::object::{Object, is_control_plane};
-use crate::look::{ConditionSeen, Look, NodeSeen};
+use crate::status::{ConditionSeen, Look, NodeSeen};
 
 /// The label with a machine's pool in the document.
 pub(super) const POOL: &str = "palette-maas/pool";
@@ -374,7 +374,7 @@ pub(super) mod snapshots {
 #[cfg(test)]
 mod tests {
     use super::snapshots::snapshot;
-    use crate::look::Look;
+    use crate::status::Look;
 
     #[test]
     fn the_state_is_read_off_conditions_and_not_off_phases() {

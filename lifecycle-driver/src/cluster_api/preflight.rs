@@ -8,11 +8,11 @@ use lifecycle_core::{
     World, check_capacity,
 };
 
-use crate::facts::vm_hosts::is_virtual;
-use crate::facts::{MaasInventory, in_memory};
-use crate::preflight::vm_hosts::check_vm_host_capacity;
+use crate::inventory::MaasInventory;
+use crate::inventory::vm_hosts::is_virtual;
+use crate::preflight::maas::check_vm_host_capacity;
 use crate::preflight::{access_failure_checks, maas};
-use crate::{Check, CheckName, Preflight, Problem};
+use crate::{Check, CheckName, Preflight, Problem, inventory};
 
 /// Whether MAAS has what a cluster needs that Cluster API carries out: the image, enough free machines by what the provider asks for, zones, resource
 /// pools, the domain, and an administrator's key. Changes nothing.
@@ -147,7 +147,7 @@ fn machines(document: &ClusterDocument, facts: &MaasInventory, now_ms: i64) -> C
     let mut pools = pools.chain([(&control_plane.name, control_plane.in_memory)]);
     let from_memory = pools.find(|(_, in_memory)| *in_memory);
     let too_old = from_memory
-        .and_then(|(pool, _)| in_memory::check_in_memory_support(&facts.version, pool).err());
+        .and_then(|(pool, _)| inventory::check_in_memory_support(&facts.version, pool).err());
     problems.extend(too_old.as_ref().map(Problem::from_error));
     problems.extend(maas::undeployable_warnings(facts));
     let unseen = machines.iter().filter(|machine| {

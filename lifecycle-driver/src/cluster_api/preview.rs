@@ -10,12 +10,12 @@ use sdk_transport::{Error, ErrorKind};
 use super::ClusterApiDriver;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
-use crate::approval::ReplacementTargets;
-use crate::facts::maas::{list_candidates, list_subnets};
-use crate::look::count;
-use crate::preview::worker_outage_s;
-use crate::update_plan::plan_update;
-use crate::world::{EngineInput, current_spec};
+use crate::inventory::{list_candidates, list_subnets};
+use crate::plan::approval::ReplacementTargets;
+use crate::plan::plan_update;
+use crate::plan::preview::worker_outage_s;
+use crate::status::count;
+use crate::status::engine_input::{EngineInput, current_spec};
 use crate::{Change, ClusterPreview, DocumentRef, NodeSeen, Problem, Unfinished};
 
 impl ClusterApiDriver {

@@ -8,19 +8,17 @@ use super::ClusterApiDriver;
 use super::kinds::CLUSTER;
 use super::object::Object;
 use super::observed::{Observed, pool_of};
-use super::stages::Stage;
-use super::stages::Work;
+use super::stages::{Stage, Work};
 use super::watch::Watch;
-use crate::agreement::{Permit, Place};
-use crate::approval::{ApprovalPolicy, approval_needed_error};
-use crate::backend::{Next, Reconciler, Requeue};
-use crate::changes::concurrent_change_error;
-use crate::delete::being_deleted_error;
-use crate::follow::reconcile;
-use crate::look::Look;
-use crate::loss_limit::ClusterLosses;
-use crate::operation::Reporter;
+use crate::deletion::being_deleted_error;
+use crate::plan::agreement::Place;
+use crate::plan::approval::{ApprovalPolicy, approval_needed_error};
+use crate::plan::diff::concurrent_change_error;
+use crate::plan::limits::{ClusterLosses, Permit};
 use crate::problem::problems_to_error;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::status::Look;
 use crate::{DocumentRef, Resource};
 
 /// A controller may need a moment to begin: then one poll that finds all well says nothing.

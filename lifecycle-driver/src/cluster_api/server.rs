@@ -13,10 +13,10 @@ use serde_json::{Value, json};
 use super::ClusterApiDriver;
 use super::kinds::{CLUSTER, Kind, MACHINE, NEEDED};
 use super::object::Object;
-use crate::agreement::Permit;
-use crate::operation::Reporter;
-use crate::tolerated::if_found;
-use crate::until::retry_up_to;
+use crate::plan::limits::Permit;
+use crate::problem::if_found;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::poll::retry_up_to;
 
 /// A controller that restarts, or moves to another node, is waited for so many pauses.
 const WEBHOOK_PAUSES: u32 = 30;

@@ -13,8 +13,8 @@ use super::kinds::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK
 use super::object::Object;
 use super::observed::{Observed, pool_of};
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
-use crate::drain_rule::DrainRule;
-use crate::tolerated::tolerate;
+use crate::kubernetes::drain::DrainRule;
+use crate::problem::tolerate;
 
 /// Whatever its value, the provider leaves a MaasMachine with it as it is.
 const PAUSED: &str = "cluster.x-k8s.io/paused";

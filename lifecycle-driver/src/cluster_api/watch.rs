@@ -11,14 +11,10 @@ use super::kinds::{CLUSTER, CONTROL_PLANE, MAAS_MACHINE, MACHINE, MACHINE_DEPLOY
 use super::observed::Observed;
 use super::waits::Wait;
 use crate::Resource;
-use crate::facts::maas::{
-    is_being_released, is_free, is_in_use, list_machines_by, to_engine_status,
-};
-use crate::late::cluster_timeout_error;
-use crate::look::{Look, MachineSeen};
-use crate::machine_failures::MachineFailures;
-use crate::operation::Reporter;
-use crate::taken_machines::AllocationTracker;
+use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
+use crate::reconcile::operation::Reporter;
+use crate::status::machines::{AllocationTracker, MachineFailures};
+use crate::status::{Look, MachineSeen, cluster_timeout_error};
 
 /// A reason for waiting is told again when it has become so much older, and at least this old.
 const TOLD_AGAIN_MS: Millis = 10 * 60_000;

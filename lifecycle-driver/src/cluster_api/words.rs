@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::object::Object;
 use crate::Change;
-use crate::differing::{diff_fields, unescape_pointer};
+use crate::plan::diff::{diff_fields, unescape_pointer};
 
 /// Addons may hold secrets.
 const UNSHOWN: &str = "/addons";

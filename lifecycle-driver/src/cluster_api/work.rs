@@ -10,7 +10,6 @@ use lifecycle_core::{Code, Version};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
-use super::ClusterApiDriver;
 use super::changes::{Pair, catching_up, changes, replaced_owners};
 use super::kinds::{
     CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
@@ -21,13 +20,13 @@ use super::observed::{Observed, pool_of};
 use super::remove_first::first_to_go;
 use super::server::{CLUSTER_NAME, MANAGER};
 use super::stages::{Work, stages};
-use super::upgrade;
 use super::words::in_words;
-use crate::facts::maas::list_images;
-use crate::look::count;
+use super::{ClusterApiDriver, upgrade};
+use crate::inventory::list_images;
 use crate::manifests::{check, with_addons};
-use crate::operation::Reporter;
 use crate::problem::problems_to_error;
+use crate::reconcile::operation::Reporter;
+use crate::status::count;
 use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
 
 /// The objects of a document, marked with their cluster. What means the same as in one of the `earlier` ones stays as it is there.
@@ -82,7 +81,7 @@ impl ClusterApiDriver {
         let (seen, images) = (seen?, images?);
         let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
         if seen.state() == "Deleting" {
-            return Err(crate::delete::being_deleted_error(name));
+            return Err(crate::deletion::being_deleted_error(name));
         }
         let earlier = self.in_use(&seen).await?;
         let (objects, _) = objects_of(&document, &self.namespace, &earlier).map_err(refused)?;

@@ -5,10 +5,10 @@ use std::path::Path;
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use sdk_transport::Error;
+use sdk_transport::{Error, file};
 
-use super::{read_checked_cluster, read_file};
-use crate::{DocumentRef, Problem};
+use super::read_checked_cluster;
+use crate::Problem;
 
 /// A cluster document that was read from a file. Errors refer to the lines of the file, even after you edit the fields.
 ///
@@ -76,4 +76,149 @@ impl<'a> From<&'a ClusterFile> for DocumentRef<'a> {
     fn from(file: &'a ClusterFile) -> Self {
         (&file.document, &file.positions).into()
     }
+}
+
+/// A document, and where its fields stand if it was text: pass `&document`, or `(&document, &positions)` so that findings have a line.
+#[derive(Clone, Copy, Debug)]
+pub struct DocumentRef<'a> {
+    pub(crate) document: &'a ClusterDocument,
+    pub(crate) positions: Option<&'a Positions>,
+}
+
+impl<'a> From<&'a ClusterDocument> for DocumentRef<'a> {
+    fn from(document: &'a ClusterDocument) -> Self {
+        Self {
+            document,
+            positions: None,
+        }
+    }
+}
+
+impl<'a> From<(&'a ClusterDocument, &'a Positions)> for DocumentRef<'a> {
+    fn from((document, positions): (&'a ClusterDocument, &'a Positions)) -> Self {
+        Self {
+            document,
+            positions: Some(positions),
+        }
+    }
+}
+
+impl<'a> DocumentRef<'a> {
+    pub(crate) fn document(&self) -> &'a ClusterDocument {
+        self.document
+    }
+
+    pub(crate) fn name(&self) -> &'a str {
+        &self.document.name
+    }
+
+    /// The problem with its line, if the document was text.
+    pub(crate) fn locate(&self, problem: Problem) -> Problem {
+        match self.positions {
+            Some(positions) => problem.located(positions),
+            None => problem,
+        }
+    }
+
+    /// The same for an operation, which outlives it.
+    pub(crate) fn into_owned(self) -> (ClusterDocument, Positions) {
+        let positions = self.positions.cloned().unwrap_or_default();
+        (self.document.clone(), positions)
+    }
+}
+
+/// The text of a file, and its name for people.
+pub(crate) fn read_file(path: &Path) -> Result<(String, String), Error> {
+    let file = path.display().to_string();
+    let bytes = file::read(path)
+        .map_err(|error| Error::invalid_input(format!("cannot read {file}: {error}")))?;
+    Ok((decode(&bytes, &file)?, file))
+}
+
+/// Returns whether a value is clearly a path, so that an error can repeat it although no such file exists.
+///
+/// Any other value may be a secret that was given in place of a file name.
+pub(crate) fn looks_like_path(value: &str) -> bool {
+    let is_plain = |character: char| character.is_alphanumeric() || "._-~/\\".contains(character);
+    let extension = Path::new(value).extension();
+    let has_extension = extension.is_some_and(|extension| (1..=5).contains(&extension.len()));
+    let has_prefix = ["/", "./", "../", "~/"]
+        .iter()
+        .any(|prefix| value.starts_with(prefix));
+    value.chars().all(is_plain) && (has_extension || has_prefix)
+}
+
+/// Reads the files that one document refers to, such as user data and addons.
+pub(crate) struct ReferencedFiles<'a> {
+    folder: &'a Path,
+    bytes_read: usize,
+}
+
+impl<'a> ReferencedFiles<'a> {
+    /// Maximum total size. A document can refer to the same large file thousands of times.
+    const MAX_BYTES: usize = 256 << 20;
+
+    pub(crate) fn in_folder(folder: &'a Path) -> Self {
+        Self {
+            folder,
+            bytes_read: 0,
+        }
+    }
+
+    /// Reads the file `name`, which is the value of `field`.
+    pub(crate) fn read(&mut self, name: &str, field: &str) -> Result<String, Error> {
+        let advice = "name a file beside the document, or write the text with `|`";
+        let path = self.folder.join(name.trim());
+        if !looks_like_path(name.trim()) && !path.exists() {
+            let message =
+                format!("{field}: a single line is read as a file name, and there is no such file");
+            return Err(Error::invalid_input(message).with_hint(advice));
+        }
+        let (text, _) = read_file(&path).map_err(|error| {
+            Error::invalid_input(format!("{field}: {}", error.message()))
+                .with_hint(error.hint().unwrap_or(advice))
+        })?;
+        self.bytes_read += text.len();
+        if self.bytes_read > Self::MAX_BYTES {
+            let limit = file::size_text(Self::MAX_BYTES);
+            return Err(Error::invalid_input(format!(
+                "{field}: the files that the document refers to exceed the limit of {limit} in total"
+            )));
+        }
+        Ok(text)
+    }
+}
+
+/// The text of a file: UTF-8, or UTF-16 with its byte-order mark, as some editors on Windows save it. The mark is no part of the text.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other encoding, with the line, and for more than 32 MiB.
+pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
+    if bytes.len() > file::MAX_FILE_BYTES {
+        let error = file::too_large(file::MAX_FILE_BYTES);
+        return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
+    }
+    let wide = |from: fn([u8; 2]) -> u16| {
+        let units = bytes[2..]
+            .chunks(2)
+            .map(|unit| from([unit[0], unit.get(1).copied().unwrap_or_default()]));
+        char::decode_utf16(units)
+            .collect::<Result<String, _>>()
+            .ok()
+    };
+    let text = match bytes {
+        [0xff, 0xfe, ..] => wide(u16::from_le_bytes),
+        [0xfe, 0xff, ..] => wide(u16::from_be_bytes),
+        // UTF-16 without its mark would pass for UTF-8 with a zero behind each letter.
+        _ if bytes.contains(&0) => None,
+        _ => std::str::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
+            .ok()
+            .map(str::to_owned),
+    };
+    text.ok_or_else(|| {
+        let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);
+        let line = bytes[..valid].iter().filter(|byte| **byte == b'\n').count() + 1;
+        Error::invalid_input(format!("{file}: is no UTF-8 text, from line {line} on"))
+            .with_hint("save the file as UTF-8")
+    })
 }

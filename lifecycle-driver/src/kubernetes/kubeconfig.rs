@@ -4,10 +4,8 @@ use sdk_transport::url::is_loopback;
 use sdk_transport::{ClientIdentity, Error, Proxy, TlsOptions};
 use url::Url;
 
-use super::credentials::{Credentials, User};
-use super::impersonation::impersonation_headers;
-use super::kubeconfig_files::{Entry, Environment, KubeconfigFiles};
-use super::program::ExecPlugin;
+use super::auth::{Credentials, ExecPlugin, User, impersonation_headers};
+use super::loader::{Entry, Environment, KubeconfigFiles};
 use super::proxy::select_proxy;
 
 pub(super) struct Kubeconfig {
@@ -133,7 +131,7 @@ mod tests {
     use http::Request;
     use sdk_transport::{ErrorKind, Redactor, Service};
 
-    use super::super::credentials::Authenticator;
+    use super::super::auth::Authenticator;
     use super::*;
 
     /// A folder with these files, and what `KUBECONFIG` says there.

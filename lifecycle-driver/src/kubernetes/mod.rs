@@ -1,31 +1,32 @@
 //! A small client for Kubernetes API servers: the connection that a kubeconfig describes, and calls for objects of any kind.
 
-mod answer;
-mod credentials;
-mod impersonation;
+mod auth;
+pub(crate) mod core_v1;
+pub(crate) mod drain;
 mod kubeconfig;
-mod kubeconfig_files;
-mod program;
+mod loader;
 mod proxy;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use async_trait::async_trait;
 use bytes::Bytes;
-use http::{Method, Request, Response, header};
+use http::{HeaderValue, Method, Request, Response, header};
+use sdk_transport::list_size::ListSize;
 use sdk_transport::{
-    Call, ClientOptions, Error, ErrorKind, HttpClient, Redactor, RetryPolicy, environment, lenient,
-    list_size::ListSize,
+    Call, ClientOptions, Error, ErrorKind, Failure, HttpClient, Redactor, RetryPolicy,
+    Retryability, Service, environment, lenient,
 };
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-pub(crate) use answer::DISRUPTION_BUDGET;
-use credentials::Authenticator;
-use kubeconfig::Kubeconfig;
-use kubeconfig_files::KubeconfigFiles;
+use self::auth::Authenticator;
+use self::kubeconfig::Kubeconfig;
+use self::loader::KubeconfigFiles;
 
 /// So many objects an answer has at most.
 const PAGE_SIZE: u32 = 500;
@@ -241,5 +242,107 @@ impl ApiServer {
     /// Sends a call and reads its answer.
     pub(crate) async fn json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
         self.client.json(call).await
+    }
+}
+
+/// The reason of a refused eviction.
+pub(crate) const DISRUPTION_BUDGET: &str = "DisruptionBudget";
+
+/// How the API server says what went wrong.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Status {
+    message: String,
+    reason: String,
+    details: StatusDetails,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct StatusDetails {
+    causes: Vec<Cause>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Cause {
+    reason: String,
+    message: String,
+    /// The field that is meant, if it is one.
+    field: String,
+}
+
+#[async_trait]
+impl Service for Authenticator {
+    async fn authorize(&self, request: &mut Request<Bytes>) -> Result<(), Error> {
+        let headers = request.headers_mut();
+        headers.extend(self.user.impersonation.clone());
+        let Some(issued) = self.current_credentials().await? else {
+            return Ok(());
+        };
+        if issued.certificate.is_some() {
+            // A connection that stays open would go on with this certificate when there is a new one.
+            headers.insert(header::CONNECTION, HeaderValue::from_static("close"));
+        }
+        if !issued.token.expose().is_empty() {
+            let token = format!("Bearer {}", issued.token.expose());
+            let mut token = HeaderValue::try_from(token).map_err(|_| {
+                Error::invalid_input(format!("the token of {} is no token", self.user.file))
+            })?;
+            token.set_sensitive(true);
+            headers.insert(header::AUTHORIZATION, token);
+        }
+        Ok(())
+    }
+
+    fn failure(&self, _: &Call, response: &Response<Bytes>) -> Failure {
+        let number = response.status().as_u16();
+        let status: Status = serde_json::from_slice(response.body()).unwrap_or_default();
+        let causes = status.details.causes;
+        if let Some(cause) = causes.iter().find(|it| it.reason == DISRUPTION_BUDGET) {
+            let mut failure = Failure::new(ErrorKind::StateConflict, &cause.message);
+            failure.server_code = Some(cause.reason.clone());
+            return failure;
+        }
+        let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for cause in causes.into_iter().filter(|it| !it.field.is_empty()) {
+            fields.entry(cause.field).or_default().push(cause.message);
+        }
+        let (kind, retry) = match number {
+            401 if self.invalidate() => (ErrorKind::Unauthorized, Retryability::Mended),
+            401 => (ErrorKind::Unauthorized, Retryability::Never),
+            403 => (ErrorKind::Forbidden, Retryability::Never),
+            404 => (ErrorKind::NotFound, Retryability::Never),
+            409 => (ErrorKind::StateConflict, Retryability::Never),
+            // A list that has changed too much since its first page.
+            410 => (ErrorKind::Unavailable, Retryability::Never),
+            429 => (ErrorKind::RateLimited, Retryability::NotCarriedOut),
+            502..=504 => (ErrorKind::Unavailable, Retryability::Unknown),
+            500.. => (ErrorKind::ServerError, Retryability::Never),
+            _ => (ErrorKind::BadRequest, Retryability::Never),
+        };
+        let message = if status.message.is_empty() {
+            format!("the API server answered {number}")
+        } else {
+            status.message
+        };
+        let mut failure = Failure::new(kind, message);
+        failure.retry = retry;
+        failure.fields = fields;
+        failure.server_code = Some(status.reason).filter(|reason| !reason.is_empty());
+        if kind == ErrorKind::Unauthorized {
+            let file = &self.user.file;
+            failure.hint = Some(match retry {
+                Retryability::Mended => format!("log in again with the program that {file} names"),
+                _ => format!(
+                    "the credentials in {file} have expired or were withdrawn: write a new one"
+                ),
+            });
+        }
+        failure
+    }
+
+    fn url_hint(&self) -> &'static str {
+        "check `server` in the kubeconfig"
     }
 }

@@ -7,7 +7,7 @@ use sdk_transport::url::is_loopback;
 use sdk_transport::{Error, Proxy};
 use url::Url;
 
-use super::kubeconfig_files::{Entry, Environment};
+use super::loader::{Entry, Environment};
 
 /// The proxy to the server of this cluster.
 pub(super) fn select_proxy(

@@ -6,9 +6,9 @@ use lifecycle_core::spec::ClusterDocument;
 
 use super::Driver;
 use super::planned_update::PlannedUpdate;
-use crate::agreement::{Agreement, Place, Purpose, normalize_url};
-use crate::look::Look;
-use crate::loss_limit::PoolSize;
+use crate::plan::agreement::{Agreement, Place, Purpose, normalize_url};
+use crate::plan::limits::PoolSize;
+use crate::status::Look;
 use crate::{Lost, Resource, ResourceKind};
 
 impl PlannedUpdate {

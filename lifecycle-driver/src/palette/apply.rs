@@ -5,12 +5,12 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::{Error, ErrorKind};
 
-use super::clusters::{self, ClusterFound};
+use super::clusters::ClusterFound;
 use super::rollout::UpdateRollout;
-use super::{Driver, UpdateOptions};
-use crate::look::Look;
-use crate::operation::{Operation, Reporter};
-use crate::until::retry;
+use super::{Driver, UpdateOptions, clusters};
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::reconcile::poll::retry;
+use crate::status::Look;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef};
 
 impl Driver {
@@ -102,7 +102,7 @@ impl Driver {
     ) -> Result<AppliedCluster, Error> {
         let name = written.name();
         if found.state == "Deleting" {
-            return Err(crate::delete::being_deleted_error(name));
+            return Err(crate::deletion::being_deleted_error(name));
         }
         report.step(format!("looking at {name}"));
         let mut changed = self.make_as(written, &found.uid, options, report).await;

@@ -5,11 +5,10 @@ use lifecycle_core::{Code, Plan, Request, admit};
 use sdk_transport::Error;
 
 use super::planned_update::PlannedUpdate;
-use super::turns;
 use super::updated::UpdatePreview;
-use super::{Driver, gateway};
+use super::{Driver, gateway, turns};
+use crate::plan::plan_update;
 use crate::problem::{plan_blockers, problems_to_error, refusal_to_error};
-use crate::update_plan::plan_update;
 use crate::{DocumentRef, Problem};
 
 /// How often a cluster is looked at before it is judged, if the answers come too late.

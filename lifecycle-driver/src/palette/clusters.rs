@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::part::pack::kubernetes_version;
 use crate::Driver;
-use crate::look::{ConditionSeen, Look};
+use crate::status::{ConditionSeen, Look};
 
 /// The annotation of a cluster with the replacement of nodes that is approved.
 pub(crate) const APPROVED: &str = "palette-maas/approved";

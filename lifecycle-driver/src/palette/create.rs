@@ -7,18 +7,17 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions};
-use sdk_transport::write_escaped;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::checked_update::unblocked;
+use super::facts::{PaletteFacts, accounts};
+use super::rollout::UpdateRollout;
 use super::{Driver, clusters, request};
-use crate::agreement::Permit;
-use crate::look::Look;
-use crate::operation::{Operation, Reporter};
-use crate::palette::facts::{PaletteFacts, accounts};
-use crate::palette::rollout::UpdateRollout;
+use crate::plan::limits::Permit;
 use crate::problem::refusal_to_error;
-use crate::until::retry;
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::reconcile::poll::retry;
+use crate::status::Look;
 use crate::{Created, EventKind, Preflight, Resource, ResourceKind};
 
 /// The label of an account that the driver created, with the cluster for which it did: by it the account is found, and removed, when the

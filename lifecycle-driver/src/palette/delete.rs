@@ -6,24 +6,23 @@ use futures_util::future::BoxFuture;
 use lifecycle_core::{Code, Request, Role, admit};
 use sdk_transport::{Error, ErrorKind};
 
-use super::Driver;
-use super::clusters::{self, ClusterFound, Present};
+use super::clusters::{ClusterFound, Present};
 use super::create::CREATED_FOR;
 use super::facts::accounts;
 use super::watch::Watch;
-use crate::agreement::Permit;
-use crate::delete::{
+use super::{Driver, clusters};
+use crate::deletion::{
     DeletionBackend, DeletionReconciler, ERASE_ON_RELEASE_SETTING, leftover_dns_names,
     leftover_machines,
 };
-use crate::facts::guests::check_no_guests;
-use crate::facts::maas::{is_being_released, is_free};
-use crate::look::{Look, count};
-use crate::operation::{Operation, Reporter};
-use crate::problem::refusal_to_error;
-use crate::taken_machines::AllocationTracker;
-use crate::tolerated::{if_found, tolerate};
-use crate::world::EngineInput;
+use crate::inventory::vm_hosts::check_no_guests;
+use crate::inventory::{is_being_released, is_free};
+use crate::plan::limits::Permit;
+use crate::problem::{if_found, refusal_to_error, tolerate};
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::status::engine_input::EngineInput;
+use crate::status::machines::AllocationTracker;
+use crate::status::{Look, count};
 use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
 /// Which of the three ways.
@@ -121,7 +120,7 @@ impl Driver {
         let Some(machine) = if_found(self.maas.machine(system_id).get().await)? else {
             return Ok(true);
         };
-        let status = crate::facts::maas::to_engine_status(machine.status);
+        let status = crate::inventory::to_engine_status(machine.status);
         let lost = resource.holder.as_ref().is_some_and(|holder| {
             holder.conflicts_with(machine.owner.as_deref(), &machine.workload_annotations)
         });

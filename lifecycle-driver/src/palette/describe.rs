@@ -2,23 +2,23 @@
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::ClusterProfile as ProfileDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{ClusterDocument, PackOverride, pack_values};
+use lifecycle_core::spec::{
+    ClusterDocument, ClusterProfile as ProfileDocument, PackOverride, pack_values,
+};
 use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePool};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::facts::gateways;
+use super::clusters::Present;
+use super::facts::{ProfileFound, gateways, profile};
+use super::part::details::Details;
+use super::part::sources::Sources;
+use super::part::{features, network, pools};
+use super::preflight::packs;
+use super::watch::Watch;
 use crate::document::cluster_of;
-use crate::look::Look;
-use crate::palette::clusters::Present;
-use crate::palette::facts::{ProfileFound, profile};
-use crate::palette::part::details::Details;
-use crate::palette::part::sources::Sources;
-use crate::palette::part::{features, network, pools};
-use crate::palette::preflight::packs;
-use crate::palette::watch::Watch;
+use crate::status::Look;
 use crate::{Driver, Problem};
 
 impl Driver {

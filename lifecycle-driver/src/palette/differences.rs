@@ -16,7 +16,7 @@ use super::part::pack::kubernetes_version;
 use super::part::sources::Sources;
 use super::part::{features, is_of_gateways, pools, profile};
 use super::preflight::packs;
-use crate::differing::diff_fields;
+use crate::plan::diff::diff_fields;
 use crate::{Change, Edit, Problem};
 
 impl Changes {

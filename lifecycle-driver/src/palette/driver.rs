@@ -6,7 +6,7 @@ use sdk_transport::{Clock, Error, Secret};
 
 use super::project::Project;
 use crate::WatchOptions;
-use crate::agreement::{OperationLimits, limit_setters};
+use crate::plan::limits::{OperationLimits, limit_setters};
 
 /// Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
 ///

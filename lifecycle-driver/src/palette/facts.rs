@@ -2,8 +2,7 @@
 
 use std::cmp::Reverse;
 
-use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::ClusterProfile as ProfileDocument;
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument};
 use maas_client::Method;
 use palette_client::{
     CloudAccount, CloudAccountFilter, ClusterProfile, ClusterProfileFilter, ClusterProfileSummary,
@@ -11,8 +10,9 @@ use palette_client::{
 };
 use sdk_transport::Error;
 
-use crate::palette::clusters::{self, ClusterFound};
-use crate::tolerated::if_found;
+use super::clusters;
+use super::clusters::ClusterFound;
+use crate::problem::if_found;
 
 /// What Palette holds of the things that a document names, as far as it could be read.
 #[derive(Debug)]

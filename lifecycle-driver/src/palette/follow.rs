@@ -6,9 +6,9 @@ use sdk_transport::{Clock, Error};
 
 use super::Driver;
 use super::watch::Watch;
-use crate::backend::{Next, Reconciler, Requeue};
-use crate::follow::{reconcile, without_timeout};
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::{Look, Operation, WatchOptions};
 
 /// At rest a cluster is looked at once in so many pauses.

@@ -12,18 +12,17 @@ use super::clusters::Present;
 use super::facts::{BackupLocation, ProfileFound, gateways, locations, profile};
 use super::going::Going;
 use super::pack_values::with_ranges;
+use super::part::details::Details;
 use super::part::pools;
+use super::part::sources::Sources;
 use super::planned_update::PlannedUpdate;
 use super::preflight::missing_profile;
 use super::watch::Watch;
-use crate::facts::MaasInventory;
-use crate::facts::guests::Guests;
-use crate::look::Look;
-use crate::maintenance::list_ids_in_maintenance;
-use crate::palette::part::details::Details;
-use crate::palette::part::sources::Sources;
+use crate::inventory::vm_hosts::Guests;
+use crate::inventory::{MaasInventory, list_ids_in_maintenance};
 use crate::preflight::maas::ignored_constraint_warnings;
-use crate::world::{EngineInput, current_spec};
+use crate::status::Look;
+use crate::status::engine_input::{EngineInput, current_spec};
 use crate::{Driver, Problem};
 
 /// What the two servers have of a cluster that exists, and of what its document names.

@@ -8,7 +8,7 @@ use palette_client::{
 };
 use sdk_transport::Error;
 
-use crate::agreement::Permit;
+use crate::plan::limits::Permit;
 
 /// Each request with what it is sent to and what it takes.
 macro_rules! requests {

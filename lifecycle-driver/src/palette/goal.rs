@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{ClusterSpec, MachineStatus, Millis, Timings};
 
-use crate::look::{Look, count};
-use crate::palette::planned_update::PlannedUpdate;
+use super::planned_update::PlannedUpdate;
+use crate::status::{Look, count};
 
 /// So long nothing moves on a cluster before it counts as settled, where it is not sure that Palette has anything to do.
 const SETTLED_MS: Millis = 10 * 60_000;

@@ -8,9 +8,9 @@ use super::changes::Changes;
 use super::clusters::Present;
 use super::part::pools;
 use crate::Problem;
-use crate::facts::guests::Guests;
-use crate::look::{Look, MachineSeen};
-use crate::maintenance::reject_machines_in_maintenance;
+use crate::inventory::reject_machines_in_maintenance;
+use crate::inventory::vm_hosts::Guests;
+use crate::status::{Look, MachineSeen};
 
 /// Each machine, and whether it may leave without another one in its place.
 pub(super) struct Going<'l>(Vec<(&'l MachineSeen, bool)>);

@@ -3,7 +3,7 @@
 use lifecycle_core::MachineStatus;
 
 use crate::Holder;
-use crate::facts::maas::{is_being_released, is_free, is_in_use};
+use crate::inventory::{is_being_released, is_free, is_in_use};
 
 /// Of a machine that a cluster holds or held: whose it was, and whether it was on its way back.
 #[derive(Default)]

@@ -11,7 +11,7 @@ use super::Driver;
 use super::clusters::ClusterFound;
 use super::facts::gateways;
 use super::project::Project;
-use crate::tolerated::tolerate;
+use crate::problem::tolerate;
 
 /// The answer; an empty one if this key may not ask.
 fn if_allowed<T>(answer: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {

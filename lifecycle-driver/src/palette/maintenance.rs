@@ -6,9 +6,9 @@ use sdk_transport::Error;
 
 use super::Driver;
 use crate::Problem;
-use crate::look::Look;
-use crate::maintenance::{list_ids_in_maintenance, reject_machines_in_maintenance};
+use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
+use crate::status::Look;
 
 impl Driver {
     /// Whether nobody works on a machine of a cluster, before all of them are given back.

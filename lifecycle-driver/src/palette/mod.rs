@@ -32,6 +32,7 @@ pub mod gateway;
 mod goal;
 mod going;
 mod held;
+mod interop;
 mod location;
 mod maintenance;
 mod pack_values;

@@ -6,12 +6,12 @@ use lifecycle_core::spec::ClusterProfile as ProfileDocument;
 use lifecycle_core::{ClusterSpec, Severity, World};
 use palette_client::ClusterProfile;
 
+use super::changes::Changes;
+use super::clusters::Present;
+use super::facts::BackupLocation;
+use super::part::details::Details;
 use crate::Problem;
-use crate::look::{Look, count};
-use crate::palette::changes::Changes;
-use crate::palette::clusters::Present;
-use crate::palette::facts::BackupLocation;
-use crate::palette::part::details::Details;
+use crate::status::{Look, count};
 
 /// A cluster that exists, beside what a document wants of it.
 pub(crate) struct PlannedUpdate {

@@ -8,11 +8,11 @@ use super::Driver;
 use super::create::Creation;
 use super::repave::Approval;
 use super::rollout::UpdateRollout;
-use crate::delete::being_deleted_error;
-use crate::preview::worker_outage_s;
+use crate::deletion::being_deleted_error;
+use crate::plan::preview::worker_outage_s;
+use crate::plan::{located_blockers, render};
 use crate::problem::{plan_blockers, problems_from_error};
-use crate::update_plan::located_blockers;
-use crate::{ClusterPreview, DocumentRef, Problem, Unfinished, steps};
+use crate::{ClusterPreview, DocumentRef, Problem, Unfinished};
 
 impl Creation {
     /// The same for those who ask.
@@ -44,7 +44,7 @@ impl Driver {
     /// # Errors
     /// Those of the client of MAAS, which knows the host names.
     pub fn plan_in_words<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
-        Box::pin(steps::describe_plan(plan, &self.maas))
+        Box::pin(render::describe_plan(plan, &self.maas))
     }
 
     /// Returns the plan for [`Driver::apply`], without changing anything.

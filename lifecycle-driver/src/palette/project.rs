@@ -2,7 +2,7 @@
 
 use sdk_transport::{Error, ErrorKind};
 
-use crate::preview::describe_project;
+use crate::plan::preview::describe_project;
 
 /// Where a driver works in Palette.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -3,17 +3,17 @@
 use palette_client::{RepaveCheck, RepaveState};
 use sdk_transport::{Error, ErrorKind};
 
+use super::changes::Earlier;
 use super::clusters::APPROVED;
+use super::part::call::Call;
+use super::planned_update::PlannedUpdate;
 use super::{Driver, UpdateOptions};
-use crate::agreement::Permit;
-use crate::approval::{
+use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
     annotation_warning, approval_needed_error, describe_replacement,
 };
-use crate::operation::Reporter;
-use crate::palette::changes::Earlier;
-use crate::palette::part::call::Call;
-use crate::palette::planned_update::PlannedUpdate;
+use crate::plan::limits::Permit;
+use crate::reconcile::operation::Reporter;
 use crate::{APPROVAL_NEEDED, EventKind};
 
 /// How an operation goes on, and which nodes it replaces.

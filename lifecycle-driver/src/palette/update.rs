@@ -9,16 +9,16 @@ use sdk_transport::Error;
 
 use super::Driver;
 use super::checked_update::unblocked;
+use super::pack_values::with_ranges;
+use super::part::exchange::exchange;
+use super::rollout::UpdateRollout;
 use super::update_options::UpdateOptions;
 use super::updated::{UpdatePreview, UpdatedCluster};
-use crate::approval::ApprovalPolicy;
-use crate::compare::Comparison;
-use crate::look::Look;
-use crate::operation::{Operation, Reporter};
-use crate::palette::pack_values::with_ranges;
-use crate::palette::part::exchange::exchange;
-use crate::palette::rollout::UpdateRollout;
+use crate::plan::approval::ApprovalPolicy;
+use crate::plan::comparison::Comparison;
 use crate::problem::problems_to_error;
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::status::Look;
 use crate::{DocumentRef, EventKind};
 
 impl Driver {

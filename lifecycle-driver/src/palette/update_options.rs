@@ -4,7 +4,7 @@ use call_definitions::Setters;
 use serde::{Deserialize, Serialize};
 
 use crate::ApplyOptions;
-use crate::approval::ApprovalPolicy;
+use crate::plan::approval::ApprovalPolicy;
 
 /// How an update is carried out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]

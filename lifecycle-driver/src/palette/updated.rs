@@ -4,10 +4,11 @@ use std::fmt;
 
 use call_definitions::plain;
 use lifecycle_core::{MachineStatus, Plan, duration_text};
-use sdk_transport::{text::OneLine, write_escaped, write_line};
+use sdk_transport::text::OneLine;
+use sdk_transport::{write_escaped, write_line};
 
-use crate::compare::Comparison;
-use crate::look::Look;
+use crate::plan::comparison::Comparison;
+use crate::status::Look;
 use crate::{Change, Problem};
 
 /// What a preview says where nodes are replaced.

@@ -11,12 +11,10 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::clusters::{Present, is_gone, look_at};
 use super::held::Held;
-use crate::facts::maas::{is_free, list_machines_by, to_engine_status};
-use crate::late::cluster_timeout_error;
-use crate::look::{Look, MachineSeen, NodeSeen, count};
-use crate::machine_failures::MachineFailures;
-use crate::operation::Reporter;
-use crate::taken_machines::AllocationTracker;
+use crate::inventory::{is_free, list_machines_by, to_engine_status};
+use crate::reconcile::operation::Reporter;
+use crate::status::machines::{AllocationTracker, MachineFailures};
+use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
 use crate::{Driver, EventKind, Holder, Resource};
 
 /// A cluster under watch: remembers what was seen, so that each look tells only what is new.

@@ -6,8 +6,8 @@ use sdk_transport::Error;
 
 use super::Driver;
 use super::facts::PaletteFacts;
-use crate::facts::MaasInventory;
-use crate::world::EngineInput;
+use crate::inventory::MaasInventory;
+use crate::status::engine_input::EngineInput;
 
 impl Driver {
     /// What MAAS and Palette show of the things that a document names, as the world that the engine judges: the machines of its resource

@@ -7,20 +7,20 @@ use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
 use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::addresses;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::marks::{
-    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT, OURS,
-    REVISION, STARTED, TESTED, WORKER,
+    AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT, OURS, REVISION,
+    STARTED, TESTED, WORKER,
 };
 use super::poll::Poll;
 use super::refusals::is_refused_machine;
 use super::seen::Seen;
 use super::template::Template;
 use super::whose::{Origin, is_same_node, node_name};
-use crate::facts::maas::list_images;
-use crate::tolerated::if_found;
+use super::{addresses, marks};
+use crate::inventory::list_images;
+use crate::problem::if_found;
 use crate::{IN_MAINTENANCE, Problem};
 
 /// Somebody else was faster, or MAAS cannot do it now: the next poll shows what is to do then.

@@ -12,8 +12,8 @@ use super::codes::ADDRESS_RESERVED;
 use super::driver::PoolDriver;
 use super::marks::{ADDRESSES, RESERVED_ADDRESSES};
 use crate::Problem;
-use crate::follow::is_transient;
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::is_transient;
 
 fn annotated<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
     let value = machine.workload_annotations.get(key);

@@ -19,8 +19,8 @@ use super::unready::Unready;
 use super::unreturned::Unreturned;
 use super::whose::Origin;
 use crate::Problem;
-use crate::look::{Look, count};
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
+use crate::status::{Look, count};
 
 /// So long a program may take to write on a machine that it has allocated it.
 const JUST_TAKEN_MS: Millis = 120_000;

@@ -5,8 +5,7 @@ use std::fmt;
 use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::duration_text;
-use sdk_transport::write_escaped;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
@@ -17,8 +16,8 @@ use super::locks::check_unlocked;
 use super::others::NOTHING;
 use super::rollout::{PoolsRollout, STUCK};
 use super::seen::Seen;
-use crate::delete::DeletionPreview;
-use crate::operation::Reporter;
+use crate::deletion::DeletionPreview;
+use crate::reconcile::operation::Reporter;
 use crate::{Agreement, Operation, Problem, Purpose};
 
 /// How the errors end that stop a deletion before it starts.

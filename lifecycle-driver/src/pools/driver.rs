@@ -6,7 +6,7 @@ use sdk_transport::{Clock, Error};
 
 use super::hooks::{Hook, Hooks, hook_setters};
 use super::ownership::Identity;
-use crate::agreement::OperationLimits;
+use crate::plan::limits::OperationLimits;
 use crate::{NodeSeen, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.

@@ -10,8 +10,8 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::PoolsGoal;
 use crate::Problem;
+use crate::plan::render::has_action;
 use crate::problem::problems_to_error;
-use crate::turnover::has_action;
 
 /// The problems in each pool's user data, which is in `texts`. Unusable data is an error if a machine may be deployed with it.
 pub(super) fn left_out(

@@ -9,9 +9,9 @@ use sdk_transport::{Clock, Error};
 use super::driver::PoolDriver;
 use super::news::{FULL_POLL, changed_since};
 use super::seen::Seen;
-use crate::backend::{Next, Reconciler, Requeue};
-use crate::follow::{reconcile, without_timeout};
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::{Look, Operation, WatchOptions};
 
 impl PoolDriver {

@@ -15,11 +15,12 @@ use super::driver::PoolDriver;
 use super::marks::{AGREED, CREATED, JOINED, LEAVING, NODE_ANNOTATION, moment};
 use super::ownership::Identity;
 use super::seen::{RETURNING, Seen};
-use crate::agreement::{Agreement, Lost, Place, plan_changed_error};
-use crate::{ResourceKind, agreement};
+use crate::ResourceKind;
+use crate::plan::agreement::{Agreement, Lost, Place, plan_changed_error};
+use crate::plan::limits::limit_setters;
 
 impl PoolDriver {
-    agreement::limit_setters!();
+    limit_setters!();
 
     pub(super) fn gate(&self) -> Gate<'_> {
         Gate {

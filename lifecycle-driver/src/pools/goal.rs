@@ -8,12 +8,13 @@ use lifecycle_core::{ClusterSpec, Owner, Rev};
 use sdk_transport::Error;
 
 use super::file::{PoolsFile, SaidSizes};
-use super::marks::{self, REMOVED};
+use super::marks;
+use super::marks::REMOVED;
 use super::seen::{RETURNING, Seen};
 use super::template::Template;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
-use crate::look::count;
+use crate::status::count;
 
 /// What is to become of some pools.
 #[derive(Clone)]

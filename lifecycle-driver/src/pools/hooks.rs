@@ -10,7 +10,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 use lifecycle_core::{Millis, duration_text};
 use sdk_transport::Error;
 
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
 use crate::{NodeSeen, Problem};
 
 /// The first pause after a hook has failed; each further one is twice as long, up to the longest.

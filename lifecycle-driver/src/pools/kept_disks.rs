@@ -16,7 +16,7 @@ use super::disk_notes::{DiskNote, KeptDisk, note_in, notes_in, with_note, withou
 use super::driver::PoolDriver;
 use super::marks::{NOTHING_KEPT, POOL_COMMENT};
 use super::template::Template;
-use crate::tolerated::{if_found, tolerate};
+use crate::problem::{if_found, tolerate};
 
 /// So often a note is written again that another program has overwritten.
 const MOST_WRITES: u32 = 10;

@@ -13,8 +13,9 @@ use super::gate::serves;
 use super::goal::PoolsGoal;
 use super::marks::{CREATED, JOINED, LEAVING, REMOVED, moment};
 use super::seen::{RETURNING, Seen};
-use crate::agreement::{Agreement, OperationLimits};
-use crate::look::count;
+use crate::plan::agreement::Agreement;
+use crate::plan::limits::OperationLimits;
+use crate::status::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

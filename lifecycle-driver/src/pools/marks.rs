@@ -1,13 +1,13 @@
 //! What is written on a machine in MAAS: whose it is, and what has become of it.
 
+pub(super) use crate::status::resources::NODE_ANNOTATION;
+
 use std::collections::BTreeMap;
 
 use lifecycle_core::{Millis, Owner};
 use maas_client::Machine;
 
-use crate::holder::Holder;
-
-pub(super) use crate::holder::NODE_ANNOTATION;
+use crate::status::resources::Holder;
 
 /// How the names of all notes begin.
 pub(super) const OURS: &str = "palette-maas.";

@@ -11,8 +11,8 @@ use super::driver::PoolDriver;
 use super::goal::PoolsGoal;
 use super::marks;
 use super::seen::Seen;
-use crate::facts::maas::to_engine_status;
-use crate::tolerated::{if_found, tolerate};
+use crate::inventory::to_engine_status;
+use crate::problem::{if_found, tolerate};
 
 /// Has the engine plan as the document says. A pool's own machines are reserved for it, and it takes no others, once it has enough of them, or `now` one of
 /// them is free again.

@@ -13,7 +13,7 @@ use super::scripts::unknown_tests;
 use super::template::Template;
 use super::whose::is_same_node;
 use crate::Problem;
-use crate::turnover::has_action;
+use crate::plan::render::has_action;
 
 /// So long another program may take to begin tests that it has announced.
 const BEGUN_WITHIN_MS: Millis = 120_000;

@@ -14,8 +14,8 @@ use super::marks::{PAUSED, READMITTED, REMOVED, RESUMED};
 use super::seen::{RETURNING, Seen};
 use super::service;
 use super::world::REMOVED_FOR_MS;
-use crate::maintenance;
-use crate::tolerated::tolerate;
+use crate::inventory;
+use crate::problem::tolerate;
 
 /// On the tag of machines in maintenance, if it was made here, and on free machines, as the reason why they are broken.
 const MAINTENANCE: &str = "Somebody works on these machines: they are left alone";
@@ -299,7 +299,7 @@ impl Seen {
         let held = self.held_machines().filter(|it| !is_serviced(it));
         let worked_on = held.filter(|it| self.is_in_maintenance(it));
         let hostnames = worked_on.map(|it| &*it.hostname).collect();
-        maintenance::reject_machines_in_maintenance(hostnames, "nothing is given back")
+        inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
 
     /// Whether somebody has paused these pools.

@@ -14,7 +14,7 @@ use super::poll::Poll;
 use super::program::Program;
 use super::seen::{RETURNING, Seen};
 use crate::Problem;
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
 
 /// What another program has left on a machine of the pools.
 pub(super) struct Trace {

@@ -4,7 +4,7 @@ use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
 use super::goal::PoolsGoal;
 use super::seen::Seen;
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
 
 /// What a poll has shown, with everything that it takes to act on it.
 pub(super) struct Poll<'a> {

@@ -6,8 +6,7 @@ use std::fmt;
 use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Plan, PreviewOptions, decide, duration_text, preview};
-use sdk_transport::Error;
-use sdk_transport::{write_escaped, write_line};
+use sdk_transport::{Error, write_escaped, write_line};
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
@@ -17,12 +16,11 @@ use super::losses::without_repairs;
 use super::others::{got_by, not_mentioned};
 use super::seen::Seen;
 use super::{between_polls, first_boot, new_machine_tests, reinstallation};
-use crate::look::count;
-use crate::preview_text::{
-    Notice, format_count, format_estimate, format_names, format_share, write_notices,
+use crate::plan::render::{
+    Notice, Turnover, describe_actions, format_count, format_estimate, format_names, format_share,
+    write_notices,
 };
-use crate::steps::describe_actions;
-use crate::turnover::Turnover;
+use crate::status::count;
 use crate::{Agreement, Problem, Purpose};
 
 /// So many steps are written out; more are counted.

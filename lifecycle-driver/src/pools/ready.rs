@@ -17,7 +17,7 @@ use super::poll::Poll;
 use super::seen::{Seen, is_running};
 use super::unready::{Late, Unready};
 use crate::NodeSeen;
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
 
 /// So long a port may take to answer.
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);

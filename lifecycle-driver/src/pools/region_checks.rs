@@ -6,9 +6,8 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
 use super::fields::needs_administrator;
-use crate::Problem;
-use crate::delete::ERASE_ON_RELEASE_SETTING;
-use crate::facts::in_memory;
+use crate::deletion::ERASE_ON_RELEASE_SETTING;
+use crate::{Problem, inventory};
 
 /// How the region erases disks where it erases those of every released machine, whatever a request asks for: the setting, and what it has to be
 /// for a secure erasure.
@@ -36,7 +35,7 @@ impl PoolDriver {
         let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
             return Ok(());
         };
-        in_memory::check_in_memory_support(&self.maas.version().await?.version, &pool.name)
+        inventory::check_in_memory_support(&self.maas.version().await?.version, &pool.name)
     }
 
     /// Whether the region erases disks as a document promises.

@@ -4,20 +4,20 @@ use lifecycle_core::Erase;
 use maas_client::{Machine, NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use super::addresses;
 use super::between_polls::BetweenPolls;
 use super::disk_notes::notes_in;
 use super::driver::PoolDriver;
 use super::hooks::Hook;
-use super::marks::{self, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, moment};
+use super::marks::{BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, moment};
 use super::poll::Poll;
 use super::region_checks::erases_kept_disks;
 use super::repair::remembered;
 use super::template::Template;
 use super::whose::{RENEWED_AFTER_MS, comment, let_go_by};
-use crate::facts::maas::to_engine_status;
-use crate::maintenance;
-use crate::operation::Reporter;
+use super::{addresses, marks};
+use crate::inventory;
+use crate::inventory::to_engine_status;
+use crate::reconcile::operation::Reporter;
 
 impl Poll<'_> {
     /// Writes on a machine that this program lets it go, so that no other one gives it back meanwhile. Whether it does.
@@ -35,7 +35,7 @@ impl Poll<'_> {
             return Ok(false);
         }
         if now.tag_names.contains(&driver.policy.maintenance_tag) {
-            maintenance::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
+            inventory::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
         }
         let since = moment(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
         let is_renewed = moment(&now.workload_annotations, RENEWED)

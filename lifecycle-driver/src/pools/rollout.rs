@@ -12,10 +12,9 @@ use super::poll::Poll;
 use super::repair::Repairs;
 use super::seen::Seen;
 use super::{act, first_boot, marks, members};
-use crate::backend::{Next, Reconciler, Requeue};
-use crate::follow::reconcile;
-use crate::look::{Look, count};
-use crate::operation::Reporter;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::status::{Look, count};
 use crate::{EventKind, Resource, WatchOptions};
 
 /// So many looks without any movement end an operation that waits for something which does not come by itself.

@@ -5,8 +5,8 @@ use std::fmt;
 use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{PreviewOptions, duration_text};
-use sdk_transport::{Error, ErrorKind};
-use sdk_transport::{text::OneLine, write_escaped};
+use sdk_transport::text::OneLine;
+use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
@@ -19,11 +19,11 @@ use super::losses::without_repairs;
 use super::preview::PoolsPreview;
 use super::rollout::PoolsRollout;
 use super::seen::Seen;
-use crate::look::Look;
-use crate::operation::Reporter;
-use crate::preview_text::format_count;
+use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
-use crate::until::retry;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::poll::retry;
+use crate::status::Look;
 use crate::{Operation, Problem, Purpose, TOO_MANY_LOST};
 
 /// Pools that are as described.

@@ -8,19 +8,19 @@ use maas_client::{Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
 use sdk_transport::warning::warn;
 
-use super::addresses;
 use super::driver::PoolDriver;
 use super::kubernetes::Workers;
-use super::marks::{self, CREATED, JOINED, LEAVING, REMOVED, REVISION, moment};
+use super::marks::{CREATED, JOINED, LEAVING, REMOVED, REVISION, moment};
 use super::ownership::{Caller, ForeignMachines};
 use super::program::Program;
 use super::service::is_under_way;
 use super::unready::Unready;
 use super::whose::{is_in_use, is_set_aside, let_go_by, owner, runs_other_image, tell_apart};
+use super::{addresses, marks};
 use crate::Problem;
 use crate::cluster_manager::ManagedWorkers;
-use crate::facts::maas::to_engine_status;
-use crate::look::{Look, MachineSeen, NodeSeen};
+use crate::inventory::to_engine_status;
+use crate::status::{Look, MachineSeen, NodeSeen};
 
 /// On their way back. MAAS forgets the agent name when a release begins, and the annotations when it has ended.
 pub(super) const RETURNING: [NodeStatus; 4] = [

@@ -19,11 +19,11 @@ use super::others::not_mentioned;
 use super::repair::Repairs;
 use super::rollout::Polled;
 use super::seen::Seen;
-use crate::backend::{Next, Reconciler, Requeue};
-use crate::follow::{reconcile, without_timeout};
-use crate::operation::Reporter;
-use crate::preview_text::format_count;
+use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::{Operation, Problem, WatchOptions};
 
 /// At rest MAAS is asked once in this time whether anything has changed.

@@ -17,7 +17,7 @@ use super::marks::{
 use super::repair::BROKEN;
 use super::seen::{Seen, is_running};
 use super::unready::Unready;
-use crate::facts::maas::to_engine_machine;
+use crate::inventory::to_engine_machine;
 
 /// So long a machine that was removed is not taken again.
 pub(super) const REMOVED_FOR_MS: Millis = 7 * 86_400_000;

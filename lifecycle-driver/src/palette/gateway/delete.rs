@@ -4,11 +4,11 @@ use futures_util::future::BoxFuture;
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 
-use crate::delete::{DeletedCluster, leftover_machines};
-use crate::operation::{Operation, Reporter};
+use crate::deletion::{DeletedCluster, leftover_machines};
 use crate::palette::watch::Watch;
-use crate::taken_machines::AllocationTracker;
-use crate::tolerated::if_found;
+use crate::problem::if_found;
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::status::machines::AllocationTracker;
 use crate::{Agreement, DeletionPreview, Driver, Problem, Resource, ResourceKind};
 
 impl Driver {
@@ -109,7 +109,7 @@ impl Driver {
         report.record_removed(&resource);
         let dns_names = match &*hosts {
             [] => Vec::new(),
-            hosts => crate::delete::leftover_dns_names(&self.maas, name, hosts, report).await,
+            hosts => crate::deletion::leftover_dns_names(&self.maas, name, hosts, report).await,
         };
         Ok(DeletedCluster {
             name: name.to_owned(),

@@ -16,7 +16,7 @@ use super::question::{
     AnswerKind, Choice, Entry, GatewayAnswers, GatewayQuestion, GatewayStep, QUESTIONS, Reply,
 };
 use crate::document::collect_findings;
-use crate::facts::maas::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
+use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::part::pools::gb_of_gib;
 use crate::{Driver, Problem};
 

@@ -10,20 +10,20 @@ use lifecycle_core::{Code, duration_text};
 use palette_client::{
     Gateway, GatewayAccountOptions, GatewayConfigOptions, PackOptions, ProfileOptions,
 };
-use sdk_transport::{Error, ErrorKind, Secret};
-use sdk_transport::{text::OneLine, write_escaped};
+use sdk_transport::text::OneLine;
+use sdk_transport::{Error, ErrorKind, Secret, write_escaped};
 
 use super::preview::as_installed;
 use super::{LEAST_DISK_GIB, as_cluster};
-use crate::operation::{Operation, Reporter};
 use crate::palette::clusters::if_any;
 use crate::palette::pack_values;
 use crate::palette::part::features;
 use crate::palette::part::pools::gib_of_gb;
 use crate::palette::preflight::packs;
 use crate::palette::watch::Watch;
-use crate::stored_file::{self, Readers};
-use crate::{ApplyOptions, Change, Created, Driver, Problem, Resource, UpdateOptions};
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::stored_file::Readers;
+use crate::{ApplyOptions, Change, Created, Driver, Problem, Resource, UpdateOptions, stored_file};
 
 /// A gateway that was installed.
 #[plain(Eq)]

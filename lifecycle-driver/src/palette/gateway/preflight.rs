@@ -1,9 +1,10 @@
 //! Everything that can be known before an installation of some forty minutes begins.
 
-use futures_util::future::BoxFuture;
 use std::time::Duration;
 
-use jiff::{Timestamp, fmt::rfc2822};
+use futures_util::future::BoxFuture;
+use jiff::Timestamp;
+use jiff::fmt::rfc2822;
 use lifecycle_core::spec::GatewayDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Code, ManagedBy};
@@ -13,7 +14,7 @@ use tokio::net::lookup_host;
 use url::Url;
 
 use super::{LEAST_DISK_GIB, as_cluster, place};
-use crate::facts::MaasInventory;
+use crate::inventory::MaasInventory;
 use crate::palette::clusters::if_any;
 use crate::palette::facts::accepted;
 use crate::palette::part::metadata::not_for_palette;

@@ -9,9 +9,9 @@ use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 
 use super::install::write_secret;
-use crate::follow::without_timeout;
-use crate::operation::Reporter;
-use crate::until::poll_until;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
 use crate::{Driver, EventKind, Problem};
 
 /// How a manifest begins that was written for a gateway of this name.

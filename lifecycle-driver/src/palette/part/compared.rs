@@ -3,7 +3,7 @@
 use lifecycle_core::spec::{ClusterDocument, Rebuild, rebuilds};
 
 use super::sources::Sources;
-use crate::differing::FieldDiff;
+use crate::plan::diff::FieldDiff;
 
 /// A document beside what the cluster has.
 pub(crate) struct Compared<'a> {

@@ -1,5 +1,9 @@
 //! Node pools: what differs, and how it is sent.
 
+pub(crate) use super::pool_shape::{
+    PoolShape, future_bounds, gb_of_gib, gib_of_gb, in_order, of_document, of_palette, outline,
+};
+
 use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
 use lifecycle_core::{ClusterSpec, Code};
 use palette_client::NodePoolOptions;
@@ -10,18 +14,14 @@ use super::compared::Compared;
 use super::pool_shape::{control_plane, described, held};
 use super::sending::Sending;
 use super::sources::Sources;
-use crate::agreement::Permit;
-use crate::differing::{diff_fields, unescape_pointer};
-use crate::look::{Look, NodeSeen};
-use crate::operation::Reporter;
 use crate::palette::changes::{Changes, Replaces, Step};
 use crate::palette::clusters::Present;
 use crate::palette::planned_update::PlannedUpdate;
+use crate::plan::diff::{diff_fields, unescape_pointer};
+use crate::plan::limits::Permit;
+use crate::reconcile::operation::Reporter;
+use crate::status::{Look, NodeSeen};
 use crate::{Change, Driver, Edit, Problem};
-
-pub(crate) use super::pool_shape::{
-    PoolShape, future_bounds, gb_of_gib, gib_of_gb, in_order, of_document, of_palette, outline,
-};
 
 pub(super) const OF_GATEWAYS: &[&str] = &["/control_plane/size", "/control_plane/machines"];
 

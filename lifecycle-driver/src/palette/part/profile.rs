@@ -2,8 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use lifecycle_core::spec::ClusterProfile as ProfileDocument;
-use lifecycle_core::spec::{ClusterDocument, pack_values};
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, pack_values};
 use lifecycle_core::{Millis, Version};
 use palette_client::{ClusterProfile, Pack, PackLayer, RepaveReason};
 use sdk_transport::{Error, ErrorKind};
@@ -16,11 +15,11 @@ use super::sending::Sending;
 use super::sources::Sources;
 use super::variables::{is_in_nodes, variables};
 use crate::Change;
-use crate::follow::without_timeout;
 use crate::palette::changes::{Changes, Replaces, Step};
 use crate::palette::clusters::{Present, look_at};
 use crate::palette::preflight::{packs, profile_misfits, runs_image};
-use crate::until::poll_until;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
 
 /// So long after a change of the profile Palette may still find that it replaces nodes.
 const ASKS_WITHIN_MS: Millis = 30_000;

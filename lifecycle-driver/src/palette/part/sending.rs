@@ -3,9 +3,9 @@
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::ClusterHandle;
 
-use crate::agreement::Permit;
-use crate::operation::Reporter;
 use crate::palette::planned_update::PlannedUpdate;
+use crate::plan::limits::Permit;
+use crate::reconcile::operation::Reporter;
 use crate::{Driver, gateway};
 
 /// What a change is sent with.

@@ -3,9 +3,9 @@
 use palette_client::{ClusterProfile, Gateway};
 
 use super::details::Details;
-use crate::look::Look;
 use crate::palette::clusters::Present;
 use crate::palette::facts::BackupLocation;
+use crate::status::Look;
 
 /// What the two servers hold of a cluster, and of what its document names.
 pub(crate) struct Sources<'a> {

@@ -1,8 +1,7 @@
 //! The variables of a cluster's profile.
 
 use lifecycle_core::Code;
-use palette_client::ProfileValuesOptions;
-use palette_client::Variable as VariableOptions;
+use palette_client::{ProfileValuesOptions, Variable as VariableOptions};
 use sdk_transport::Error;
 use serde_json::Value;
 
@@ -12,9 +11,9 @@ use super::details::Variable;
 use super::pack::{of_pack, wanted_values};
 use super::sending::Sending;
 use crate::Problem;
-use crate::facts::suggest_name;
 use crate::palette::changes::{Changes, Replaces};
 use crate::palette::preflight::packs;
+use crate::problem::suggest_name;
 
 const VARIABLES: &str = "/cluster_profile/variables";
 

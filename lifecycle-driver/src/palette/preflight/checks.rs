@@ -1,15 +1,13 @@
 //! What is checked in Palette.
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::ClusterProfile as ProfileDocument;
-use lifecycle_core::spec::{BackupPolicy, ClusterDocument};
+use lifecycle_core::spec::{BackupPolicy, ClusterDocument, ClusterProfile as ProfileDocument};
 use palette_client::{ClusterProfile, Pack, PackLayer};
 
-use crate::facts::suggest_name;
-use crate::palette::facts::PaletteFacts;
-use crate::palette::facts::{BackupLocation, ProfileFound, accepted};
+use crate::palette::facts::{BackupLocation, PaletteFacts, ProfileFound, accepted};
 use crate::palette::part::pack::{of_layer, version};
 use crate::preflight::{Check, CheckName};
+use crate::problem::suggest_name;
 use crate::{Driver, Problem};
 
 impl Driver {

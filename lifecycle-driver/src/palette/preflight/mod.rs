@@ -2,20 +2,21 @@
 
 mod checks;
 
+pub(crate) use self::checks::{
+    missing_location, missing_profile, packs, profile_misfits, runs_image,
+};
+
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::Error;
 
-pub(crate) use self::checks::{
-    missing_location, missing_profile, packs, profile_misfits, runs_image,
-};
 use super::Driver;
 use super::facts::PaletteFacts;
 use super::part::metadata::not_for_palette;
 use super::part::pools::unheld;
 use crate::Problem;
-use crate::facts::MaasInventory;
+use crate::inventory::MaasInventory;
 use crate::preflight::{Check, CheckName, Preflight, access_failure_checks, is_address_code, maas};
 
 impl Driver {

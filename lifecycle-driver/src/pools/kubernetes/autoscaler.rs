@@ -3,8 +3,8 @@
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
-use super::api::{Metadata, Node};
 use super::workers::Workers;
+use crate::kubernetes::core_v1::{Metadata, Node};
 
 /// With the value `true`, it leaves a Node alone.
 const DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";

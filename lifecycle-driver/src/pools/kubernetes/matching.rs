@@ -6,7 +6,7 @@ use std::net::IpAddr;
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::api::Node;
+use crate::kubernetes::core_v1::Node;
 use crate::pools::addresses::addresses_of;
 use crate::pools::codes::OTHER_CLUSTER;
 use crate::pools::marks::{JOINED, LEAVING, REMOVED};

@@ -3,41 +3,38 @@
 //! Kubernetes remembers what belongs together: a Node is annotated with the machine's place in its pool, and with the moment at which it was cordoned here.
 //! Each poll compares that with what MAAS says, so that whatever an interrupted program left is put right.
 
-mod api;
 mod autoscaler;
-mod leaving;
 mod matching;
 mod requests;
 mod service;
 mod unmanaged;
 mod unread;
-mod volumes;
 mod workers;
+
+pub(super) use self::workers::{HeldUp, Workers};
 
 use futures_util::future::try_join_all;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Decision, Node, OnDrainDeadline, Owner, Tri, ms_of};
+use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
-use api::Pod;
-use leaving::PodRules;
-use maas_client::Machine;
-use matching::Matched;
-use workers::Worker;
-
+use self::matching::Matched;
+use self::workers::Worker;
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::{PoolsGoal, api_server_of};
-use super::marks::{self, LEAVING, moment};
+use super::marks;
+use super::marks::{LEAVING, moment};
 use super::poll::Poll;
 use super::seen::Seen;
 use crate::Problem;
-use crate::facts::maas::to_engine_status;
+use crate::inventory::to_engine_status;
 use crate::kubernetes::ApiServer;
-use crate::operation::Reporter;
-
-pub(super) use workers::{HeldUp, Workers};
+use crate::kubernetes::core_v1::Pod;
+use crate::kubernetes::drain::{self, PodRules};
+use crate::reconcile::operation::Reporter;
 
 /// What is done to workers. Deleting pods is for `on_drain_deadline: force` only.
 const RIGHTS: [(&str, &str); 6] = [
@@ -126,7 +123,7 @@ impl Workers {
                     volumes: if is_over {
                         0
                     } else {
-                        api.count_volumes_to_detach(&node, &staying).await?
+                        drain::count_volumes_to_detach(api, &node, &staying).await?
                     },
                     node,
                     is_leaving,
@@ -282,7 +279,7 @@ impl Poll<'_> {
             let is_forced = is_late && forces(Some(document), owner);
             goes_on |= !is_late || is_forced || self.kept.is_endless;
             if worker.pods.is_empty() && worker.volumes > 0 {
-                let waits = volumes::describe_attached_volumes(worker.volumes);
+                let waits = drain::describe_attached_volumes(worker.volumes);
                 if self.kept.warned.insert(format!("{name}: {waits}")) {
                     report.step(format!("{name} is drained, and {waits}"));
                 }

@@ -7,7 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 use super::{Worker, Workers};
-use crate::tolerated::tolerate;
+use crate::problem::tolerate;
 
 /// Events of nodes, which belong to no namespace, stand in this one.
 const EVENTS: &str = "/api/v1/namespaces/default/events";

@@ -6,9 +6,9 @@ use lifecycle_core::{Millis, ms_of};
 use sdk_transport::Error;
 use serde_json::{Map, Value, json};
 
-use super::api::Pod;
-use super::leaving::PodRules;
-use super::{Worker, Workers, forces, volumes};
+use super::{Worker, Workers, forces};
+use crate::kubernetes::core_v1::Pod;
+use crate::kubernetes::drain::{self, PodRules};
 use crate::pools::goal::PoolsGoal;
 use crate::pools::seen::Seen;
 
@@ -108,14 +108,11 @@ impl Seen {
             let volumes = match is_over {
                 true => 0,
                 false => {
-                    workers
-                        .api
-                        .count_volumes_to_detach(&worker.node, &staying)
-                        .await?
+                    drain::count_volumes_to_detach(&workers.api, &worker.node, &staying).await?
                 }
             };
             return Ok((volumes > 0).then(|| Staying {
-                why: volumes::describe_attached_volumes(volumes),
+                why: drain::describe_attached_volumes(volumes),
                 is_late: false,
             }));
         }

@@ -3,9 +3,9 @@
 use futures_util::future::try_join_all;
 use sdk_transport::Error;
 
-use super::api::Pod;
-use super::leaving::PodAction;
 use crate::Problem;
+use crate::kubernetes::core_v1::Pod;
+use crate::kubernetes::drain::PodAction;
 use crate::pools::codes::PODS_END;
 use crate::pools::seen::Seen;
 

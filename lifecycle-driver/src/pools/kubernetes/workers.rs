@@ -7,9 +7,9 @@ use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
-use super::api::{self, Pod};
-use super::leaving::{PodAction, PodRules};
-use crate::kubernetes::ApiServer;
+use crate::kubernetes::core_v1::Pod;
+use crate::kubernetes::drain::{PodAction, PodRules};
+use crate::kubernetes::{ApiServer, core_v1};
 use crate::pools::marks::{LEAVING, NODE_ANNOTATION};
 
 /// What keeps a node from being drained, and which pods that concerns.
@@ -28,13 +28,13 @@ pub(in crate::pools) struct Workers {
     /// By system id.
     pub(super) by_machine: BTreeMap<String, Worker>,
     /// Nodes whose machines have been given back, as the engine sees them.
-    pub(super) left_over: Vec<(Node, api::Node)>,
+    pub(super) left_over: Vec<(Node, core_v1::Node)>,
 }
 
 pub(super) struct Worker {
     /// The engine's name for it.
     pub(super) id: String,
-    pub(super) node: api::Node,
+    pub(super) node: core_v1::Node,
     /// Whether its machine is noted to go. Only then its pods were read.
     pub(super) is_leaving: bool,
     /// What has to leave before the machine goes.
@@ -55,20 +55,7 @@ impl HeldUp {
     }
 }
 
-impl api::Node {
-    pub(super) fn ready(&self) -> Option<&api::Condition> {
-        let mut conditions = self.status.conditions.iter();
-        conditions.find(|condition| condition.kind == "Ready")
-    }
-
-    pub(super) fn is_ready(&self) -> Tri {
-        match self.ready().map(|ready| &*ready.status) {
-            Some("True") => Tri::True,
-            Some("False") => Tri::False,
-            _ => Tri::Unknown,
-        }
-    }
-
+impl core_v1::Node {
     /// Cordoned by this program or another of its kind, not by a person.
     pub(super) fn is_cordoned_here(&self) -> bool {
         self.spec.unschedulable && self.metadata.annotations.contains_key(LEAVING)
@@ -182,7 +169,7 @@ impl Workers {
         self.left_over.iter().map(|(shown, _)| shown.clone())
     }
 
-    pub(super) fn find(&self, id: &str) -> Option<&api::Node> {
+    pub(super) fn find(&self, id: &str) -> Option<&core_v1::Node> {
         let left_over = self.left_over.iter().map(|(shown, node)| (&shown.id, node));
         let workers = self.by_machine.values().map(|it| (&it.id, &it.node));
         let mut all = workers.chain(left_over);
@@ -226,7 +213,7 @@ impl Workers {
             if error.kind() == ErrorKind::Unauthorized {
                 return Err(error);
             }
-            let blocker = match api::blocking_budget(&error) {
+            let blocker = match core_v1::blocking_budget(&error) {
                 Some(name) => format!("pdb {}/{name}", pod.metadata.namespace),
                 None => error.message().to_owned(),
             };

@@ -9,7 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::cluster_manager::ClusterManager;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::driver::PoolDriver;
-use crate::tolerated::{if_found, tolerate};
+use crate::problem::{if_found, tolerate};
 
 /// How the names of these resource pools begin; that of the pool to which the server comes back follows.
 const ASIDE: &str = "palette-maas-repairs_";

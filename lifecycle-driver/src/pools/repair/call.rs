@@ -11,8 +11,6 @@ use super::care::Care;
 use super::note::RepairNote;
 use super::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
 use super::runs::Repairs;
-use crate::look::count;
-use crate::operation::Reporter;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::codes::REPLACED;
 use crate::pools::driver::PoolDriver;
@@ -24,6 +22,8 @@ use crate::pools::rollout::PoolsRollout;
 use crate::pools::seen::{RETURNING, Seen};
 use crate::pools::service::{Servers, Whose, left_alone, left_out};
 use crate::pools::watch::PoolsSource;
+use crate::reconcile::operation::Reporter;
+use crate::status::count;
 use crate::{Operation, Problem};
 
 impl Servers {

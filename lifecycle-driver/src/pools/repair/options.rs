@@ -9,7 +9,7 @@ use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
-use crate::preview_text::{Notice, format_count, write_notices};
+use crate::plan::render::{Notice, format_count, write_notices};
 
 /// What is to be repaired.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]

@@ -10,10 +10,10 @@ use lifecycle_core::{Millis, Owner, World};
 
 use super::care::Care;
 use super::options::RepairOptions;
-use crate::operation::Reporter;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::service::{Repaired, ToRepair};
+use crate::reconcile::operation::Reporter;
 
 /// A step that is over.
 pub(super) struct Ended {

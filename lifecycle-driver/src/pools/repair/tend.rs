@@ -11,7 +11,7 @@ use super::unhealthy::Silent;
 use crate::pools::marks::REMOVED;
 use crate::pools::poll::Poll;
 use crate::pools::service::{ToRepair, repair_left};
-use crate::tolerated::tolerate;
+use crate::problem::tolerate;
 
 impl Poll<'_> {
     /// Looks after the servers of pools that allow it.

@@ -7,13 +7,13 @@ use sdk_transport::Error;
 use super::care::Care;
 use super::note::{REPAIR, RepairNote};
 use crate::Problem;
-use crate::look::count;
 use crate::pools::lost_notes::RELEASE;
 use crate::pools::marks::{JOINED, LEAVING, REMOVED};
 use crate::pools::poll::Poll;
 use crate::pools::seen::{RETURNING, is_running};
 use crate::pools::service::{is_under_way, repair_left};
 use crate::pools::whose::commented;
+use crate::status::count;
 
 /// A server that does not answer.
 #[derive(Clone)]

@@ -7,13 +7,13 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use super::options::RepairOptions;
 use super::runs::Repairs;
 use crate::WatchOptions;
-use crate::backend::{Next, Reconciler, Requeue};
-use crate::follow::{is_transient, reconcile, without_timeout};
-use crate::operation::Reporter;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::poll::Poll;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::{is_transient, without_timeout};
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 
 struct Mending<'a> {
     driver: &'a PoolDriver,

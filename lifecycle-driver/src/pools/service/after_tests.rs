@@ -5,7 +5,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::turn::{Turn, within};
 use crate::pools::addresses;
-use crate::tolerated::tolerate;
+use crate::problem::tolerate;
 
 /// Maximum time for the test system to power off. A machine that is still on after that has booted its installed system.
 const TEST_SYSTEM_OFF_S: u32 = 300;

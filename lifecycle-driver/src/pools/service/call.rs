@@ -8,12 +8,12 @@ use sdk_transport::Error;
 
 use super::note::Job;
 use super::options::ServiceOptions;
-use crate::follow::without_timeout;
-use crate::operation::Reporter;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::seen::Seen;
-use crate::until::poll_until;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
 
 /// One call, and the servers that it has out of service.
 pub(super) struct Service<'a> {

@@ -16,31 +16,28 @@ mod shut_down;
 mod turn;
 mod turns;
 
+pub(super) use self::check::{left_alone, left_out};
+pub(super) use self::note::{is_under_way, masked_annotation};
+pub(super) use self::repair::{Repaired, ToRepair, repair_left};
+pub(super) use self::servers::Whose;
+
+pub use self::options::{ServiceOptions, ServicePreview, ServicedPools};
+pub use self::servers::Servers;
+
 use std::sync::Mutex;
 
 use futures_util::future::BoxFuture;
 use sdk_transport::Error;
 
-use call::Service;
-pub(super) use note::masked_annotation;
-
+use self::call::Service;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::PoolsGoal;
 use super::program::OwnProgram;
-use crate::agreement::plan_changed_error;
-use crate::look::count;
-use crate::operation::{Operation, Reporter};
+use crate::plan::agreement::plan_changed_error;
 use crate::problem::problems_to_error;
-
-pub use options::{ServiceOptions, ServicePreview, ServicedPools};
-pub(super) use servers::Whose;
-
-pub use servers::Servers;
-
-pub(super) use check::{left_alone, left_out};
-pub(super) use note::is_under_way;
-pub(super) use repair::{Repaired, ToRepair, repair_left};
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::status::count;
 
 impl PoolDriver {
     /// What [`PoolDriver::service`] would do. Changes nothing.

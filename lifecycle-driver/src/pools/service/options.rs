@@ -8,7 +8,7 @@ use lifecycle_core::{Owner, duration_text};
 use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
-use crate::preview_text::{
+use crate::plan::render::{
     Notice, format_count, format_names, format_rounded_duration, write_notices,
 };
 use crate::{Agreement, Problem};

@@ -12,13 +12,13 @@ use super::call::Service;
 use super::note::{Job, Note, SERVICE};
 use super::options::ServiceOptions;
 use super::turn::{START_S, Turn, within};
-use crate::operation::Reporter;
 use crate::pools::addresses;
 use crate::pools::codes::OTHER_PROGRAM;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::program::{OwnProgram, Program};
 use crate::pools::whose::LEASE_MS;
+use crate::reconcile::operation::Reporter;
 
 /// So long a system that may hang gets to shut down.
 const OFF_WITHIN_S: u32 = 600;

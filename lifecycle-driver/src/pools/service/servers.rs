@@ -9,9 +9,9 @@ use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
-use crate::agreement::OperationLimits;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
+use crate::plan::limits::OperationLimits;
 use crate::pools::driver::PoolDriver;
 use crate::pools::file::PoolsFile;
 use crate::pools::goal::PoolsGoal;

@@ -13,14 +13,14 @@ use tokio::sync::Mutex;
 use super::call::Service;
 use super::note::{Note, Phase, SERVICE};
 use crate::Problem;
-use crate::follow::is_transient;
-use crate::operation::Reporter;
 use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::driver::PoolDriver;
 use crate::pools::hooks::Hook;
 use crate::pools::program::Program;
 use crate::pools::whose::{LEASE_MS, RENEWED_AFTER_MS};
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::is_transient;
 
 /// A server that does not come back within this time after a restart has failed.
 pub(super) const START_S: u32 = 3600;

@@ -13,8 +13,8 @@ use super::check::Waiting;
 use super::note::{Note, SERVICE};
 use super::turn::Turn;
 use crate::WatchOptions;
-use crate::look::count;
 use crate::pools::between_polls::share;
+use crate::status::count;
 
 impl Service<'_> {
     /// Gives all servers their turns, which is planned to take `most_s` seconds at most; `done` others had theirs before. Answers the

@@ -1,0 +1,17 @@
+//! Public methods of [`ClusterApiDriver`] that delegate to the machine pool back end.
+//!
+//! They are apart from the driver's other methods so that the rest of this back end imports nothing above it.
+
+use std::sync::Arc;
+
+use crate::ClusterApiDriver;
+use crate::pools::Servers;
+
+impl ClusterApiDriver {
+    /// Returns the worker machines of a cluster as the target of a rolling restart, hardware tests or a repair.
+    #[must_use]
+    pub fn workers(&self, cluster: &str) -> Servers {
+        let manager = Arc::new(self.clone());
+        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.limits)
+    }
+}

@@ -1,0 +1,139 @@
+//! What is wrong with a text, and how much it may hold.
+
+use std::collections::HashMap;
+
+use lifecycle_core::spec::Located;
+use lifecycle_core::spec::tree::Position;
+use lifecycle_core::{Code, Finding};
+use saphyr_parser::{Event, Marker, Parser};
+
+/// How much a text may hold.
+#[derive(Clone, Copy)]
+pub(super) struct Limits {
+    pub(super) bytes: usize,
+    pub(super) depth: usize,
+    /// With what aliases copy.
+    pub(super) values: usize,
+    /// What aliases may copy.
+    pub(super) alias_copies: usize,
+    pub(super) documents: usize,
+    /// What to do with a text that is too long.
+    pub(super) hint: &'static str,
+}
+
+impl Limits {
+    pub(super) fn too_many_documents(&self, at: Option<Position>) -> SyntaxError {
+        match self.documents {
+            1 => syntax_error(
+                at,
+                "the text holds more than one document",
+                "keep one document per file",
+            ),
+            limit => syntax_error(
+                at,
+                format!("the text exceeds the limit of {limit} documents"),
+                self.hint,
+            ),
+        }
+    }
+
+    pub(super) fn too_deep(&self, at: Option<Position>) -> SyntaxError {
+        let message = format!("values are nested more than {} deep", self.depth);
+        syntax_error(at, message, "look for brackets that are not closed")
+    }
+}
+
+pub(super) type SyntaxError = Located<Finding>;
+
+pub(super) fn syntax_error(
+    position: Option<Position>,
+    message: impl Into<String>,
+    hint: impl Into<String>,
+) -> SyntaxError {
+    Located {
+        position,
+        item: Finding::new(Code::Syntax, "", message).hint(hint),
+    }
+}
+
+pub(super) fn saturating_u32(n: usize) -> u32 {
+    u32::try_from(n).unwrap_or(u32::MAX)
+}
+
+pub(super) fn marker_position(marker: &Marker) -> Position {
+    // The parser counts columns from 0.
+    Position {
+        line: saturating_u32(marker.line()).max(1),
+        column: saturating_u32(marker.col()).saturating_add(1),
+    }
+}
+
+/// What a value would take once its aliases are written out.
+#[derive(Clone, Copy)]
+struct ExpandedSize {
+    values: usize,
+    depth: usize,
+}
+
+/// The anchors that aliases refer to, with the number of values that each alias of one copies. Long texts count as several.
+///
+/// # Errors
+/// If aliases copy more than the limits allow, at the alias that is too much. What is no YAML is left to the reader.
+pub(super) fn count_alias_copies(
+    text: &str,
+    limits: Limits,
+) -> Result<HashMap<usize, usize>, SyntaxError> {
+    let mut sizes: HashMap<usize, ExpandedSize> = HashMap::new();
+    let mut copied = HashMap::new();
+    let mut open: Vec<(usize, ExpandedSize)> = Vec::new();
+    let mut sum = 0_usize;
+    for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
+        let (anchor, size) = match event {
+            Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
+                open.push((
+                    anchor,
+                    ExpandedSize {
+                        values: 1,
+                        depth: 1,
+                    },
+                ));
+                continue;
+            }
+            Event::SequenceEnd | Event::MappingEnd => match open.pop() {
+                Some(ended) => ended,
+                None => continue,
+            },
+            Event::Scalar(text, _, anchor, _) => {
+                let values = 1 + text.len() / 256;
+                (anchor, ExpandedSize { values, depth: 0 })
+            }
+            Event::Alias(anchor) => {
+                // One that refers to what contains it has no size yet; the reader refuses it.
+                let Some(size) = sizes.get(&anchor).copied() else {
+                    continue;
+                };
+                sum = sum.saturating_add(size.values);
+                let at = Some(marker_position(&span.start));
+                if sum > limits.alias_copies {
+                    let message = format!("aliases copy more than {} values", limits.alias_copies);
+                    let hint = "refer to fewer or smaller groups, or write out what is meant";
+                    return Err(syntax_error(at, message, hint));
+                }
+                if open.len() + size.depth > limits.depth {
+                    return Err(limits.too_deep(at));
+                }
+                copied.insert(anchor, size.values);
+                (0, size)
+            }
+            _ => continue,
+        };
+        if anchor > 0 {
+            sizes.insert(anchor, size);
+        }
+        if let Some((_, parent)) = open.last_mut() {
+            parent.values = parent.values.saturating_add(size.values);
+            parent.depth = parent.depth.max(size.depth + 1);
+        }
+    }
+    Ok(copied)
+}

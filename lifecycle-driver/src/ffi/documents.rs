@@ -1,0 +1,150 @@
+//! Documents as other languages hold them.
+
+use std::path::PathBuf;
+
+use lifecycle_core::spec::GatewayDocument;
+use lifecycle_core::spec::tree::Positions;
+use sdk_transport::Error;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{parse_request, to_json};
+use crate::ClusterFile;
+use crate::any::{AnyDocument, AnyDriver, DocumentKind};
+use crate::document::{read_tree, write};
+use crate::manifests::{Manifests, Options, document_of, objects_of};
+
+/// A document as another language holds it.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct DocumentArg {
+    /// What it says by now.
+    pub(super) fields: Value,
+    /// What it was read from.
+    text: Option<String>,
+    pub(super) file: Option<String>,
+}
+
+impl DocumentArg {
+    pub(super) fn read(&self, kind: DocumentKind) -> Result<AnyDocument, Error> {
+        let file = self.file.as_deref().unwrap_or("document");
+        AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
+    }
+
+    /// Reads the document of whatever this driver carries out.
+    pub(super) fn read_for(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
+        self.read(match driver {
+            AnyDriver::Pools(_) => DocumentKind::Pools,
+            AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,
+        })
+    }
+
+    pub(super) fn cluster(&self) -> Result<ClusterFile, Error> {
+        self.read(DocumentKind::Cluster)?.cluster()
+    }
+
+    pub(super) fn gateway(&self) -> Result<(GatewayDocument, Positions), Error> {
+        let document = self.read(DocumentKind::Gateway)?;
+        Ok((document.gateway()?.clone(), document.positions))
+    }
+}
+
+/// What is kept as described: a file by its path, or a document.
+#[derive(Deserialize)]
+#[serde(untagged)]
+pub(super) enum WatchSource {
+    File(PathBuf),
+    Document(DocumentArg),
+}
+
+/// What exists: by its name, or by its document.
+#[derive(Deserialize)]
+#[serde(untagged)]
+pub(super) enum Target {
+    Name(String),
+    Document(DocumentArg),
+}
+
+/// Puts in what was written and goes without saying, so that it can be read back.
+fn restore_explicit_defaults(document: &mut Value, written: &Value) {
+    match (document, written) {
+        (Value::Object(document), Value::Object(written)) => {
+            for (name, value) in written.iter().filter(|(_, value)| !value.is_null()) {
+                match document.get_mut(name) {
+                    Some(there) => restore_explicit_defaults(there, value),
+                    None => drop(document.insert(name.clone(), value.clone())),
+                }
+            }
+        }
+        (Value::Array(document), Value::Array(written)) => {
+            for (there, value) in document.iter_mut().zip(written) {
+                restore_explicit_defaults(there, value);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The values of the document in a YAML text, as JSON: `{"document": …, "warnings": […]}`. `kind` is `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong, each with its place in `file`.
+pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error> {
+    let read = AnyDocument::parse_as(DocumentKind::named(kind)?, text, file)?;
+    let mut answer = json!({ "document": read.described, "warnings": read.warnings });
+    let written = read_tree(text).map_err(|error| error.in_file(file))?;
+    restore_explicit_defaults(&mut answer["document"], &written.to_json());
+    to_json(&answer)
+}
+
+/// The YAML text of a document's values; `kind` as for [`read_document`].
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong.
+pub fn write_document(kind: &str, fields: &Value) -> Result<String, Error> {
+    let document = AnyDocument::of_values(DocumentKind::named(kind)?, fields, None, "document")?;
+    write(&document.described)
+}
+
+/// How manifests are written, as another language says it.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ManifestsOptions {
+    namespace: Option<String>,
+    earlier: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum ManifestsRequest {
+    Manifests(DocumentArg, ManifestsOptions),
+    Document(String, String),
+}
+
+/// Answers what needs no server: `manifests` of a document, with options, or the `document` in the text of manifests, with the name of their file.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong.
+pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
+    match parse_request(name, given)? {
+        ManifestsRequest::Manifests(written, given) => {
+            let (cluster, file) = (written.cluster()?, written.file);
+            let mut options = Options::new();
+            options.namespace = given.namespace;
+            if let Some(earlier) = &given.earlier {
+                options = options.earlier(objects_of(earlier, "earlier")?);
+            }
+            let file = file.as_deref().unwrap_or("document");
+            to_json(&Manifests::of(
+                &cluster,
+                &cluster.positions,
+                file,
+                &options,
+            )?)
+        }
+        ManifestsRequest::Document(text, file) => {
+            let (document, warnings) = document_of(&text, &file)?;
+            to_json(&json!({ "document": document, "warnings": warnings }))
+        }
+    }
+}

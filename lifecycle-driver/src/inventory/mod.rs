@@ -1,0 +1,492 @@
+//! What MAAS holds.
+
+pub(crate) mod vm_hosts;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use call_definitions::Deserialize;
+use ipnet::IpNet;
+use lifecycle_core::spec::{ClusterDocument, subnet_id};
+use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Power, Subnet};
+use maas_client::{
+    BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost,
+};
+use sdk_transport::{Error, ErrorKind};
+
+use self::vm_hosts::{
+    boot_interface_problem, composable_machines, is_virtual, matches_pool, usable_vm_hosts,
+};
+use crate::reconcile::options::is_transient;
+
+/// What MAAS holds of the things that a document names, as far as it could be read.
+#[derive(Debug)]
+pub(crate) struct MaasInventory {
+    pub(crate) user: maas_client::User,
+    pub(crate) version: String,
+    pub(crate) zones: Result<Vec<String>, Error>,
+    pub(crate) pools: Result<Vec<String>, Error>,
+    pub(crate) domains: Result<Vec<String>, Error>,
+    pub(crate) images: Result<Vec<Image>, Error>,
+    pub(crate) subnets: Result<Vec<Subnet>, Error>,
+    pub(crate) machines: Result<Vec<Machine>, Error>,
+    /// Where MAAS makes a virtual machine if none is free.
+    pub(crate) vm_hosts: Vec<VmHost>,
+    /// Those of them on which the document's pools could have theirs.
+    pub(crate) usable_vm_host_ids: Vec<i64>,
+    /// Free machines that are of no use as they are, and why: they are not among the machines.
+    pub(crate) undeployable: Vec<(String, String)>,
+}
+
+/// A boot resource: an image that MAAS can deploy.
+#[derive(Clone, Debug)]
+pub(crate) struct Image {
+    /// As a document names it: `ubuntu/jammy`, `custom/golden`.
+    pub(crate) name: String,
+    /// `amd64`, `arm64`.
+    pub(crate) arch: String,
+    resource: BootResource,
+}
+
+impl Image {
+    /// Whether MAAS means it by this name.
+    pub(crate) fn has_name(&self, name: &str) -> bool {
+        self.resource.is_called(name)
+    }
+}
+
+impl MaasInventory {
+    /// Whose the key is, for people.
+    pub(crate) fn describe_user(&self) -> String {
+        let role = if self.user.is_superuser {
+            "administrator"
+        } else {
+            "user"
+        };
+        format!(
+            "accepted: {role} {} of MAAS {}",
+            self.user.username, self.version
+        )
+    }
+
+    /// Asks MAAS. A server that does not answer, or not to this key, is the error; what else cannot be read is said in its place.
+    pub(crate) async fn fetch(
+        maas: &maas_client::Client,
+        document: &ClusterDocument,
+    ) -> Result<Self, Error> {
+        let version = maas.version().await?.version;
+        let user = maas.whoami().await?;
+        let (zones, pools, domains, images, subnets, vm_hosts) = tokio::join!(
+            list_zones(maas),
+            list_resource_pools(maas),
+            list_domains(maas),
+            list_images(maas),
+            list_subnets(maas, document),
+            vm_hosts::list_vm_hosts(maas),
+        );
+        let known_pools: &[String] = pools.as_deref().unwrap_or_default();
+        let plan = document.plan();
+        let listed = list_pool_machines(maas, &plan, known_pools).await;
+        let unfit = match &listed {
+            Ok(machines) => find_undeployable(maas, document, machines).await?,
+            Err(_) => Vec::new(),
+        };
+        let mut machines = listed.map(|mut machines| {
+            machines.retain(|machine| !unfit.iter().any(|(name, _)| *name == machine.hostname));
+            machines.iter().map(to_candidate).collect::<Vec<_>>()
+        });
+        let needs_hosts = document.vm_hosts || plan.pools().any(is_virtual);
+        let vm_hosts = match vm_hosts {
+            Ok(hosts) => hosts,
+            // Not every user sees them, and later versions have none.
+            Err(error) => {
+                if needs_hosts || is_transient(&error) {
+                    machines = Err(error);
+                }
+                Vec::new()
+            }
+        };
+        let mut hosts = Vec::new();
+        if let Ok(machines) = &mut machines
+            && plan.pools().any(is_virtual)
+        {
+            hosts = usable_vm_hosts(maas, &vm_hosts).await?;
+            machines.extend(composable_machines(&hosts, &plan));
+        }
+        Ok(Self {
+            user,
+            version,
+            zones,
+            pools,
+            domains,
+            images,
+            subnets,
+            machines,
+            vm_hosts,
+            usable_vm_host_ids: hosts.iter().map(|host| host.id).collect(),
+            undeployable: unfit,
+        })
+    }
+
+    /// What MAAS would do where free machines are missing for a pool: whoever allocates one by its conditions gets a virtual machine from a VM host that has
+    /// room, whatever the resource pool (`get_allocated_composed_machine` of MAAS 3.7).
+    pub(crate) fn composition_hint(&self, pool: &PoolSpec) -> Option<String> {
+        let anywhere = PoolSpec {
+            resource_pool: String::new(),
+            ..pool.clone()
+        };
+        let has_room = |host: &&VmHost| {
+            let free = &host.available;
+            matches_pool(host, &anywhere)
+                && free.cores >= pool.min_cpu.into()
+                && free.memory >= pool.min_mem_mib.into()
+        };
+        let hosts = self.vm_hosts.iter().filter(has_room);
+        let names: Vec<&str> = hosts.map(|host| &*host.name).collect();
+        (!names.is_empty()).then(|| {
+            format!(
+                "; MAAS would make virtual machines on {} instead, if you begin despite that (`--despite-blockers`)",
+                names.join(", ")
+            )
+        })
+    }
+}
+
+/// The free machines that the document's cluster cannot use, by name.
+async fn find_undeployable(
+    maas: &maas_client::Client,
+    document: &ClusterDocument,
+    machines: &[maas_client::Machine],
+) -> Result<Vec<(String, String)>, Error> {
+    let free = machines
+        .iter()
+        .filter(|machine| machine.status == NodeStatus::Ready);
+    if free.clone().next().is_none() {
+        return Ok(Vec::new());
+    }
+    let facts = DeployFacts::gather(maas, free.clone()).await?;
+    let mut deployment = DeployOptions::new();
+    deployment.distro_series.clone_from(&document.image);
+    let mut unfit = Vec::new();
+    for machine in free {
+        let check = facts.check(machine, &deployment);
+        // That the image is not there is a check of its own.
+        let reasons = check
+            .problems
+            .iter()
+            .filter(|problem| problem.fatal && problem.code != "image");
+        let reasons: Vec<_> = reasons.map(|problem| problem.message.as_str()).collect();
+        let why = match reasons.as_slice() {
+            [] if document.vm_hosts => boot_interface_problem(machine),
+            [] => None,
+            reasons => Some(format!("MAAS would not deploy it: {}", reasons.join("; "))),
+        };
+        unfit.extend(why.map(|why| (check.hostname, why)));
+    }
+    Ok(unfit)
+}
+
+pub(crate) async fn list_zones(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
+    let zones = maas.zones().list().await?.complete()?;
+    Ok(zones.into_iter().map(|zone| zone.name).collect())
+}
+
+pub(crate) async fn list_resource_pools(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
+    let pools = maas.resource_pools().list().await?.complete()?;
+    Ok(pools.into_iter().map(|pool| pool.name).collect())
+}
+
+async fn list_domains(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
+    let domains = maas.domains().list().await?.complete()?;
+    Ok(domains.into_iter().map(|domain| domain.name).collect())
+}
+
+pub(crate) async fn list_images(maas: &maas_client::Client) -> Result<Vec<Image>, Error> {
+    let resources = maas.boot_resources().list(&Default::default()).await?;
+    let images = resources.complete()?.into_iter().map(|resource| {
+        let arch = resource.architecture.split('/').next();
+        Image {
+            name: resource.deployed_as(),
+            arch: arch.unwrap_or_default().to_owned(),
+            resource,
+        }
+    });
+    Ok(images.collect())
+}
+
+/// The ranges of all subnets.
+pub(crate) async fn list_subnet_cidrs(maas: &maas_client::Client) -> Result<Vec<IpNet>, Error> {
+    let subnets = maas.subnets().list().await?.complete()?;
+    Ok(subnets
+        .iter()
+        .filter_map(maas_client::Subnet::network)
+        .collect())
+}
+
+/// The subnets, with the free addresses of the machines' one; those of the others are not asked for, since each is a call.
+pub(crate) async fn list_subnets(
+    maas: &maas_client::Client,
+    document: &ClusterDocument,
+) -> Result<Vec<Subnet>, Error> {
+    let listed = maas.subnets().list().await?.complete()?;
+    let mut subnets = Vec::with_capacity(listed.len());
+    for subnet in listed {
+        let Some(cidr) = subnet.network() else {
+            continue;
+        };
+        let mut known = Subnet {
+            id: subnet_id(&cidr),
+            cidr,
+            free_ips: 0,
+            gateway: subnet.gateway_ip.as_deref().and_then(|ip| ip.parse().ok()),
+            reserved: Vec::new(),
+        };
+        if document
+            .network
+            .machine_subnet
+            .is_some_and(|net| net.trunc() == cidr.trunc())
+        {
+            let free = maas
+                .subnets()
+                .statistics(subnet.id.to_string())
+                .await?
+                .num_available;
+            known.free_ips = free.clamp(0.0, f64::from(u32::MAX)) as u32;
+        }
+        subnets.push(known);
+    }
+    Ok(subnets)
+}
+
+/// The machines that the specification's pools could take or have taken: a MAAS may have thousands of others.
+pub(crate) async fn list_candidates(
+    maas: &maas_client::Client,
+    spec: &ClusterSpec,
+    known_pools: &[String],
+) -> Result<Vec<Machine>, Error> {
+    let listed = list_pool_machines(maas, spec, known_pools).await?;
+    let mut machines: Vec<Machine> = listed.iter().map(to_candidate).collect();
+    if spec.pools().any(is_virtual) {
+        let hosts = vm_hosts::list_vm_hosts(maas).await?;
+        let hosts = usable_vm_hosts(maas, &hosts).await?;
+        machines.extend(composable_machines(&hosts, spec));
+    }
+    Ok(machines)
+}
+
+/// The same as MAAS shows them.
+async fn list_pool_machines(
+    maas: &maas_client::Client,
+    spec: &ClusterSpec,
+    known_pools: &[String],
+) -> Result<Vec<maas_client::Machine>, Error> {
+    let wanted: BTreeSet<&str> = spec
+        .pools()
+        .map(|pool| pool.resource_pool.as_str())
+        .collect();
+    if wanted.contains("") {
+        let all = maas.machines().list(&MachineFilter::new()).await?;
+        return Ok(all.into_items());
+    }
+    // MAAS refuses the whole list for one unknown pool.
+    let asked: Vec<String> = wanted
+        .into_iter()
+        .filter(|pool| known_pools.iter().any(|known| known == pool))
+        .map(str::to_owned)
+        .collect();
+    if asked.is_empty() {
+        return Ok(Vec::new());
+    }
+    let filter = MachineFilter::new().pool(asked);
+    // One that cannot be read spoils only itself.
+    Ok(maas.machines().list(&filter).await?.into_items())
+}
+
+/// A machine that the engine may choose.
+fn to_candidate(machine: &maas_client::Machine) -> Machine {
+    let mut seen = to_engine_machine(machine);
+    // MAAS shows it as off until it is deployed, and knows nothing from then on.
+    if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
+        seen.power = Power::Unknown;
+    }
+    seen
+}
+
+/// A machine as the engine sees it, without whose it is.
+pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
+    let gb = |bytes: u64| u32::try_from(bytes / 1_000_000_000).unwrap_or(u32::MAX);
+    let boot = machine.boot_disk.as_ref().map(|disk| disk.id);
+    let mut disks: Vec<&maas_client::BlockDevice> =
+        machine.physicalblockdevice_set.iter().collect();
+    disks.sort_by_key(|disk| Some(disk.id) != boot);
+    let zone = machine.zone.as_ref().map(|zone| zone.name.clone());
+    let pool = machine.pool.as_ref().map(|pool| pool.name.clone());
+    Machine {
+        system_id: machine.system_id.clone(),
+        hostname: machine.hostname.clone(),
+        status: to_engine_status(machine.status),
+        status_since_ms: None,
+        locked: machine.locked,
+        zone: zone.unwrap_or_default(),
+        resource_pool: pool.unwrap_or_default(),
+        arch: machine.architecture.clone(),
+        cpu: machine.cpu_count,
+        mem_mib: u32::try_from(machine.memory).unwrap_or(u32::MAX),
+        disk_gb: disks.into_iter().map(|disk| gb(disk.size)).collect(),
+        tags: machine.tag_names.clone(),
+        power: match machine.power_state {
+            PowerState::On => Power::On,
+            PowerState::Off => Power::Off,
+            PowerState::Error => Power::Error,
+            _ => Power::Unknown,
+        },
+        ..Machine::default()
+    }
+}
+
+/// The status under the name that MAAS's enumeration gives it.
+pub(crate) fn to_engine_status(status: NodeStatus) -> MachineStatus {
+    serde_json::from_value(status.name().into()).unwrap_or_default()
+}
+
+/// That much of a MAAS machine which watching needs; the whole one is 30 kB.
+#[derive(Deserialize)]
+pub(crate) struct MachineSummary {
+    pub(crate) system_id: String,
+    #[serde(default)]
+    pub(crate) hostname: String,
+    pub(crate) status: NodeStatus,
+    #[serde(default)]
+    pub(crate) status_name: String,
+    #[serde(default)]
+    pub(crate) owner: Option<String>,
+    #[serde(default)]
+    pub(crate) workload_annotations: Option<BTreeMap<String, String>>,
+}
+
+/// So many values stand in one request: its line has a limit of 8 KiB.
+const MAX_FILTER_VALUES: usize = 100;
+
+/// The machines that a filter finds by these values.
+pub(crate) async fn list_machines_by(
+    filter: fn(MachineFilter, Vec<String>) -> MachineFilter,
+    values: &[String],
+    maas: &maas_client::Client,
+) -> Result<Vec<MachineSummary>, Error> {
+    let mut found = Vec::with_capacity(values.len());
+    for values in values.chunks(MAX_FILTER_VALUES) {
+        let filter = filter(MachineFilter::new(), values.to_vec());
+        let list = maas.machines().list_as::<MachineSummary>(&filter).await?;
+        found.extend(list.complete()?);
+    }
+    Ok(found)
+}
+
+/// Whether MAAS can give the machine to somebody else.
+pub(crate) fn is_free(status: MachineStatus) -> bool {
+    matches!(status, MachineStatus::Ready | MachineStatus::New)
+}
+
+/// Whether somebody has the machine, and installs or runs something on it.
+pub(crate) fn is_in_use(status: MachineStatus) -> bool {
+    matches!(
+        status,
+        MachineStatus::Allocated | MachineStatus::Deploying | MachineStatus::Deployed
+    )
+}
+
+/// Whether MAAS is releasing the machine, or erasing its disks before.
+pub(crate) fn is_being_released(status: MachineStatus) -> bool {
+    matches!(
+        status,
+        MachineStatus::Releasing | MachineStatus::DiskErasing
+    )
+}
+
+/// The first releases of MAAS whose machines run from memory as they should, one of each line: the MAAS provider of Cluster API names them.
+const MIN_IN_MEMORY_VERSIONS: [[u32; 3]; 3] = [[3, 5, 10], [3, 6, 3], [3, 7, 1]];
+
+/// Whether machines of this version of MAAS can run from memory. A text that is no version is not judged.
+fn supports_in_memory(version: &str) -> bool {
+    let mut numbers = version.split(|c: char| !c.is_ascii_digit());
+    let mut number = || numbers.next()?.parse::<u32>().ok();
+    let (Some(major), Some(minor)) = (number(), number()) else {
+        return true;
+    };
+    let version = [major, minor, number().unwrap_or(0)];
+    let of_line = MIN_IN_MEMORY_VERSIONS
+        .iter()
+        .find(|it| it[..2] == version[..2]);
+    version >= *of_line.unwrap_or(&MIN_IN_MEMORY_VERSIONS[2])
+}
+
+/// Whether the machines of this pool can run from memory.
+///
+/// # Errors
+/// [`Refused`](sdk_transport::ErrorKind::Refused) for a version of MAAS that is too old.
+pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), Error> {
+    if supports_in_memory(version) {
+        return Ok(());
+    }
+    let message = format!(
+        "`in_memory` of {pool}: machines of MAAS {version} do not run from memory as they should"
+    );
+    Err(Error::refused("E_UNSUPPORTED", message)
+        .with_hint("update MAAS to 3.5.10, 3.6.3, 3.7.1 or a later one, or leave it out"))
+}
+
+/// The code of a refusal because of machines in maintenance.
+pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
+
+/// Why something is refused, if there are any of these host names; `then` is what cannot be.
+pub(crate) fn reject_machines_in_maintenance(
+    mut hostnames: Vec<&str>,
+    then: &str,
+) -> Result<(), Error> {
+    hostnames.sort_unstable();
+    let are = match &*hostnames {
+        [] => return Ok(()),
+        [_] => "is",
+        _ => "are",
+    };
+    let message = format!("{} {are} in maintenance: {then}", hostnames.join(", "));
+    Err(Error::refused(IN_MAINTENANCE, message).with_hint(
+        "whoever works there ends it: `palette-maas pools maintenance NODE --end`, or the tag `maintenance` in MAAS",
+    ))
+}
+
+/// The system ids of all machines in maintenance.
+pub(crate) async fn list_ids_in_maintenance(
+    maas: &Client,
+    policy: &Policy,
+) -> Result<BTreeSet<String>, Error> {
+    let machines = match maas.tags().machines(&policy.maintenance_tag).await {
+        // The tag is there while somebody works on a machine.
+        Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
+        machines => machines?.complete()?,
+    };
+    Ok(machines.into_iter().map(|it| it.system_id).collect())
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    #[test]
+    fn machines_run_from_memory_since_the_releases_that_the_provider_names() {
+        for version in [
+            "3.5.10",
+            "3.6.3",
+            "3.7.1",
+            "3.7.3",
+            "3.8.0",
+            "4.0.0~beta1",
+            "unknown",
+        ] {
+            assert!(supports_in_memory(version), "{version}");
+        }
+        for version in ["2.9.2", "3.4.9", "3.5.9", "3.6.2", "3.7.0"] {
+            assert!(!supports_in_memory(version), "{version}");
+        }
+    }
+}

@@ -1,0 +1,270 @@
+//! VM hosts: where the virtual machines of pools would be made, by the rules of the vendor's provider (`SelectLXDHostWithMaasClient`).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
+use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
+use sdk_transport::{Error, ErrorKind};
+
+use crate::Problem;
+use crate::problem::tolerate;
+
+/// Tags of the provider on servers whose virtual machines are leaving.
+const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
+
+/// What is left of a host.
+struct HostCapacity<'h> {
+    host: &'h VmHost,
+    cores: u64,
+    memory_mib: u64,
+    disk_gb: u64,
+    composed: u32,
+}
+
+/// Whether a pool's nodes are virtual machines: no other pool of a cluster has a reservation.
+pub(crate) fn is_virtual(pool: &PoolSpec) -> bool {
+    pool.reservation.is_some()
+}
+
+/// Whether a host is one that this pool asks for, however full it is.
+pub(crate) fn matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
+    let zone = host.zone.as_ref().map(|zone| &zone.name);
+    let resource_pool = host.pool.as_ref().map(|pool| &pool.name);
+    (pool.azs.is_empty() || zone.is_some_and(|zone| pool.azs.contains(zone)))
+        && (pool.resource_pool.is_empty() || resource_pool == Some(&pool.resource_pool))
+        && pool.tags.iter().all(|tag| host.tags.contains(tag))
+}
+
+impl HostCapacity<'_> {
+    fn fits(&self, pool: &PoolSpec) -> bool {
+        matches_pool(self.host, pool)
+            && self.cores >= pool.min_cpu.into()
+            && self.memory_mib >= pool.min_mem_mib.into()
+            && self.disk_gb >= pool.min_disk_gb.into()
+    }
+
+    /// Takes the room for one more machine.
+    fn reserve_machine(&mut self, pool: &PoolSpec) -> Machine {
+        self.cores -= u64::from(pool.min_cpu);
+        self.memory_mib -= u64::from(pool.min_mem_mib);
+        self.disk_gb -= u64::from(pool.min_disk_gb);
+        self.composed += 1;
+        let name = &self.host.name;
+        let zone = self.host.zone.as_ref().map(|zone| zone.name.clone());
+        let id = format!("{name}-new-{}", self.composed);
+        let (cpu, memory, disk) = (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
+        Machine {
+            hostname: format!("a new virtual machine on {name}"),
+            resource_pool: pool.resource_pool.clone(),
+            arch: pool.arch.clone().unwrap_or_default(),
+            tags: pool.tags.clone(),
+            reservation: pool.reservation.clone(),
+            ..Machine::ready(id, zone.unwrap_or_default(), cpu, memory, disk)
+        }
+    }
+}
+
+/// All VM hosts.
+///
+/// # Errors
+/// [`Refused`](ErrorKind::Refused) by a MAAS that has none any more; those of the client.
+pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
+    match maas.vm_hosts().list().await {
+        Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Gone) => {
+            let message = "this MAAS has no VM hosts: support for them ended with MAAS 3.8";
+            let refused = Error::refused(Code::Unsupported.as_str(), message);
+            Err(refused.with_hint("leave out `vm_hosts` and `on_vm_hosts`"))
+        }
+        hosts => hosts.map(List::into_items),
+    }
+}
+
+/// Those that this key may see; none where MAAS has none any more.
+pub(crate) async fn list_visible_vm_hosts(
+    maas: &maas_client::Client,
+) -> Result<Vec<VmHost>, Error> {
+    let hosts = tolerate(
+        &[ErrorKind::Refused, ErrorKind::Forbidden],
+        list_vm_hosts(maas).await,
+    )?;
+    Ok(hosts.unwrap_or_default())
+}
+
+/// The hosts whose servers run, and take machines.
+pub(crate) async fn usable_vm_hosts(
+    maas: &maas_client::Client,
+    hosts: &[VmHost],
+) -> Result<Vec<VmHost>, Error> {
+    let server = |host: &VmHost| host.host.as_ref()?.system_id.clone();
+    let servers: Vec<String> = hosts.iter().filter_map(server).collect();
+    if servers.is_empty() {
+        return Ok(Vec::new());
+    }
+    let filter = MachineFilter::new().system_id(servers);
+    let servers = maas.machines().list(&filter).await?.into_items();
+    let servers: BTreeSet<&str> = servers
+        .iter()
+        .filter(|machine| {
+            machine.status == NodeStatus::Deployed
+                && machine.power_state == PowerState::On
+                && !MAINTENANCE_TAGS
+                    .iter()
+                    .any(|tag| machine.tag_names.iter().any(|own| own == tag))
+        })
+        .map(|machine| &*machine.system_id)
+        .collect();
+    let serves = |host: &&VmHost| server(host).is_some_and(|id| servers.contains(&*id));
+    Ok(hosts.iter().filter(serves).cloned().collect())
+}
+
+/// The virtual machines that there is room for: as many as each pool wants, and then one more for each.
+pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
+    let mut rooms: Vec<HostCapacity<'_>> = hosts
+        .iter()
+        .map(|host| HostCapacity {
+            host,
+            cores: host.available.cores,
+            memory_mib: host.available.memory,
+            disk_gb: largest_disk_bytes(host) / 1_000_000_000,
+            composed: 0,
+        })
+        .collect();
+    let pools: Vec<&PoolSpec> = spec.pools().filter(|pool| is_virtual(pool)).collect();
+    let mut machines = Vec::new();
+    let mut on_host: BTreeMap<(&str, i64), u32> = BTreeMap::new();
+    let wanted = pools.iter().map(|pool| (*pool, pool.size));
+    let spare = pools.iter().map(|pool| (*pool, 1));
+    for (pool, count) in wanted.chain(spare) {
+        for _ in 0..count {
+            let fitting = rooms.iter_mut().filter(|room| room.fits(pool));
+            // Those of one pool are spread over hosts.
+            let best = fitting.min_by_key(|room| {
+                let there = on_host.get(&(&*pool.id, room.host.id));
+                (there.copied().unwrap_or(0), std::cmp::Reverse(room.cores))
+            });
+            let Some(room) = best else { break };
+            *on_host.entry((&pool.id, room.host.id)).or_default() += 1;
+            machines.push(room.reserve_machine(pool));
+        }
+    }
+    machines
+}
+
+/// The room for one disk: it lies in one storage pool.
+fn largest_disk_bytes(host: &VmHost) -> u64 {
+    let pools = host.storage_pools.iter().map(|pool| pool.available);
+    pools.max().unwrap_or(host.available.local_storage)
+}
+
+/// Why a server would not become a VM host as it is: the provider puts a bridge on the card from which it starts, and knows no other arrangement.
+pub(crate) fn boot_interface_problem(machine: &maas_client::Machine) -> Option<String> {
+    let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
+    let mut above = vec![machine.boot_interface.as_ref()?];
+    let mut seen = BTreeSet::new();
+    while let Some(it) = above.pop().filter(|it| seen.insert(it.id)) {
+        let kind = match it.kind {
+            InterfaceType::Bond => "bond",
+            InterfaceType::Vlan => "VLAN",
+            _ => {
+                above.extend(it.children.iter().filter_map(interface));
+                continue;
+            }
+        };
+        return Some(format!(
+            "it starts over the {kind} {}, and VM hosts need a card or a bridge of their own for that",
+            it.name
+        ));
+    }
+    None
+}
+
+/// The code of a refusal to give back servers on which virtual machines of others run.
+pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
+
+/// What runs on servers, such as `vm-edge-1 on lxd-host-node03`, by their system ids.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Guests(BTreeMap<String, Vec<String>>);
+
+impl Guests {
+    /// Those on these servers. Virtual machines that are among the servers themselves are no guests.
+    ///
+    /// # Errors
+    /// Those of the client.
+    pub(crate) async fn list(
+        maas: &maas_client::Client,
+        servers: &BTreeSet<&str>,
+    ) -> Result<Self, Error> {
+        if servers.is_empty() {
+            return Ok(Self::default());
+        }
+        Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, servers).await
+    }
+
+    /// The same where the VM hosts are known.
+    pub(crate) async fn list_on_hosts(
+        maas: &maas_client::Client,
+        hosts: &[VmHost],
+        servers: &BTreeSet<&str>,
+    ) -> Result<Self, Error> {
+        let mut guests = Self::default();
+        for host in hosts {
+            let server = host.host.as_ref().and_then(|it| it.system_id.as_deref());
+            let Some(server) = server.filter(|id| servers.contains(id)) else {
+                continue;
+            };
+            let filter = MachineFilter::new().pod(&host.name);
+            let machines = maas.machines().list(&filter).await?.complete()?;
+            let others = machines.iter().filter(|machine| {
+                let is_in_use = [NodeStatus::Deployed, NodeStatus::Deploying];
+                is_in_use.contains(&machine.status) && !servers.contains(&*machine.system_id)
+            });
+            let names = others.map(|machine| format!("{} on {}", machine.hostname, host.name));
+            guests.0.entry(server.to_owned()).or_default().extend(names);
+        }
+        Ok(guests)
+    }
+
+    fn in_use_error<'s>(
+        &self,
+        servers: impl IntoIterator<Item = &'s str>,
+        then: &str,
+    ) -> Option<Error> {
+        let guests = servers.into_iter().filter_map(|server| self.0.get(server));
+        let guests: Vec<&str> = guests.flatten().map(String::as_str).collect();
+        let message = format!(
+            "virtual machines run on its servers, {then}: {}",
+            guests.join(", ")
+        );
+        (!guests.is_empty()).then(|| Error::refused(VM_HOST_IN_USE, message))
+    }
+
+    /// What a change means for them: it cannot begin if their servers may leave without other VM hosts in their place, and warns if these are replaced.
+    pub(crate) fn check_change<'s>(
+        &self,
+        leaving: impl IntoIterator<Item = &'s str>,
+        replaced: impl IntoIterator<Item = &'s str>,
+    ) -> Option<Problem> {
+        if let Some(error) = self.in_use_error(leaving, "and would be lost with those that go") {
+            let hint = "name servers without any in `remove_first`, or delete the clusters that they belong to first";
+            return Some(Problem::from_error(&error.with_hint(hint)));
+        }
+        let error = self.in_use_error(replaced, "and are replaced with them")?;
+        let hint = "a control plane outlives that with three nodes on three hosts; what the disks of others hold is lost";
+        Some(Problem::from_error(&error.with_hint(hint)).into_warning())
+    }
+}
+
+/// Whether all of these servers can be given back; `then` is what cannot be otherwise.
+///
+/// # Errors
+/// [`Refused`](sdk_transport::ErrorKind::Refused) with the names of their guests; those of the client.
+pub(crate) async fn check_no_guests(
+    maas: &maas_client::Client,
+    servers: &BTreeSet<&str>,
+    then: &str,
+) -> Result<(), Error> {
+    let guests = Guests::list(maas, servers).await?;
+    let error = guests.in_use_error(servers.iter().copied(), &format!("so {then}"));
+    let hint = "delete the clusters that they belong to first";
+    error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
+}

@@ -1,0 +1,435 @@
+//! Who asks an API server: the token that each call carries or the certificate of its connection, renewed when they end.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::{Output, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use http::{HeaderMap, HeaderName, HeaderValue};
+use jiff::Timestamp;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use sdk_transport::input::Quoting;
+use sdk_transport::{ClientIdentity, Error, ErrorKind, Redactor, Secret, environment, file, input};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use tokio::io::{AsyncRead, AsyncReadExt};
+use tokio::process::{Child, Command};
+use tokio::sync::Mutex;
+use tokio::time::timeout;
+
+use super::loader::Entry;
+
+pub(super) enum Credentials {
+    /// The certificate in the TLS options.
+    Certificate,
+    Token(Secret),
+    /// A file whose token is renewed by somebody, and the token that counts while the file cannot be read.
+    TokenFile(PathBuf, Option<Secret>),
+    /// Beside it what connections present: a certificate, if the program gives one.
+    ExecPlugin(ExecPlugin, ClientIdentity),
+}
+
+/// The user of a context.
+pub(super) struct User {
+    /// The path of the kubeconfig that has it, for messages.
+    pub(super) file: String,
+    pub(super) credentials: Credentials,
+    /// Headers that say as whom the user acts.
+    pub(super) impersonation: HeaderMap,
+}
+
+/// A user, and the latest credentials.
+pub(super) struct Authenticator {
+    pub(super) user: User,
+    redactor: Redactor,
+    latest: Mutex<Option<IssuedCredentials>>,
+    is_rejected: AtomicBool,
+}
+
+impl Authenticator {
+    pub(super) fn new(user: User, redactor: Redactor) -> Self {
+        Self {
+            user,
+            redactor,
+            latest: Mutex::default(),
+            is_rejected: AtomicBool::default(),
+        }
+    }
+
+    /// What the next call needs beside the TLS options.
+    pub(super) async fn current_credentials(&self) -> Result<Option<IssuedCredentials>, Error> {
+        // Calls side by side wait here: a program runs once for all of them.
+        let mut latest = self.latest.lock().await;
+        let issued = match &self.user.credentials {
+            Credentials::Certificate => return Ok(None),
+            Credentials::Token(token) => IssuedCredentials::from(token.clone()),
+            Credentials::TokenFile(path, otherwise) => {
+                let earlier = latest.as_ref().map(|issued| &issued.token);
+                let known = earlier.or(otherwise.as_ref());
+                let token = read_token_file(path).or_else(|problem| {
+                    known.cloned().ok_or_else(|| {
+                        let path = path.display();
+                        let message =
+                            format!("`tokenFile` of {}: {path}: {problem}", self.user.file);
+                        Error::invalid_input(message)
+                    })
+                })?;
+                IssuedCredentials::from(token)
+            }
+            Credentials::ExecPlugin(program, presented) => {
+                let is_refused = self.is_rejected.swap(false, Ordering::Relaxed);
+                let current = latest.as_ref().filter(|it| !is_refused && it.is_valid());
+                if let Some(current) = current {
+                    return Ok(Some(current.clone()));
+                }
+                // One that has worked before may work again in a moment.
+                let issued = program.run().await;
+                let issued = issued.map_err(|error| error.with_retryable(latest.is_some()))?;
+                if let Some(certificate) = &issued.certificate {
+                    let presented = presented.renew(certificate);
+                    presented.map_err(|error| {
+                        program.failure_error(&format!("gave no usable certificate: {error}"))
+                    })?;
+                }
+                issued
+            }
+        };
+        let token = &issued.token;
+        if latest.as_ref().is_none_or(|known| known.token != *token) {
+            if let Some(old) = &*latest {
+                self.redactor.forget(old.token.expose());
+            }
+            self.redactor.learn(token.expose());
+        }
+        *latest = Some(issued.clone());
+        Ok(Some(issued))
+    }
+
+    /// The API server refuses the credentials. Whether the next call will have new ones.
+    pub(super) fn invalidate(&self) -> bool {
+        let renews = matches!(self.user.credentials, Credentials::ExecPlugin(..));
+        self.is_rejected.store(renews, Ordering::Relaxed);
+        renews
+    }
+}
+
+/// The token in a file, or what is wrong with the file.
+fn read_token_file(path: &Path) -> Result<Secret, String> {
+    let text = sdk_transport::file::read_to_string(path).map_err(|error| error.to_string())?;
+    match text.trim() {
+        "" => Err("it is empty".to_owned()),
+        token => Ok(token.into()),
+    }
+}
+
+impl From<Secret> for IssuedCredentials {
+    fn from(token: Secret) -> Self {
+        Self {
+            token,
+            certificate: None,
+            expires_at: None,
+        }
+    }
+}
+
+impl IssuedCredentials {
+    fn is_valid(&self) -> bool {
+        self.expires_at.is_none_or(|until| Timestamp::now() < until)
+    }
+}
+
+/// A program that takes longer waits for a person.
+const PLUGIN_TIMEOUT: Duration = Duration::from_secs(25);
+
+/// Maximum size of a credential plugin's standard output, and of its standard error.
+const MAX_OUTPUT_BYTES: usize = 1 << 20;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct ExecPlugin {
+    api_version: String,
+    command: String,
+    args: Option<Vec<String>>,
+    env: Option<Vec<EnvVar>>,
+    #[serde(default)]
+    install_hint: String,
+    #[serde(default)]
+    provide_cluster_info: bool,
+    /// The kubeconfig that names it.
+    #[serde(skip)]
+    file: String,
+    /// A command that runs it for a person.
+    #[serde(skip)]
+    trial: String,
+    /// The cluster as the program is told of it.
+    #[serde(skip)]
+    cluster: Option<Value>,
+}
+
+#[derive(Deserialize)]
+struct EnvVar {
+    name: String,
+    value: String,
+}
+
+/// What it writes.
+#[derive(Deserialize)]
+struct ExecCredential {
+    status: ExecCredentialStatus,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct ExecCredentialStatus {
+    token: Secret,
+    client_certificate_data: Secret,
+    client_key_data: Secret,
+    expiration_timestamp: Option<Timestamp>,
+}
+
+/// Credentials, and when they end.
+#[derive(Clone)]
+pub(super) struct IssuedCredentials {
+    /// Empty if a certificate is all.
+    pub(super) token: Secret,
+    /// A certificate and its key, in PEM.
+    pub(super) certificate: Option<Secret>,
+    pub(super) expires_at: Option<Timestamp>,
+}
+
+impl ExecPlugin {
+    /// Reads the entry `exec` of a user.
+    pub(super) fn read(exec: &Value, user: Entry<'_>, trial: String) -> Result<Self, Error> {
+        let file = user.file();
+        // `args` and `env` often hold secrets, which serde's own message would repeat.
+        let mut program: Self =
+            input::from_json("", &exec.to_string(), Quoting::Never).map_err(|error| {
+                Error::invalid_input(format!("`exec` of a user in {file}: {}", error.message()))
+            })?;
+        program.file = file;
+        program.trial = trial;
+        // As `kubectl` does: a path counts from the kubeconfig, a name is looked for among the installed programs.
+        if program.command.contains(std::path::is_separator) {
+            program.command = user.resolve(&program.command).display().to_string();
+        }
+        Ok(program)
+    }
+
+    /// Tells the program which cluster it is for, if it wants to know.
+    pub(super) fn with_cluster(mut self, cluster: &Value, authority: Option<&[u8]>) -> Self {
+        if self.provide_cluster_info {
+            let mut extensions = cluster["extensions"].as_array().into_iter().flatten();
+            let own = extensions.find(|it| it["name"] == "client.authentication.k8s.io/exec");
+            let mut told = json!({"config": own.map(|own| &own["extension"])});
+            let fields = [
+                "server",
+                "tls-server-name",
+                "insecure-skip-tls-verify",
+                "proxy-url",
+            ];
+            for name in fields {
+                if let Some(value) = cluster.get(name) {
+                    told[name] = value.clone();
+                }
+            }
+            if let Some(pem) = authority {
+                told["certificate-authority-data"] = STANDARD.encode(pem).into();
+            }
+            self.cluster = Some(told);
+        }
+        self
+    }
+
+    /// Runs it.
+    pub(super) async fn run(&self) -> Result<IssuedCredentials, Error> {
+        let mut asked = json!({"apiVersion": self.api_version, "kind": "ExecCredential", "spec": {"interactive": false}});
+        if let Some(cluster) = &self.cluster {
+            asked["spec"]["cluster"] = cluster.clone();
+        }
+        let mut command = Command::new(&self.command);
+        if let Some(inherited) = environment::of_call() {
+            command.env_clear().envs(&*inherited);
+        }
+        let own = self.env.iter().flatten();
+        command
+            .args(self.args.iter().flatten())
+            .envs(own.map(|it| (&it.name, &it.value)))
+            .env("KUBERNETES_EXEC_INFO", asked.to_string())
+            .stdin(Stdio::null())
+            .kill_on_drop(true);
+        let child = command
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn();
+        let child = child.map_err(|error| self.spawn_error(&error))?;
+        let output = timeout(PLUGIN_TIMEOUT, bounded_output(child)).await;
+        let output = output.map_err(|_| {
+            self.failure_error(&format!(
+                "gave none within {} seconds",
+                PLUGIN_TIMEOUT.as_secs()
+            ))
+        })?;
+        let output = output
+            .map_err(|error| self.failure_error(&format!("wrote unreadable output: {error}")))?;
+        if !output.status.success() {
+            return Err(self.failure_error(&describe_exit(&output)));
+        }
+        // An error of the parser could repeat a secret.
+        let answer: ExecCredential = serde_json::from_slice(&output.stdout)
+            .map_err(|_| self.failure_error("wrote no `ExecCredential` with a status"))?;
+        let status = answer.status;
+        let certificate = [status.client_certificate_data, status.client_key_data];
+        let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
+        if has_certificate != has_key {
+            return Err(
+                self.failure_error("gave a certificate without its key, or a key without it")
+            );
+        }
+        if !has_certificate && status.token.expose().is_empty() {
+            return Err(self.failure_error("gave neither a token nor a certificate"));
+        }
+        let pem = certificate.each_ref().map(Secret::expose).join("\n");
+        Ok(IssuedCredentials {
+            token: status.token,
+            certificate: has_certificate.then(|| pem.into()),
+            expires_at: status.expiration_timestamp,
+        })
+    }
+
+    fn spawn_error(&self, error: &io::Error) -> Error {
+        let Self { command, file, .. } = self;
+        let message = format!("cannot run {command}, which {file} names for credentials: {error}");
+        let hint = match self.install_hint.trim() {
+            "" => "install it, or write a kubeconfig with the token of a service account",
+            hint => &hint.split_whitespace().collect::<Vec<_>>().join(" "),
+        };
+        Error::invalid_input(message).with_hint(hint)
+    }
+
+    pub(super) fn failure_error(&self, what: &str) -> Error {
+        let Self { command, file, .. } = self;
+        let message = format!("{command}, which {file} names for credentials, {what}");
+        let hint = format!(
+            "`{}` in a terminal shows what it needs, such as a login",
+            self.trial
+        );
+        Error::new(ErrorKind::Unauthorized, message).with_hint(hint)
+    }
+}
+
+/// Waits for a process to exit. Fails as soon as it writes more than [`MAX_OUTPUT_BYTES`].
+async fn bounded_output(mut child: Child) -> io::Result<Output> {
+    async fn read(pipe: Option<impl AsyncRead + Unpin>) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        if let Some(pipe) = pipe {
+            let mut pipe = pipe.take(MAX_OUTPUT_BYTES as u64 + 1);
+            pipe.read_to_end(&mut bytes).await?;
+        }
+        if bytes.len() > MAX_OUTPUT_BYTES {
+            return Err(file::too_large(MAX_OUTPUT_BYTES));
+        }
+        Ok(bytes)
+    }
+    let (stdout, stderr) = tokio::try_join!(read(child.stdout.take()), read(child.stderr.take()))?;
+    Ok(Output {
+        status: child.wait().await?,
+        stdout,
+        stderr,
+    })
+}
+
+/// How a program failed: its status, and the last line that it wrote about it.
+fn describe_exit(output: &Output) -> String {
+    let text = String::from_utf8_lossy(&output.stderr);
+    let last = text.lines().rfind(|line| !line.trim().is_empty());
+    let said: String = last.unwrap_or_default().trim().chars().take(300).collect();
+    match &*said {
+        "" => format!("failed: {}", output.status),
+        said => format!("failed: {said}"),
+    }
+}
+
+/// What a header's name cannot hold, and `%` itself.
+const HEADER_NAME_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'!')
+    .remove(b'#')
+    .remove(b'$')
+    .remove(b'&')
+    .remove(b'\'')
+    .remove(b'*')
+    .remove(b'+')
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'^')
+    .remove(b'_')
+    .remove(b'`')
+    .remove(b'|')
+    .remove(b'~');
+
+/// The headers that the API server reads the impersonated user from; none without `as`.
+pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<HeaderMap, Error> {
+    let refused = |field: &str, problem: &str| {
+        let file = user.file();
+        Error::invalid_input(format!(
+            "`{field}` of the user {user_name} in {file} {problem}"
+        ))
+    };
+    let mut headers = HeaderMap::new();
+    let mut add = |field: &str, header: &str, value: &Value| {
+        let value = value
+            .as_str()
+            .and_then(|it| HeaderValue::from_bytes(it.as_bytes()).ok());
+        let header = HeaderName::try_from(header).ok();
+        let (header, value) = header
+            .zip(value)
+            .ok_or_else(|| refused(field, "is no text of one line"))?;
+        headers.append(header, value);
+        Ok::<_, Error>(())
+    };
+    let given = |field: &str| user.value.get(field).filter(|value| !is_empty(value));
+    if let Some(name) = given("as") {
+        add("as", "impersonate-user", name)?;
+    } else if let Some(field) = ["as-uid", "as-groups", "as-user-extra"]
+        .into_iter()
+        .find(|it| given(it).is_some())
+    {
+        return Err(refused(field, "needs `as`").with_hint("name the user to act as"));
+    }
+    if let Some(uid) = given("as-uid") {
+        add("as-uid", "impersonate-uid", uid)?;
+    }
+    for group in given("as-groups")
+        .and_then(Value::as_array)
+        .into_iter()
+        .flatten()
+    {
+        add("as-groups", "impersonate-group", group)?;
+    }
+    for (key, values) in given("as-user-extra")
+        .and_then(Value::as_object)
+        .into_iter()
+        .flatten()
+    {
+        let header = format!(
+            "impersonate-extra-{}",
+            utf8_percent_encode(key, HEADER_NAME_ESCAPES)
+        );
+        for value in values.as_array().into_iter().flatten() {
+            add("as-user-extra", &header, value)?;
+        }
+    }
+    Ok(headers)
+}
+
+fn is_empty(value: &Value) -> bool {
+    match value {
+        Value::Null => true,
+        Value::String(text) => text.is_empty(),
+        Value::Array(items) => items.is_empty(),
+        Value::Object(fields) => fields.is_empty(),
+        _ => false,
+    }
+}

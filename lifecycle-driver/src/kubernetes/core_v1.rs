@@ -1,0 +1,294 @@
+//! The calls to a Kubernetes API server that workers need.
+
+use std::collections::BTreeMap;
+
+use http::Method;
+use jiff::Timestamp;
+use lifecycle_core::Tri;
+use sdk_transport::{Error, ErrorKind};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+use super::{ApiServer, DISRUPTION_BUDGET};
+use crate::problem::tolerate;
+
+/// Kubernetes has not evicted a pod, although it answered as if it had.
+const EVICTION_FAILED: &str = "EvictionFailed";
+
+/// What all objects have.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Metadata {
+    pub(crate) name: String,
+    pub(crate) namespace: String,
+    pub(crate) uid: String,
+    pub(crate) labels: BTreeMap<String, String>,
+    pub(crate) annotations: BTreeMap<String, String>,
+    pub(crate) owner_references: Vec<OwnerReference>,
+    /// When its time to end is over.
+    pub(crate) deletion_timestamp: Option<Timestamp>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct OwnerReference {
+    pub(crate) kind: String,
+    pub(crate) controller: bool,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Node {
+    pub(crate) metadata: Metadata,
+    pub(crate) spec: NodeSpec,
+    pub(crate) status: NodeStatus,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct NodeSpec {
+    #[serde(rename = "providerID")]
+    pub(crate) provider_id: String,
+    pub(crate) unschedulable: bool,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct NodeStatus {
+    pub(crate) conditions: Vec<Condition>,
+    pub(crate) addresses: Vec<Address>,
+    #[serde(rename = "volumesAttached")]
+    pub(crate) volumes_attached: Vec<AttachedVolume>,
+    #[serde(rename = "nodeInfo")]
+    pub(crate) node_info: NodeInfo,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct NodeInfo {
+    #[serde(rename = "bootID")]
+    pub(crate) boot_id: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Condition {
+    #[serde(rename = "type")]
+    pub(crate) kind: String,
+    /// `True`, `False` or `Unknown`.
+    pub(crate) status: String,
+    pub(crate) message: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Address {
+    pub(crate) address: String,
+}
+
+/// What an eviction is answered with.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct EvictionStatus {
+    status: String,
+    message: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct DisruptionBudget {
+    metadata: Metadata,
+    status: DisruptionBudgetStatus,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct DisruptionBudgetStatus {
+    disruptions_allowed: u32,
+    expected_pods: u32,
+}
+
+/// A volume that a node has.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct AttachedVolume {
+    /// `kubernetes.io/csi/DRIVER^HANDLE`, if a driver has attached it.
+    pub(crate) name: String,
+}
+
+/// A volume of a pod.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Volume {
+    pub(crate) name: String,
+    pub(crate) persistent_volume_claim: Option<Claim>,
+    /// One for each pod that mounts it.
+    pub(crate) ephemeral: Option<Value>,
+    pub(crate) empty_dir: Option<Value>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Claim {
+    pub(crate) claim_name: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct PodSpec {
+    pub(crate) volumes: Vec<Volume>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Pod {
+    pub(crate) metadata: Metadata,
+    pub(crate) spec: PodSpec,
+    pub(crate) status: PodStatus,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct PodStatus {
+    pub(crate) phase: String,
+}
+
+impl Metadata {
+    /// `namespace/name`.
+    pub(crate) fn full_name(&self) -> String {
+        format!("{}/{}", self.namespace, self.name)
+    }
+}
+
+impl Node {
+    pub(crate) fn ready(&self) -> Option<&Condition> {
+        let mut conditions = self.status.conditions.iter();
+        conditions.find(|condition| condition.kind == "Ready")
+    }
+
+    pub(crate) fn is_ready(&self) -> Tri {
+        match self.ready().map(|ready| &*ready.status) {
+            Some("True") => Tri::True,
+            Some("False") => Tri::False,
+            _ => Tri::Unknown,
+        }
+    }
+}
+
+impl Pod {
+    pub(crate) fn is_finished(&self) -> bool {
+        matches!(&*self.status.phase, "Succeeded" | "Failed")
+    }
+
+    pub(crate) fn is_terminating(&self) -> bool {
+        self.metadata.deletion_timestamp.is_some()
+    }
+
+    fn path(&self) -> String {
+        let (namespace, name) = (&self.metadata.namespace, &self.metadata.name);
+        format!("/api/v1/namespaces/{namespace}/pods/{name}")
+    }
+}
+
+impl ApiServer {
+    pub(crate) async fn list_nodes(&self) -> Result<Vec<Node>, Error> {
+        self.list("kubernetes.nodes", "/api/v1/nodes", "").await
+    }
+
+    pub(crate) async fn list_pods_on(&self, node: &Node) -> Result<Vec<Pod>, Error> {
+        let filter = format!("&fieldSelector=spec.nodeName%3D{}", node.metadata.name);
+        self.list("kubernetes.pods", "/api/v1/pods", &filter).await
+    }
+
+    /// A list that a drain can do without: nothing where this user may not read it, or the cluster has no such kind.
+    pub(crate) async fn list_if_permitted<T: DeserializeOwned>(
+        &self,
+        operation: &'static str,
+        path: &str,
+    ) -> Result<Option<Vec<T>>, Error> {
+        let found = self.list(operation, path, "").await;
+        tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)
+    }
+
+    /// The disruption budgets that let no pod go now, as `namespace/name`. Whoever may not see them learns it from the evictions.
+    pub(crate) async fn list_blocking_budgets(&self) -> Result<Vec<String>, Error> {
+        let path = "/apis/policy/v1/poddisruptionbudgets";
+        let budgets: Option<Vec<DisruptionBudget>> =
+            self.list_if_permitted("kubernetes.budgets", path).await?;
+        let mut budgets = budgets.unwrap_or_default();
+        budgets.retain(|it| it.status.expected_pods > 0 && it.status.disruptions_allowed == 0);
+        Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
+    }
+
+    /// Merges this into a Node.
+    pub(crate) async fn patch_node(&self, node: &Node, change: &Value) -> Result<(), Error> {
+        let path = format!("/api/v1/nodes/{}", node.metadata.name);
+        self.patch("kubernetes.change_node", &path, change).await
+    }
+
+    /// Deletes this very Node, not one that has registered under its name since.
+    pub(crate) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
+        let path = format!("/api/v1/nodes/{}", node.metadata.name);
+        let this = delete_options(&node.metadata);
+        ignore_if_gone(self.delete("kubernetes.delete_node", &path, &this).await)
+    }
+
+    /// Has a pod end, if the disruption budgets allow it.
+    pub(crate) async fn evict(&self, pod: &Pod) -> Result<(), Error> {
+        let path = format!("{}/eviction", pod.path());
+        let eviction = json!({
+            "apiVersion": "policy/v1", "kind": "Eviction",
+            "metadata": {"name": pod.metadata.name, "namespace": pod.metadata.namespace},
+            "deleteOptions": delete_options(&pod.metadata),
+        });
+        let call = self.build_call("kubernetes.evict", Method::POST, &path, Some(&eviction))?;
+        let answer = self.execute(&call).await;
+        ignore_if_gone(answer.and_then(|answer| check_eviction_status(answer.body())))
+    }
+
+    /// Has a pod end, whatever the disruption budgets say.
+    pub(crate) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
+        let (path, this) = (pod.path(), delete_options(&pod.metadata));
+        ignore_if_gone(self.delete("kubernetes.delete_pod", &path, &this).await)
+    }
+}
+
+/// An eviction that fails can be answered with 201: what counts is the `Status` in it.
+fn check_eviction_status(answer: &[u8]) -> Result<(), Error> {
+    let answer: EvictionStatus = serde_json::from_slice(answer).unwrap_or_default();
+    if answer.status == "Failure" {
+        return Err(Error::new(ErrorKind::StateConflict, answer.message)
+            .with_server_code(Some(EVICTION_FAILED.to_owned())));
+    }
+    Ok(())
+}
+
+/// Only this very object, not a later one of its name.
+fn delete_options(object: &Metadata) -> Value {
+    json!({"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": object.uid}})
+}
+
+/// What is gone already, or is another object by now, needs no further call.
+fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
+    match outcome {
+        Err(error)
+            if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::StateConflict)
+                && blocking_budget(&error).is_none()
+                && error.server_code() != Some(EVICTION_FAILED) =>
+        {
+            Ok(())
+        }
+        outcome => outcome,
+    }
+}
+
+/// The disruption budget that refuses an eviction.
+pub(crate) fn blocking_budget(error: &Error) -> Option<&str> {
+    if error.server_code() != Some(DISRUPTION_BUDGET) {
+        return None;
+    }
+    // Kubernetes names it in this sentence only.
+    let name = error.message().strip_prefix("The disruption budget ");
+    name.and_then(|rest| rest.split(' ').next()).or(Some(""))
+}

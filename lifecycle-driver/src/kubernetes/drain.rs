@@ -1,0 +1,452 @@
+//! What becomes of pods when their node is drained: what `kubectl drain` and Cluster API do with them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{Millis, Tri};
+use sdk_transport::Error;
+use serde::Deserialize;
+
+use super::ApiServer;
+use super::core_v1::{Metadata, Node, Pod};
+
+/// The label by which Cluster API leaves a pod alone (`skip`), or waits until it has ended by itself (`wait-completed`).
+const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
+/// Every namespace has its name as a label, too.
+const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
+
+/// What becomes of a pod.
+pub(crate) enum PodAction {
+    Skip,
+    /// It runs to its end, because this says so.
+    WaitCompleted(String),
+    /// It is evicted after those with a lower number.
+    Evict(i32),
+}
+
+impl PodAction {
+    /// Cluster API waits for pods that run to their end as early as for those without an order.
+    fn order(&self) -> i32 {
+        match self {
+            Self::Evict(order) => *order,
+            Self::Skip | Self::WaitCompleted(_) => 0,
+        }
+    }
+}
+
+/// What Cluster API's rules say of the pods on one machine. There are none for machine pools, and for clusters in Palette.
+#[derive(Default)]
+pub(crate) struct PodRules {
+    /// By name.
+    rules: Vec<DrainRule>,
+    /// The labels of each namespace.
+    namespaces: BTreeMap<String, Labels>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Namespace {
+    metadata: Metadata,
+}
+
+impl PodRules {
+    /// With the namespaces of pods that were read before.
+    pub(crate) async fn load(api: &ApiServer, rules: &[DrainRule]) -> Result<Self, Error> {
+        if rules.is_empty() {
+            return Ok(Self::default());
+        }
+        let namespaces = api.list_if_permitted("kubernetes.namespaces", "/api/v1/namespaces");
+        let namespaces = namespaces.await?.into_iter().flatten();
+        Ok(Self {
+            rules: rules.to_vec(),
+            namespaces: namespaces
+                .map(|Namespace { metadata }| (metadata.name, metadata.labels))
+                .collect(),
+        })
+    }
+
+    /// What becomes of a pod. Those of DaemonSets stay with their node, and mirror pods are the kubelet's own; then its label counts, and then the rules.
+    pub(crate) fn action_for(&self, pod: &Pod) -> PodAction {
+        let Metadata {
+            namespace,
+            annotations,
+            labels,
+            owner_references,
+            ..
+        } = &pod.metadata;
+        let mut owners = owner_references.iter();
+        if annotations.contains_key("kubernetes.io/config.mirror")
+            || owners.any(|owner| owner.controller && owner.kind == "DaemonSet")
+        {
+            return PodAction::Skip;
+        }
+        let label = labels.get(DRAIN_LABEL).map(|how| how.to_lowercase());
+        match label.as_deref() {
+            Some("skip") => return PodAction::Skip,
+            Some("wait-completed" | "waitcompleted") => {
+                return PodAction::WaitCompleted(format!("the label {DRAIN_LABEL}"));
+            }
+            _ => {}
+        }
+        let only_name = || Labels::from([(NAMESPACE_NAME_LABEL.to_owned(), namespace.clone())]);
+        let of_namespace = self.namespaces.get(namespace).cloned();
+        let of_namespace = of_namespace.unwrap_or_else(only_name);
+        let mut rules = self.rules.iter();
+        let found =
+            rules.find_map(|rule| Some((rule, rule.policy_for_pod(labels, &of_namespace)?)));
+        let Some((rule, treatment)) = found else {
+            return PodAction::Evict(0);
+        };
+        match treatment.behavior {
+            DrainBehavior::Drain => PodAction::Evict(treatment.order),
+            DrainBehavior::Skip => PodAction::Skip,
+            DrainBehavior::WaitCompleted => {
+                PodAction::WaitCompleted(format!("the MachineDrainRule {}", rule.name()))
+            }
+        }
+    }
+
+    /// Whether a pod has to leave before its machine goes.
+    pub(crate) fn blocks_drain(&self, pod: &Pod, is_patient: bool, now: Millis) -> bool {
+        let until = pod.metadata.deletion_timestamp;
+        let is_overdue = until.is_some_and(|until| until.as_millisecond() <= now);
+        !matches!(self.action_for(pod), PodAction::Skip)
+            && !pod.is_finished()
+            && (is_patient || !is_overdue)
+    }
+
+    /// Those whose turn it is, of all that have to leave, each with what becomes of it: the next ones wait until all of them are gone.
+    pub(crate) fn next_batch<'p>(&self, pods: &'p [Pod]) -> Vec<(&'p Pod, PodAction)> {
+        let mut fates: Vec<_> = pods.iter().map(|pod| (pod, self.action_for(pod))).collect();
+        let first = fates.iter().map(|(_, fate)| fate.order()).min();
+        fates.retain(|(pod, fate)| Some(fate.order()) == first && !pod.is_terminating());
+        fates
+    }
+}
+
+/// The labels of an object.
+pub(crate) type Labels = BTreeMap<String, String>;
+
+/// One rule. Of those that concern a pod the first one by name counts.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub(crate) struct DrainRule {
+    metadata: RuleMetadata,
+    spec: RuleSpec,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+struct RuleMetadata {
+    name: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+struct RuleSpec {
+    drain: DrainPolicy,
+    #[serde(default)]
+    machines: Vec<ScopedSelector>,
+    #[serde(default)]
+    pods: Vec<ScopedSelector>,
+}
+
+/// What a rule has done with pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+pub(crate) struct DrainPolicy {
+    pub(crate) behavior: DrainBehavior,
+    /// Pods with a lower number leave first.
+    #[serde(default)]
+    pub(crate) order: i32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+pub(crate) enum DrainBehavior {
+    /// They are evicted.
+    Drain,
+    /// They are left alone.
+    Skip,
+    /// They run to their end.
+    WaitCompleted,
+}
+
+/// Selects objects by their labels, and by those of the cluster or the namespace that has them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
+struct ScopedSelector {
+    selector: LabelSelector,
+    #[serde(alias = "clusterSelector", alias = "namespaceSelector")]
+    outer: LabelSelector,
+}
+
+/// Without any condition it selects everything.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct LabelSelector {
+    match_labels: Labels,
+    match_expressions: Vec<Expression>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+struct Expression {
+    key: String,
+    operator: Operator,
+    #[serde(default)]
+    values: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+enum Operator {
+    In,
+    NotIn,
+    Exists,
+    DoesNotExist,
+}
+
+impl Expression {
+    fn matches(&self, labels: &Labels) -> bool {
+        let value = labels.get(&self.key);
+        let is_named = value.is_some_and(|value| self.values.contains(value));
+        match self.operator {
+            Operator::In => is_named,
+            Operator::NotIn => !is_named,
+            Operator::Exists => value.is_some(),
+            Operator::DoesNotExist => value.is_none(),
+        }
+    }
+}
+
+impl LabelSelector {
+    fn matches(&self, labels: &Labels) -> bool {
+        let mut wanted = self.match_labels.iter();
+        wanted.all(|(key, value)| labels.get(key) == Some(value))
+            && self.match_expressions.iter().all(|it| it.matches(labels))
+    }
+}
+
+/// Whether one of them selects an object; none at all stand for every object.
+fn matches_any(any_of: &[ScopedSelector], labels: &Labels, outer: &Labels) -> bool {
+    let mut each = any_of.iter();
+    any_of.is_empty() || each.any(|it| it.selector.matches(labels) && it.outer.matches(outer))
+}
+
+impl DrainRule {
+    pub(crate) fn name(&self) -> &str {
+        &self.metadata.name
+    }
+
+    pub(crate) fn applies_to_machine(&self, labels: &Labels, of_cluster: &Labels) -> bool {
+        matches_any(&self.spec.machines, labels, of_cluster)
+    }
+
+    /// What becomes of a pod, if this rule is about it.
+    pub(crate) fn policy_for_pod(
+        &self,
+        labels: &Labels,
+        of_namespace: &Labels,
+    ) -> Option<DrainPolicy> {
+        matches_any(&self.spec.pods, labels, of_namespace).then_some(self.spec.drain)
+    }
+}
+
+/// What a driver has attached, or is about to.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct VolumeAttachment {
+    metadata: Metadata,
+    spec: AttachmentSpec,
+    status: AttachmentStatus,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct AttachmentSpec {
+    node_name: String,
+    source: AttachmentSource,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct AttachmentSource {
+    persistent_volume_name: Option<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct AttachmentStatus {
+    attached: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct PersistentVolume {
+    metadata: Metadata,
+    spec: VolumeSpec,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct VolumeSpec {
+    csi: Option<CsiVolume>,
+    /// The claim that has it.
+    claim_ref: Option<Metadata>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct CsiVolume {
+    driver: String,
+    volume_handle: String,
+}
+
+/// The claims of pods that run, as `namespace/name`.
+fn claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
+    let running = pods.iter().filter(|pod| !pod.is_finished());
+    let claims = running.flat_map(|pod| {
+        let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
+        pod.spec.volumes.iter().filter_map(move |volume| {
+            let claim = match &volume.persistent_volume_claim {
+                Some(claim) => claim.claim_name.clone(),
+                None => format!(
+                    "{name}-{}",
+                    volume.ephemeral.as_ref().map(|_| &volume.name)?
+                ),
+            };
+            Some(format!("{namespace}/{claim}"))
+        })
+    });
+    claims.collect()
+}
+
+/// So many volumes are to be detached before a machine goes. Those of pods that stay come off with it, and a silent node detaches none.
+pub(crate) async fn count_volumes_to_detach(
+    api: &ApiServer,
+    node: &Node,
+    staying: &[Pod],
+) -> Result<usize, Error> {
+    if node.is_ready() == Tri::Unknown {
+        return Ok(0);
+    }
+    let volumes = node.status.volumes_attached.iter();
+    let mut attached: BTreeSet<String> = volumes.map(|it| it.name.clone()).collect();
+    let path = "/apis/storage.k8s.io/v1/volumeattachments";
+    let attachments = api
+        .list_if_permitted("kubernetes.volume_attachments", path)
+        .await?;
+    let attachments = attachments.into_iter().flatten();
+    let here = attachments.filter(|it: &VolumeAttachment| {
+        it.status.attached && it.spec.node_name == node.metadata.name
+    });
+    let mut by_driver: BTreeSet<String> = here
+        .map(|it| {
+            let volume = it.spec.source.persistent_volume_name;
+            volume.unwrap_or(it.metadata.name)
+        })
+        .collect();
+    if attached.is_empty() && by_driver.is_empty() {
+        return Ok(0);
+    }
+    let path = "/api/v1/persistentvolumes";
+    let volumes = api.list_if_permitted("kubernetes.volumes", path).await?;
+    if volumes.is_none() && !attached.is_empty() {
+        // Both name the same volumes, each in its own way.
+        by_driver.clear();
+    }
+    let (mut claimed, mut known) = (BTreeSet::new(), BTreeSet::new());
+    for volume in volumes.into_iter().flatten() {
+        let PersistentVolume { metadata, spec } = volume;
+        let Some(claim) = spec.claim_ref else {
+            continue;
+        };
+        let claim = claim.full_name();
+        let of_node = spec.csi.is_some_and(|csi| {
+            let (driver, handle) = (csi.driver, csi.volume_handle);
+            attached.remove(&format!("kubernetes.io/csi/{driver}^{handle}"))
+        });
+        if by_driver.remove(&metadata.name) || of_node {
+            claimed.insert(claim.clone());
+        }
+        known.insert(claim);
+    }
+    let kept = claims_in_use(staying);
+    // Without the volumes nobody knows which of the node's are kept, only how many.
+    let unknown = kept.difference(&known).count();
+    let nameless = (attached.len() + by_driver.len()).saturating_sub(unknown);
+    Ok(claimed.difference(&kept).count() + nameless)
+}
+
+/// `2 volumes are still attached`
+pub(crate) fn describe_attached_volumes(count: usize) -> String {
+    match count {
+        1 => "a volume is still attached".to_owned(),
+        count => format!("{count} volumes are still attached"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn labels(pairs: &[(&str, &str)]) -> Labels {
+        let pairs = pairs.iter();
+        pairs
+            .map(|(key, value)| ((*key).to_owned(), (*value).to_owned()))
+            .collect()
+    }
+
+    fn rule(machines: &Value, pods: &Value) -> DrainRule {
+        let spec = json!({"drain": {"behavior": "Skip"}, "machines": machines, "pods": pods});
+        serde_json::from_value(json!({"metadata": {"name": "it"}, "spec": spec})).unwrap()
+    }
+
+    #[test]
+    fn each_condition_of_a_selector_has_to_hold() {
+        let expression = |operator: &str, values: Value| json!({"selector": {"matchExpressions": [{"key": "os", "operator": operator, "values": values}]}});
+        let cases = [
+            (
+                expression("In", json!(["linux", "bsd"])),
+                [true, false, false],
+            ),
+            (expression("NotIn", json!(["linux"])), [false, true, true]),
+            (expression("Exists", json!([])), [true, true, false]),
+            (expression("DoesNotExist", json!([])), [false, false, true]),
+            (
+                json!({"selector": {"matchLabels": {"os": "linux"}}}),
+                [true, false, false],
+            ),
+            (json!({"selector": {}}), [true, true, true]),
+            (
+                json!({"clusterSelector": {"matchLabels": {"stage": "test"}}}),
+                [true, true, true],
+            ),
+            (
+                json!({"clusterSelector": {"matchLabels": {"stage": "live"}}}),
+                [false, false, false],
+            ),
+            (
+                json!({"selector": {"matchLabels": {"os": "linux"}}, "clusterSelector": {"matchLabels": {"stage": "live"}}}),
+                [false, false, false],
+            ),
+        ];
+        let of_cluster = labels(&[("stage", "test")]);
+        for (selector, expected) in cases {
+            let rule = rule(&json!([selector]), &json!([]));
+            let machines = [&[("os", "linux")][..], &[("os", "windows")], &[]];
+            let found = machines.map(|it| rule.applies_to_machine(&labels(it), &of_cluster));
+            assert_eq!(found, expected, "{selector}");
+        }
+    }
+
+    #[test]
+    fn one_selector_of_several_is_enough() {
+        let app = |name: &str| json!({"selector": {"matchLabels": {"app": name}}});
+        let mut of_namespace = app("db");
+        of_namespace["namespaceSelector"] = json!({"matchLabels": {"team": "storage"}});
+        let rule = rule(&json!([]), &json!([app("web"), of_namespace]));
+        let treats = |app: &str, team: &str| {
+            let found = rule.policy_for_pod(&labels(&[("app", app)]), &labels(&[("team", team)]));
+            found.is_some()
+        };
+        assert!(treats("web", "shop") && treats("db", "storage"));
+        assert!(!treats("db", "shop") && !treats("batch", "storage"));
+        assert!(rule.applies_to_machine(&labels(&[]), &labels(&[])));
+    }
+}

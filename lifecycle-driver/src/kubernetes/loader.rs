@@ -1,0 +1,287 @@
+//! The files that make up a kubeconfig. Where several have an entry of the same name the first one counts, as for `kubectl`.
+
+use std::ffi::OsString;
+use std::io::ErrorKind::NotFound;
+use std::path::{Path, PathBuf};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use lifecycle_core::spec::tree::Node;
+use sdk_transport::{Error, environment};
+use serde_json::{Value, json};
+
+use crate::document::{decode, read_trees};
+
+/// Where Kubernetes puts the credentials of a pod's service account.
+const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+
+/// Reads a variable of the environment.
+pub(super) type Environment<'a> = &'a dyn Fn(&str) -> Option<OsString>;
+
+/// The files in their order.
+pub(super) struct KubeconfigFiles {
+    files: Vec<File>,
+    /// The command that reads the same files.
+    kubectl: String,
+}
+
+struct File {
+    path: PathBuf,
+    config: Value,
+}
+
+/// An entry, and the file that has it: paths in it count from there.
+#[derive(Clone, Copy)]
+pub(super) struct Entry<'a> {
+    pub(super) value: &'a Value,
+    path: &'a Path,
+}
+
+impl KubeconfigFiles {
+    /// One file.
+    pub(super) fn from_path(path: &Path) -> Result<Self, Error> {
+        let bytes = sdk_transport::file::read(path).map_err(|error| read_error(path, &error))?;
+        Ok(Self {
+            files: vec![File::read(path, &bytes)?],
+            kubectl: format!("kubectl --kubeconfig {}", path.display()),
+        })
+    }
+
+    /// The text of one that is in no file.
+    pub(super) fn from_text(cluster: &str, text: &str) -> Result<Self, Error> {
+        let name = format!("the kubeconfig of {cluster}");
+        Ok(Self {
+            files: vec![File::read(Path::new(&name), text.as_bytes())?],
+            kubectl: "kubectl".to_owned(),
+        })
+    }
+
+    /// What `kubectl` reads if nobody names a file: those in `KUBECONFIG` that exist, or else `~/.kube/config`. In a pod without any, its service
+    /// account.
+    pub(super) fn discover(environment: Environment<'_>) -> Result<Self, Error> {
+        let named = environment("KUBECONFIG").filter(|paths| !paths.is_empty());
+        let paths = named.as_ref().map(|paths| {
+            let paths = std::env::split_paths(paths);
+            paths.filter(|path| !path.as_os_str().is_empty()).collect()
+        });
+        let paths: Vec<PathBuf> = paths.unwrap_or_else(|| {
+            let home = environment::home().unwrap_or_default();
+            vec![home.join(".kube/config")]
+        });
+        let mut files = Vec::new();
+        for path in &paths {
+            match sdk_transport::file::read(path) {
+                Ok(bytes) => files.push(File::read(path, &bytes)?),
+                Err(error) if error.kind() == NotFound => {}
+                Err(error) => return Err(read_error(path, &error)),
+            }
+        }
+        if files.is_empty() {
+            files.extend(File::from_service_account(
+                Path::new(SERVICE_ACCOUNT),
+                environment,
+            ));
+        }
+        if files.is_empty() {
+            let paths: Vec<_> = paths.iter().map(|it| it.display().to_string()).collect();
+            let message = format!("there is no kubeconfig: {}", paths.join(", "));
+            return Err(Error::invalid_input(message)
+                .with_hint("name the file, or set `KUBECONFIG` to its path"));
+        }
+        Ok(Self {
+            files,
+            kubectl: "kubectl".to_owned(),
+        })
+    }
+
+    /// Their paths, for messages.
+    pub(super) fn name(&self) -> String {
+        let paths: Vec<_> = self
+            .files
+            .iter()
+            .map(|file| file.path.display().to_string())
+            .collect();
+        paths.join(":")
+    }
+
+    /// A command by which a person sees whether these files and this context lead to a cluster.
+    pub(super) fn test_command(&self, context: Option<&str>) -> String {
+        let context = context.map(|name| format!(" --context {name}"));
+        format!("{}{} version", self.kubectl, context.unwrap_or_default())
+    }
+
+    pub(super) fn current_context(&self) -> Result<String, Error> {
+        let mut named = self
+            .files
+            .iter()
+            .filter_map(|file| text(&file.config, "current-context"));
+        named.next().ok_or_else(|| {
+            let message = format!("{} has no current context", self.name());
+            Error::invalid_input(message).with_hint(self.describe_entries("context"))
+        })
+    }
+
+    /// One of the named entries of a kind: what stands under the same word as the list.
+    pub(super) fn entry(&self, kind: &str, name: &str) -> Result<Entry<'_>, Error> {
+        let mut all = self.entries(kind);
+        let found = all.find(|(_, entry)| entry["name"] == name);
+        let (file, entry) = found.ok_or_else(|| {
+            Error::invalid_input(format!("{} has no {kind} {name}", self.name()))
+                .with_hint(self.describe_entries(kind))
+        })?;
+        Ok(Entry {
+            value: &entry[kind],
+            path: &file.path,
+        })
+    }
+
+    fn entries(&self, kind: &str) -> impl Iterator<Item = (&File, &Value)> {
+        let list = format!("{kind}s");
+        self.files.iter().flat_map(move |file| {
+            let entries = file.config[&list].as_array().into_iter().flatten();
+            entries.map(move |entry| (file, entry))
+        })
+    }
+
+    fn describe_entries(&self, kind: &str) -> String {
+        const SHOWN: usize = 10;
+        let names = self
+            .entries(kind)
+            .filter_map(|(_, entry)| text(entry, "name"));
+        let mut names: Vec<_> = names.take(SHOWN + 1).collect();
+        if names.len() > SHOWN {
+            names[SHOWN] = "…".to_owned();
+        }
+        match &*names {
+            [] => format!("it has no {kind}s at all: is this a kubeconfig?"),
+            names => format!("it has {}", names.join(", ")),
+        }
+    }
+}
+
+impl File {
+    fn read(path: &Path, bytes: &[u8]) -> Result<Self, Error> {
+        let name = path.display().to_string();
+        let text = decode(bytes, &name)?;
+        // With the limits of manifests: some people have hundreds of clusters, each with its certificates.
+        let documents = read_trees(&text).map_err(|error| error.in_file(&name))?;
+        Ok(Self {
+            path: path.to_owned(),
+            config: documents.first().map_or(Value::Null, Node::to_json),
+        })
+    }
+
+    /// The service account of the pod that this process runs in, as a kubeconfig would say it.
+    fn from_service_account(folder: &Path, environment: Environment<'_>) -> Option<Self> {
+        let host = environment("KUBERNETES_SERVICE_HOST")?.into_string().ok()?;
+        let port = environment("KUBERNETES_SERVICE_PORT")?.into_string().ok()?;
+        let host = match host.contains(':') {
+            true => format!("[{host}]"),
+            false => host,
+        };
+        let path = folder.join("token");
+        let namespace =
+            sdk_transport::file::read_to_string(folder.join("namespace")).unwrap_or_default();
+        let config = json!({
+            "current-context": "pod",
+            "contexts": [{"name": "pod", "context": {"cluster": "pod", "user": "pod", "namespace": namespace.trim()}}],
+            "clusters": [{"name": "pod", "cluster": {"server": format!("https://{host}:{port}"), "certificate-authority": "ca.crt"}}],
+            "users": [{"name": "pod", "user": {"tokenFile": "token"}}],
+        });
+        path.exists().then_some(Self { path, config })
+    }
+}
+
+impl<'a> Entry<'a> {
+    #[cfg(test)]
+    pub(super) fn new(value: &'a Value, path: &'a Path) -> Self {
+        Self { value, path }
+    }
+
+    /// The file's path, for messages.
+    pub(super) fn file(self) -> String {
+        self.path.display().to_string()
+    }
+
+    /// A text that is not empty.
+    pub(super) fn text(self, name: &str) -> Option<String> {
+        text(self.value, name)
+    }
+
+    /// A path that stands here.
+    pub(super) fn resolve(self, path: impl AsRef<Path>) -> PathBuf {
+        self.path.parent().unwrap_or(Path::new("")).join(path)
+    }
+
+    /// PEM text that stands here, or in a file that is named here.
+    pub(super) fn pem_data(self, name: &str) -> Result<Option<Vec<u8>>, Error> {
+        if let Some(data) = self.text(&format!("{name}-data")) {
+            let decoded = STANDARD.decode(data.split_whitespace().collect::<String>());
+            return decoded.map(Some).map_err(|_| {
+                Error::invalid_input(format!("`{name}-data` of {} is no base64", self.file()))
+            });
+        }
+        let Some(path) = self.text(name).map(|path| self.resolve(path)) else {
+            return Ok(None);
+        };
+        sdk_transport::file::read(&path).map(Some).map_err(|error| {
+            let (file, path) = (self.file(), path.display());
+            Error::invalid_input(format!("`{name}` of {file}: cannot read {path}: {error}"))
+        })
+    }
+}
+
+fn text(value: &Value, name: &str) -> Option<String> {
+    let text = value.get(name)?.as_str()?;
+    (!text.is_empty()).then(|| text.to_owned())
+}
+
+fn read_error(path: &Path, error: &std::io::Error) -> Error {
+    let message = format!("cannot read the kubeconfig {}: {error}", path.display());
+    Error::invalid_input(message).with_hint("`kubectl config view --minify --flatten` writes one")
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    #[test]
+    fn a_pod_without_a_kubeconfig_has_its_service_account() {
+        let folder = tempfile::tempdir().unwrap();
+        let environment = |name: &str| match name {
+            "KUBERNETES_SERVICE_HOST" => Some("fd00::1".into()),
+            "KUBERNETES_SERVICE_PORT" => Some("443".into()),
+            _ => None,
+        };
+        assert!(File::from_service_account(folder.path(), &environment).is_none());
+        for (name, text) in [
+            ("token", "sesame"),
+            ("ca.crt", "PEM"),
+            ("namespace", "clusters\n"),
+        ] {
+            std::fs::write(folder.path().join(name), text).unwrap();
+        }
+        assert!(File::from_service_account(folder.path(), &|_| None).is_none());
+        let files = KubeconfigFiles {
+            files: File::from_service_account(folder.path(), &environment)
+                .into_iter()
+                .collect(),
+            kubectl: "kubectl".to_owned(),
+        };
+        let current = files.current_context().unwrap();
+        let context = files.entry("context", &current).unwrap();
+        assert_eq!(context.text("namespace").unwrap(), "clusters");
+        let cluster = files
+            .entry("cluster", &context.text("cluster").unwrap())
+            .unwrap();
+        assert_eq!(cluster.text("server").unwrap(), "https://[fd00::1]:443");
+        assert_eq!(
+            cluster.pem_data("certificate-authority").unwrap().unwrap(),
+            b"PEM"
+        );
+        let user = files.entry("user", &context.text("user").unwrap()).unwrap();
+        let token = user.resolve(user.text("tokenFile").unwrap());
+        assert_eq!(token, folder.path().join("token"));
+    }
+}

@@ -1,0 +1,197 @@
+//! Whether it is approved that nodes are replaced. Pure.
+//!
+//! The approval is the user's. As the driver keeps nothing between calls, an approved operation notes it on the cluster before it changes anything: whoever
+//! goes on after an interruption finds it there, and needs no second one for the nodes that are left. The note goes when the cluster is as described.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use lifecycle_core::ClusterSpec;
+use sdk_transport::{Error, write_escaped};
+use serde_json::json;
+
+use crate::{APPROVAL_NEEDED, Problem};
+
+/// What the nodes of pools are replaced by: the pools' names, each with a name for what its nodes are made from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ReplacementTargets(BTreeMap<String, String>);
+
+impl ReplacementTargets {
+    /// Of those pools of `wanted` that lose nodes. `profile` is the cluster profile that brings the packs, if there is one.
+    pub(crate) fn new(
+        wanted: &ClusterSpec,
+        profile: Option<&str>,
+        loses_nodes: impl Fn(&str) -> bool,
+    ) -> Self {
+        let pools = wanted.pools().filter(|pool| loses_nodes(&pool.id));
+        let made_from = pools.map(|pool| {
+            let parts = [Some(&*pool.revision), profile];
+            let parts: Vec<&str> = parts.into_iter().flatten().collect();
+            (pool.id.clone(), parts.join("-"))
+        });
+        Self(made_from.collect())
+    }
+
+    /// Whether no node is replaced.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Whether the note on a cluster approves all of it.
+    pub(crate) fn is_approved_by(&self, note: Option<&str>) -> bool {
+        let parts = note.unwrap_or_default().split(' ');
+        let approved: BTreeMap<&str, &str> = parts.filter_map(|it| it.split_once('=')).collect();
+        let mut pools = self.0.iter();
+        !self.is_empty() && pools.all(|(pool, by)| approved.get(&**pool) == Some(&&**by))
+    }
+}
+
+/// As a note: `control-plane=0f3a9c21 workers=77b1e0d4`.
+impl fmt::Display for ReplacementTargets {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let pools = self.0.iter().map(|(pool, by)| format!("{pool}={by}"));
+        write_escaped!(f, "{}", pools.collect::<Vec<_>>().join(" "))
+    }
+}
+
+/// What becomes of an operation that would replace nodes although nobody has approved it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum ApprovalPolicy {
+    /// It goes on. Where Palette asks, it waits for the answer.
+    #[default]
+    Proceed,
+    /// It waits for the answer where Palette asks, and ends where Palette would not.
+    WaitForPalette,
+    /// It ends.
+    Fail,
+}
+
+/// Who would be asked about a change.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ApprovalNeeds {
+    pub(crate) replaces_nodes: bool,
+    /// Whether all that replaces nodes is a change of the cluster profile.
+    pub(crate) is_profile_change_only: bool,
+    pub(crate) palette_requires_approval: bool,
+}
+
+impl ApprovalPolicy {
+    /// Whether an operation may send the change.
+    pub(crate) const fn allows(self, asks: ApprovalNeeds) -> bool {
+        match self {
+            Self::Proceed => true,
+            // Somebody answers before the first node goes.
+            Self::WaitForPalette => {
+                !asks.replaces_nodes
+                    || (asks.is_profile_change_only && asks.palette_requires_approval)
+            }
+            Self::Fail => !asks.replaces_nodes && !asks.palette_requires_approval,
+        }
+    }
+
+    /// What to do if it may not.
+    pub(crate) const fn hint(self) -> &'static str {
+        match self {
+            Self::WaitForPalette => {
+                "approve it with `approve_repave`: Palette asks nobody about this change, so there is no answer to wait for"
+            }
+            Self::Proceed | Self::Fail => "approve it with `approve_repave`",
+        }
+    }
+}
+
+/// `2 nodes of edge-lab are replaced: node01, node02`.
+pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
+    match nodes {
+        [] => format!("nodes of {cluster} are replaced"),
+        [node] => format!("1 node of {cluster} is replaced: {node}"),
+        nodes => {
+            let (count, names) = (nodes.len(), nodes.join(", "));
+            format!("{count} nodes of {cluster} are replaced: {names}")
+        }
+    }
+}
+
+/// The error of an operation that would replace these nodes although nobody has approved it.
+pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: &str) -> Error {
+    let message = format!(
+        "nobody has approved that {}",
+        describe_replacement(cluster, nodes)
+    );
+    Error::refused(APPROVAL_NEEDED, message)
+        .with_hint(hint)
+        .with_details(json!({ "replaces": nodes }))
+}
+
+/// What to say if the note could not be written or taken away: the change itself goes on.
+pub(crate) fn annotation_warning(consequence: &str, error: &Error) -> Problem {
+    let mut problem = Problem::from_error(error).into_warning();
+    problem.message = format!("{consequence}: {}", problem.message);
+    problem
+}
+
+/// After [`annotation_warning`]: somebody has to approve the rest again.
+pub(crate) const APPROVAL_NOT_SAVED: &str =
+    "the approval was not noted on the cluster: after an interruption it is needed again";
+/// After [`annotation_warning`]: the same change could be repeated without an approval.
+pub(crate) const APPROVAL_NOT_CLEARED: &str =
+    "the approval is still noted on the cluster; the next call takes it away";
+
+#[cfg(test)]
+mod tests {
+    use lifecycle_core::PoolSpec;
+
+    use super::*;
+
+    fn spec(workers: &str) -> ClusterSpec {
+        let mut spec = ClusterSpec::new("edge-lab");
+        spec.control_plane = Some(PoolSpec::control_plane("control-plane", 3).revision("cp"));
+        spec.workers = vec![PoolSpec::worker("workers", 2).revision(workers)];
+        spec
+    }
+
+    #[test]
+    fn nobody_waits_for_an_answer_where_nobody_is_asked() {
+        let asks = |replaces_nodes, is_about_profile, palette_asks| ApprovalNeeds {
+            replaces_nodes,
+            is_profile_change_only: is_about_profile,
+            palette_requires_approval: palette_asks,
+        };
+        for (change, asks, waits, ends) in [
+            ("a larger pool", asks(false, true, false), true, true),
+            ("another Kubernetes", asks(true, true, true), true, false),
+            ("an SSH key", asks(true, false, false), false, false),
+            ("both", asks(true, false, true), false, false),
+            (
+                "what only Palette knows",
+                asks(false, true, true),
+                true,
+                false,
+            ),
+        ] {
+            assert_eq!(
+                ApprovalPolicy::WaitForPalette.allows(asks),
+                waits,
+                "{change}"
+            );
+            assert_eq!(ApprovalPolicy::Fail.allows(asks), ends, "{change}");
+            assert!(ApprovalPolicy::Proceed.allows(asks), "{change}");
+        }
+    }
+
+    #[test]
+    fn what_is_left_of_an_approved_replacement_is_approved_and_nothing_else() {
+        let all = |spec: &ClusterSpec| ReplacementTargets::new(spec, Some("profile-1"), |_| true);
+        let note = all(&spec("a")).to_string();
+        assert_eq!(note, "control-plane=cp-profile-1 workers=a-profile-1");
+        let left = ReplacementTargets::new(&spec("a"), Some("profile-1"), |pool| pool == "workers");
+        assert!(left.is_approved_by(Some(&note)));
+        let of_another_version = ReplacementTargets::new(&spec("a"), Some("profile-2"), |_| true);
+        for other in [all(&spec("b")), of_another_version] {
+            assert!(!other.is_approved_by(Some(&note)));
+        }
+        assert!(!left.is_approved_by(None));
+        let nothing = ReplacementTargets::new(&spec("a"), None, |_| false);
+        assert!(!nothing.is_approved_by(Some(&note)));
+    }
+}

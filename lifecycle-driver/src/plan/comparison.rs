@@ -1,0 +1,161 @@
+//! What happened, beside what the plan had said.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use call_definitions::plain;
+use lifecycle_core::{MachineStatus, Millis, Plan, Verb, cluster_pool_key};
+
+use crate::inventory::is_free;
+use crate::reconcile::event::{Difference, Figure};
+use crate::status::{Look, count};
+
+/// The figures of an operation: those that a plan promises and that can be seen from outside.
+#[plain(Default, Eq)]
+pub struct Figures {
+    /// How long it takes, seconds.
+    pub duration_s: u32,
+    /// Most machines held at once, by `"cluster/pool"`.
+    pub peak_machines: BTreeMap<String, u32>,
+    /// Fewest nodes available at any time, by `"cluster/pool"`.
+    pub min_available: BTreeMap<String, u32>,
+    /// New nodes, by `"cluster/pool"`.
+    pub new_nodes: BTreeMap<String, u32>,
+}
+
+impl Figures {
+    /// The figures that each pool has.
+    fn by_pool(&self) -> [(Figure, &BTreeMap<String, u32>); 3] {
+        [
+            (Figure::PeakMachines, &self.peak_machines),
+            (Figure::MinAvailable, &self.min_available),
+            (Figure::NewNodes, &self.new_nodes),
+        ]
+    }
+}
+
+/// A plan's figures beside those that were seen.
+#[plain(Default, Eq)]
+pub struct Comparison {
+    /// By the plan, at the medians.
+    pub planned: Figures,
+    /// As seen.
+    pub observed: Figures,
+    /// Where they differ.
+    pub differences: Vec<Difference>,
+}
+
+/// Gathers the figures of an operation from its looks.
+#[derive(Clone, Debug)]
+pub(crate) struct FiguresRecorder {
+    cluster: String,
+    started_ms: Millis,
+    known_node_uids: BTreeSet<String>,
+    figures: Figures,
+}
+
+impl FiguresRecorder {
+    /// Begins with the look before anything was done.
+    pub(crate) fn new(cluster: &str, before: &Look) -> Self {
+        Self {
+            cluster: cluster.to_owned(),
+            started_ms: before.at_ms,
+            known_node_uids: before.nodes.iter().map(|node| node.uid.clone()).collect(),
+            figures: Figures::default(),
+        }
+    }
+
+    pub(crate) fn record(&mut self, look: &Look) {
+        let of_nodes = look.nodes.iter().map(|node| node.pool.as_str());
+        let of_machines = look.machines.iter().map(|machine| machine.pool.as_str());
+        let pools: BTreeSet<&str> = of_nodes.chain(of_machines).collect();
+        let figures = &mut self.figures;
+        for pool in pools {
+            let key = cluster_pool_key(&self.cluster, pool);
+            let held = count(
+                look.machines
+                    .iter()
+                    .filter(|m| m.pool == pool && is_held(m.status)),
+            );
+            let peak = figures.peak_machines.entry(key.clone()).or_default();
+            *peak = held.max(*peak);
+            let available = count(
+                look.pool(pool)
+                    .filter(|n| n.ready && !n.cordoned && n.state == "Running"),
+            );
+            let least = figures
+                .min_available
+                .entry(key.clone())
+                .or_insert(available);
+            *least = available.min(*least);
+            for node in look.pool(pool) {
+                if self.known_node_uids.insert(node.uid.clone()) {
+                    *figures.new_nodes.entry(key.clone()).or_default() += 1;
+                }
+            }
+        }
+        figures.duration_s =
+            u32::try_from(look.at_ms.saturating_sub(self.started_ms) / 1000).unwrap_or(0);
+    }
+
+    pub(crate) fn compare(&self, plan: &Plan) -> Comparison {
+        let planned = planned_figures(plan);
+        let observed = self.figures.clone();
+        let mut differences = Vec::new();
+        let figures = planned.by_pool().into_iter().zip(observed.by_pool());
+        for ((figure, planned), (_, observed)) in figures {
+            // A pool that the plan does not touch has no figures in it.
+            for (subject, &planned) in planned {
+                let observed = observed.get(subject).copied().unwrap_or(0);
+                if planned != observed {
+                    differences.push(Difference {
+                        figure,
+                        subject: subject.clone(),
+                        planned,
+                        observed,
+                    });
+                }
+            }
+        }
+        if observed.duration_s > plan.duration_p90_s
+            || observed.duration_s < plan.duration_p50_s / 2
+        {
+            differences.push(Difference {
+                figure: Figure::Duration,
+                subject: String::new(),
+                planned: plan.duration_p50_s,
+                observed: observed.duration_s,
+            });
+        }
+        Comparison {
+            planned,
+            observed,
+            differences,
+        }
+    }
+}
+
+/// A machine is held until MAAS can give it to somebody else.
+fn is_held(status: MachineStatus) -> bool {
+    !is_free(status) && !status.is_gone()
+}
+
+fn planned_figures(plan: &Plan) -> Figures {
+    let mut new_nodes: BTreeMap<String, u32> = BTreeMap::new();
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        // Ids read "cluster/pool/node/verb".
+        if let Verb::Deploy { .. } = action.verb
+            && let Some((cluster, rest)) = action.id.split_once('/')
+            && let Some((pool, _)) = rest.split_once('/')
+        {
+            *new_nodes
+                .entry(cluster_pool_key(cluster, pool))
+                .or_default() += 1;
+        }
+    }
+    Figures {
+        duration_s: plan.duration_p50_s,
+        peak_machines: plan.peak_machines.clone(),
+        min_available: plan.min_available.clone(),
+        new_nodes,
+    }
+}

@@ -1,0 +1,341 @@
+//! How previews say much in a few lines: counts and the first names, and one line for what many machines have in common.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::fmt::Formatter;
+
+use lifecycle_core::{DeployMode, Finding, Millis, Plan, Verb, duration_text};
+use maas_client::{Client, MachineFilter};
+use sdk_transport::{Error, write_line};
+
+use crate::Problem;
+use crate::inventory::list_machines_by;
+
+/// So many names are written out; of more, the first ones.
+const MAX_LISTED_NAMES: usize = 10;
+/// So many machines have a line each if the same is said of them.
+const MAX_SIMILAR_NOTICES: usize = 3;
+
+const HOUR_S: u32 = 3600;
+
+/// `node01, node02`. Of many names only the first ones, unless the text is to have everything.
+pub(crate) fn format_names(names: &[String], is_whole: bool) -> String {
+    match names.get(..MAX_LISTED_NAMES) {
+        Some(first) if names.len() > MAX_LISTED_NAMES && !is_whole => {
+            let more = names.len() - MAX_LISTED_NAMES;
+            format!("{} and {more} more", first.join(", "))
+        }
+        _ => names.join(", "),
+    }
+}
+
+/// `3 of 5 nodes`; without the second number if it is not known.
+pub(crate) fn format_share(count: usize, all: u32, noun: &str) -> String {
+    let all = usize::try_from(all).unwrap_or(usize::MAX);
+    match all {
+        _ if all < count => format_count(count, noun),
+        _ => format!("{count} of {}", format_count(all, noun)),
+    }
+}
+
+/// `1 node`, `2 nodes`
+pub(crate) fn format_count(count: usize, noun: &str) -> String {
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{plural}")
+}
+
+/// `; it takes about 16 min, rarely more than 34 min`; empty if nothing takes any time.
+pub(crate) fn format_estimate(plan: &Plan) -> String {
+    match (plan.duration_p50_s, plan.duration_p90_s) {
+        (_, 0) => String::new(),
+        (usual, most) => {
+            let (usual, most) = (
+                format_rounded_duration(usual),
+                format_rounded_duration(most),
+            );
+            format!("; it takes about {usual}, rarely more than {most}")
+        }
+    }
+}
+
+/// A duration without minutes where they do not count any more.
+pub(crate) fn format_rounded_duration(seconds: u32) -> String {
+    match seconds {
+        ..86_400 => duration_text(seconds),
+        _ => format!("{} h", seconds.saturating_add(HOUR_S / 2) / HOUR_S),
+    }
+}
+
+/// Something to know before, in the parts by which two of them are compared.
+pub(crate) struct Notice<'a> {
+    code: &'a str,
+    path: &'a str,
+    /// The first word of the message: the machine's name, if it is about one.
+    machine: &'a str,
+    rest_of_message: &'a str,
+    text: String,
+}
+
+impl<'a> Notice<'a> {
+    fn new(code: &'a str, path: &'a str, message: &'a str, text: String) -> Self {
+        let (machine, about) = message.split_once(' ').unwrap_or((message, ""));
+        Self {
+            code,
+            path,
+            machine,
+            rest_of_message: about,
+            text,
+        }
+    }
+
+    /// Whether both say the same, of whichever machine.
+    fn is_similar(&self, other: &Self) -> bool {
+        (self.code, self.path, self.rest_of_message)
+            == (other.code, other.path, other.rest_of_message)
+    }
+}
+
+impl<'a> From<&'a Problem> for Notice<'a> {
+    fn from(problem: &'a Problem) -> Self {
+        let text = problem.to_string();
+        Self::new(&problem.code, &problem.path, &problem.message, text)
+    }
+}
+
+impl<'a> From<&'a Finding> for Notice<'a> {
+    fn from(finding: &'a Finding) -> Self {
+        let text = finding.to_string();
+        Self::new(finding.code.as_str(), &finding.path, &finding.message, text)
+    }
+}
+
+/// A sentence with the first of the names that it lists.
+fn shorten_name_lists(text: &str) -> String {
+    let parts: Vec<&str> = text.split(", ").collect();
+    let lists = parts.chunk_by(|one, next| !one.contains(' ') && !next.contains(' '));
+    let lists = lists.map(|names| match names.len().checked_sub(MAX_LISTED_NAMES) {
+        Some(more @ 1..) => format!("{}, {more} more", names[..MAX_LISTED_NAMES].join(", ")),
+        _ => names.join(", "),
+    });
+    lists.collect::<Vec<_>>().join(", ")
+}
+
+/// Writes what should be known, behind a sign. Of what is said of many machines alike the first is written out, and the others are named.
+pub(crate) fn write_notices<'a>(
+    f: &mut Formatter<'_>,
+    sign: char,
+    notes: impl Iterator<Item = Notice<'a>>,
+) -> fmt::Result {
+    let mut groups: Vec<Vec<Notice<'_>>> = Vec::new();
+    for note in notes {
+        match groups.iter_mut().find(|group| group[0].is_similar(&note)) {
+            Some(group) => group.push(note),
+            None => groups.push(vec![note]),
+        }
+    }
+    for group in groups {
+        if group.len() > MAX_SIMILAR_NOTICES && !f.alternate() {
+            let others = group[1..].iter().map(|note| note.machine.to_owned());
+            let others: Vec<String> = others.collect();
+            let (first, count) = (shorten_name_lists(&group[0].text), others.len());
+            let others = format_names(&others, false);
+            write_line!(f, "  {sign} {first}; the same for {count} others: {others}")?;
+            continue;
+        }
+        for note in group {
+            match f.alternate() {
+                true => write_line!(f, "  {sign} {}", note.text)?,
+                false => write_line!(f, "  {sign} {}", shorten_name_lists(&note.text))?,
+            }
+        }
+    }
+    Ok(())
+}
+
+/// What a plan does with the nodes of a pool.
+#[derive(Default)]
+struct PoolTurnover {
+    released: usize,
+    deployed: usize,
+    /// So many at the same moment.
+    released_at_once: usize,
+    deployed_at_once: usize,
+    is_control_plane: bool,
+}
+
+impl PoolTurnover {
+    fn replaced(&self) -> usize {
+        self.released.min(self.deployed)
+    }
+
+    fn parallelism(&self) -> usize {
+        self.released_at_once.min(self.deployed_at_once)
+    }
+}
+
+/// What a plan does with machines, by the pools' names.
+pub(crate) struct Turnover(BTreeMap<String, PoolTurnover>);
+
+impl Turnover {
+    pub(crate) fn from_plan(plan: &Plan) -> Self {
+        let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
+        let mut moments: BTreeMap<(&str, &str, Millis), usize> = BTreeMap::new();
+        for step in &plan.steps {
+            for action in &step.actions {
+                let verb = action.verb.name();
+                let Some(pool) = action.pool() else { continue };
+                if !["release", "deploy"].contains(&verb) {
+                    continue;
+                }
+                let at_once = moments.entry((pool, verb, step.at_ms)).or_default();
+                *at_once += 1;
+                let turnover = pools.entry(pool.to_owned()).or_default();
+                if let Verb::Deploy { mode, .. } = &action.verb {
+                    turnover.deployed += 1;
+                    turnover.deployed_at_once = turnover.deployed_at_once.max(*at_once);
+                    turnover.is_control_plane |= *mode != DeployMode::JoinWorker;
+                } else {
+                    turnover.released += 1;
+                    turnover.released_at_once = turnover.released_at_once.max(*at_once);
+                }
+            }
+        }
+        Self(pools)
+    }
+
+    /// Machines in whose place others come.
+    pub(crate) fn replaced(&self) -> usize {
+        self.0.values().map(PoolTurnover::replaced).sum()
+    }
+
+    /// Machines that come in nobody's place.
+    pub(crate) fn added(&self) -> usize {
+        let pools = self.0.values();
+        pools.map(|pool| pool.deployed - pool.replaced()).sum()
+    }
+
+    /// Pools that get smaller or go, each with how many machines it loses for good.
+    pub(crate) fn shrinking_pools(&self) -> impl Iterator<Item = (&str, usize)> {
+        let pools = self.0.iter();
+        let pools = pools.map(|(name, pool)| (&**name, pool.released - pool.replaced()));
+        pools.filter(|(_, lost)| *lost > 0)
+    }
+
+    /// `, 1 at a time`; empty where no more than one is replaced.
+    pub(crate) fn describe_parallelism(&self) -> String {
+        let pools = self.0.values().filter(|pool| pool.replaced() > 0);
+        let counts: Vec<usize> = pools.map(PoolTurnover::parallelism).collect();
+        let most = counts.iter().max().copied().unwrap_or(0);
+        match &*counts {
+            _ if self.replaced() < 2 => String::new(),
+            [_] => format!(", {most} at a time"),
+            all if all.iter().all(|count| *count == most) => {
+                format!(", {most} at a time in each pool")
+            }
+            _ => format!(", up to {most} at a time in each pool"),
+        }
+    }
+
+    /// Which field lets more machines be replaced at a time, where several are replaced one at a time.
+    pub(crate) fn parallelism_hint(&self) -> Option<&'static str> {
+        let is_slow = |pool: &PoolTurnover| {
+            pool.replaced() > 1 && pool.parallelism() == 1 && !pool.is_control_plane
+        };
+        let hint = "`max_parallel` of a pool sets how many are replaced at a time";
+        self.0.values().any(is_slow).then_some(hint)
+    }
+}
+
+/// Whether a plan has an action of this name, such as `deploy`, for a pool.
+pub(crate) fn has_action(plan: &Plan, verb: &str, pool: &str) -> bool {
+    let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
+    actions.any(|action| action.verb.name() == verb && action.pool() == Some(pool))
+}
+
+/// What only the planner needs to know of.
+const BOOKKEEPING: [&str; 4] = [
+    "apply_in_place",
+    "delete_node_object",
+    "attach_endpoint",
+    "detach_endpoint",
+];
+
+/// The same plan for people: each action is a sentence with the host names that they know, and bookkeeping is left out.
+///
+/// # Errors
+/// Those of the client of MAAS, which knows the host names.
+pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
+    let actions = plan.steps.iter().flat_map(|step| &step.actions);
+    let ids = actions.clone().filter_map(|action| action.verb.system_id());
+    let mut ids: BTreeSet<&str> = ids.filter(|id| !id.is_empty()).collect();
+    if !ids.is_empty() {
+        // The nodes of machine pools are called by the ids of their machines.
+        ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
+    }
+    let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
+    let machines = list_machines_by(MachineFilter::system_id, &ids, maas).await?;
+    let hostnames = machines.into_iter().map(|it| (it.system_id, it.hostname));
+    Ok(describe_actions(plan, &hostnames.collect()))
+}
+
+/// `hostnames` are known by system ids, and by the names of nodes that are there.
+pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
+    let mut plan = plan.clone();
+    let mut hosts = BTreeMap::new();
+    for action in plan.steps.iter_mut().flat_map(|step| &mut step.actions) {
+        let parts: Vec<String> = action.id.split('/').map(str::to_owned).collect();
+        let [_, pool, node, verb] = parts.as_slice() else {
+            continue;
+        };
+        action.id = match &action.verb {
+            Verb::Allocate { system_id, .. } => {
+                let host = hostnames.get(system_id).unwrap_or(system_id);
+                hosts.insert(node.clone(), host.clone());
+                format!("allocate {host} for {pool}")
+            }
+            // Which machine MAAS will give, nobody knows.
+            Verb::Deploy { system_id, .. } if system_id.is_empty() => {
+                format!("deploy a new node for {pool}")
+            }
+            _ if node == "-" => format!("{verb} a node of {pool}"),
+            _ => {
+                let host = hosts.get(node).or_else(|| hostnames.get(node));
+                let host = host.unwrap_or(node);
+                format!("{} {host}", verb.replace('_', " "))
+            }
+        };
+    }
+    for step in &mut plan.steps {
+        step.actions.retain(|action| {
+            let name = action.verb.name();
+            !name.starts_with("record") && !BOOKKEEPING.contains(&name)
+        });
+    }
+    plan.steps.retain(|step| !step.actions.is_empty());
+    plan
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    #[test]
+    fn counts_name_what_they_count() {
+        assert_eq!(format_share(3, 5, "node"), "3 of 5 nodes");
+        assert_eq!(format_share(1, 1, "machine"), "1 of 1 machine");
+        // Previews of earlier releases do not have the number of all.
+        assert_eq!(format_share(2, 0, "machine"), "2 machines");
+    }
+
+    #[test]
+    fn a_sentence_lists_the_first_names() {
+        let list = |count: u32| {
+            let names: Vec<String> = (1..=count).map(|it| format!("n{it}")).collect();
+            format!("MAAS cuts the power of {}: no, really", names.join(", "))
+        };
+        assert_eq!(shorten_name_lists(&list(12)), list(12));
+        let expected = "MAAS cuts the power of n1, n2, n3, n4, n5, n6, n7, n8, n9, n10, n11, 288 more, n300: no, really";
+        assert_eq!(shorten_name_lists(&list(300)), expected);
+    }
+}

@@ -1,0 +1,483 @@
+//! A running operation: a stream of events that ends in a result.
+
+use std::fmt;
+use std::future::{Future, IntoFuture};
+use std::pin::Pin;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use futures_util::{Stream, StreamExt};
+use jiff::Timestamp;
+use lifecycle_core::{Millis, ms_of};
+use sdk_transport::text::OneLine;
+use sdk_transport::{Clock, Error, ErrorKind};
+use serde_json::{Map, Value, json};
+use tokio::sync::mpsc;
+
+use crate::{Created, Event, EventKind, Problem, Resource, WatchOptions};
+
+type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
+
+/// A long-running driver operation, such as an apply or a delete.
+///
+/// Read its progress events with [`Operation::next`] or as a [`Stream`], then get its result with
+/// [`Operation::finish`]. If you do not need the events, `.await` it.
+///
+/// The operation only makes progress while it is polled, so you can still prevent a step that an event announces.
+/// Dropping it stops it immediately. [`Operation::remainder`] lists the resources that would be left behind.
+///
+/// ```
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, sdk_transport::Error}; }
+/// use palette_maas::Error;
+/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+///
+/// async fn apply_with_progress(driver: Driver) -> Result<(), Error> {
+///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     let mut operation = driver.apply(&cluster, &ApplyOptions::new());
+///     while let Some(event) = operation.next().await {
+///         println!("{event}");
+///     }
+///     println!("{}", operation.finish().await?);
+///     Ok(())
+/// }
+/// # #[tokio::main]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// #     std::env::set_current_dir("../examples")?;
+/// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
+/// #     let (now, timer) = (bed.clock(), bed.clock());
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
+/// #         let timer = timer.clone();
+/// #         async move { timer.sleep(duration).await }
+/// #     });
+/// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
+/// #     let palette = palette_client::Client::builder(bed.palette_url()).api_key(bed.palette_api_key());
+/// #     let palette = palette.project("Default").clock(clock.clone()).build()?;
+/// #     let maas = maas.clock(clock).build()?;
+/// #     Ok(apply_with_progress(Driver::new(maas, palette).account_api_key(bed.maas_api_key())).await?)
+/// # }
+/// ```
+#[must_use = "an operation does nothing unless it is polled"]
+pub struct Operation<T> {
+    work: Option<Work<T>>,
+    outcome: Option<Result<T, Error>>,
+    events: mpsc::UnboundedReceiver<Event>,
+    remainder: Arc<Mutex<Remainder>>,
+}
+
+/// What an operation leaves if it is stopped now.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Remainder {
+    /// What exists because of it, or may exist because a call was sent whose answer is not known.
+    pub created: Created,
+    /// What the servers go on with by themselves, and how to wait for it; nothing before they were asked for anything.
+    pub goes_on: Option<String>,
+}
+
+/// A line for each thing with how to remove it, and one for what goes on; empty if nothing is left.
+impl fmt::Display for Remainder {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.created.fmt(f)?;
+        let Some(goes_on) = &self.goes_on else {
+            return Ok(());
+        };
+        let line = if self.created.is_empty() { "" } else { "\n" };
+        write!(f, "{line}{}", OneLine(goes_on))
+    }
+}
+
+impl<T> Operation<T> {
+    pub(crate) fn start<F, W>(clock: Clock, work: F) -> Self
+    where
+        F: FnOnce(Reporter) -> W,
+        W: Future<Output = Result<T, Error>> + Send + 'static,
+    {
+        let (sender, events) = mpsc::unbounded_channel();
+        let left = Arc::new(Mutex::new(Remainder::default()));
+        let reporter = Reporter {
+            clock,
+            started: Arc::default(),
+            eta_ms: Arc::default(),
+            sender,
+            remainder: Arc::clone(&left),
+        };
+        let began = reporter.clone();
+        let work = work(reporter);
+        let ledger = Arc::clone(&left);
+        let naming = async move {
+            began.started_ms();
+            drop(began);
+            let outcome = work.await;
+            lock(&ledger).goes_on = None;
+            outcome.map_err(|error| attach_created(error, &lock(&ledger).created))
+        };
+        Self {
+            work: Some(Box::pin(naming)),
+            outcome: None,
+            events,
+            remainder: left,
+        }
+    }
+
+    /// What exists by now because of this operation, or may exist because a call was sent whose answer is not known.
+    #[must_use]
+    pub fn created(&self) -> Created {
+        self.remainder().created
+    }
+
+    /// What it leaves if it is stopped now.
+    #[must_use]
+    pub fn remainder(&self) -> Remainder {
+        lock(&self.remainder).clone()
+    }
+
+    /// What [`Operation::remainder`] says, also for those who do not hold the operation.
+    pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
+        let left = Arc::clone(&self.remainder);
+        move || lock(&left).clone()
+    }
+
+    /// Former name of [`Operation::remainder`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn left(&self) -> Remainder {
+        self.remainder()
+    }
+
+    /// Former name of [`Operation::remainder_handle`].
+    #[doc(hidden)]
+    pub fn ledger(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
+        self.remainder_handle()
+    }
+
+    /// What happens next; nothing at the end.
+    pub async fn next(&mut self) -> Option<Event> {
+        StreamExt::next(self).await
+    }
+
+    /// Runs to the end and gives the result; events that were not read are dropped.
+    ///
+    /// # Errors
+    /// That of the operation. What exists after a failure is named in its details under `created`.
+    pub async fn finish(mut self) -> Result<T, Error> {
+        while self.next().await.is_some() {}
+        self.outcome.take().unwrap_or_else(|| {
+            Err(Error::new(
+                ErrorKind::Internal,
+                "the operation ended without a result",
+            ))
+        })
+    }
+}
+
+fn lock(left: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
+    left.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// The same error, in whose details stands what exists by now.
+fn attach_created(error: Error, created: &Created) -> Error {
+    if created.is_empty() {
+        return error;
+    }
+    let mut details = match error.details() {
+        Some(Value::Object(details)) => details.clone(),
+        Some(other) => [("answer".to_owned(), other.clone())].into_iter().collect(),
+        None => Map::new(),
+    };
+    details.insert("created".to_owned(), json!(created));
+    error.with_details(Value::Object(details))
+}
+
+impl<T: 'static> Operation<T> {
+    /// The same operation, whose result becomes another one.
+    pub(crate) fn map<U: 'static>(self, into: fn(T) -> Result<U, Error>) -> Operation<U> {
+        Operation {
+            work: self
+                .work
+                .map(|work| -> Work<U> { Box::pin(async move { into(work.await?) }) }),
+            outcome: self.outcome.map(|outcome| into(outcome?)),
+            events: self.events,
+            remainder: self.remainder,
+        }
+    }
+
+    /// The same operation with its result as JSON text, for callers without Rust's types.
+    pub(crate) fn into_json(self) -> Operation<String>
+    where
+        T: serde::Serialize,
+    {
+        self.map(|result| {
+            serde_json::to_string(&result)
+                .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
+        })
+    }
+}
+
+impl<T> fmt::Debug for Operation<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Operation")
+            .field("ended", &self.work.is_none())
+            .field("created", &self.created())
+            .finish_non_exhaustive()
+    }
+}
+
+// The result is only moved, never pinned.
+impl<T> Unpin for Operation<T> {}
+
+impl<T> Stream for Operation<T> {
+    type Item = Event;
+
+    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Event>> {
+        if let Ok(event) = self.events.try_recv() {
+            return Poll::Ready(Some(event));
+        }
+        if let Some(work) = &mut self.work
+            && let Poll::Ready(outcome) = work.as_mut().poll(cx)
+        {
+            self.outcome = Some(outcome);
+            self.work = None;
+        }
+        match self.events.poll_recv(cx) {
+            Poll::Ready(Some(event)) => Poll::Ready(Some(event)),
+            Poll::Ready(None) => Poll::Ready(None),
+            Poll::Pending if self.work.is_none() => Poll::Ready(None),
+            Poll::Pending => Poll::Pending,
+        }
+    }
+}
+
+impl<T: Send + 'static> IntoFuture for Operation<T> {
+    type Output = Result<T, Error>;
+    type IntoFuture = Pin<Box<dyn Future<Output = Self::Output> + Send>>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        Box::pin(self.finish())
+    }
+}
+
+/// A moment of the host's clock, which may be wrong.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LocalTimestamp(Timestamp);
+
+/// Where an operation tells what happens and what exists.
+#[derive(Clone)]
+pub(crate) struct Reporter {
+    clock: Clock,
+    /// When the operation began, which is when somebody first polled it.
+    started: Arc<OnceLock<LocalTimestamp>>,
+    /// When the operation ends if all goes as usual.
+    eta_ms: Arc<Mutex<Option<Millis>>>,
+    sender: mpsc::UnboundedSender<Event>,
+    remainder: Arc<Mutex<Remainder>>,
+}
+
+impl Reporter {
+    pub(crate) fn now_ms(&self) -> Millis {
+        self.clock.now().as_millisecond()
+    }
+
+    /// This moment, for times that are told once the server has said what time it is.
+    pub(crate) fn local_timestamp(&self) -> LocalTimestamp {
+        LocalTimestamp(self.clock.uncorrected())
+    }
+
+    /// When that was, by all that is known now.
+    pub(crate) fn corrected_ms(&self, moment: LocalTimestamp) -> Millis {
+        self.clock.put_right(moment.0).as_millisecond()
+    }
+
+    fn started_ms(&self) -> Millis {
+        self.corrected_ms(*self.started.get_or_init(|| self.local_timestamp()))
+    }
+
+    fn elapsed_ms(&self) -> u64 {
+        let passed_ms = self.now_ms().saturating_sub(self.started_ms());
+        u64::try_from(passed_ms).unwrap_or(0)
+    }
+
+    /// How long the operation has been running, in seconds.
+    pub(crate) fn duration_s(&self) -> u32 {
+        u32::try_from(self.elapsed_ms() / 1000).unwrap_or(u32::MAX)
+    }
+
+    /// Notes how long what is left takes as a rule.
+    pub(crate) fn set_eta(&self, seconds: u32) {
+        let end_ms = self.now_ms().saturating_add(ms_of(seconds));
+        *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = Some(end_ms);
+    }
+
+    /// Notes that nobody knows any more how long what is left takes.
+    pub(crate) fn clear_eta(&self) {
+        *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = None;
+    }
+
+    /// How long the operation may still take, all of its parts together. By default one that is planned to take long may do so.
+    pub(crate) fn time_left(&self, options: &WatchOptions) -> Duration {
+        let began_ms = self.started_ms();
+        let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
+        let planned_ms = end_ms.map_or(0, |end_ms| end_ms.saturating_sub(began_ms));
+        let mut most_ms = options.timeout_ms;
+        if most_ms == WatchOptions::default().timeout_ms {
+            most_ms = most_ms.max(planned_ms.max(0).unsigned_abs().saturating_mul(2));
+        }
+        Duration::from_millis(most_ms.saturating_sub(self.elapsed_ms()))
+    }
+
+    /// Whether the operation takes too long.
+    pub(crate) fn is_timed_out(&self, options: &WatchOptions) -> bool {
+        self.time_left(options).is_zero()
+    }
+
+    pub(crate) fn emit(&self, kind: EventKind) {
+        let at_ms = self.now_ms();
+        let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
+        let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
+        // Nobody listens any more: the operation is about to be dropped.
+        let _ = self.sender.send(Event {
+            at_ms,
+            // Nobody knows how long what takes longer than usual still takes.
+            left_s: left_ms
+                .filter(|left_ms| *left_ms > 0)
+                .and_then(|left_ms| u32::try_from(left_ms / 1000).ok()),
+            kind,
+        });
+    }
+
+    /// Tells how far the operation is, if that is news since what was `told`; the percentage never goes back.
+    pub(crate) fn progress(
+        &self,
+        told: &mut (u8, u32, u32),
+        (percent, done, total): (u8, u32, u32),
+    ) {
+        let percent = told.0.max(percent);
+        if *told != (percent, done, total) {
+            *told = (percent, done, total);
+            self.emit(EventKind::Progress {
+                percent,
+                done,
+                total,
+            });
+        }
+    }
+
+    pub(crate) fn warn(&self, problem: Problem) {
+        self.emit(EventKind::Warning { problem });
+    }
+
+    /// Tells why a look failed that is repeated, or left out.
+    pub(crate) fn poll_failed(&self, error: &Error) {
+        self.emit(EventKind::LookFailed {
+            code: error.code().to_owned(),
+            message: error.to_string(),
+        });
+    }
+
+    pub(crate) fn step(&self, message: impl Into<String>) {
+        self.emit(EventKind::Step {
+            message: message.into(),
+        });
+    }
+
+    /// Tells what is changed next. Whoever listens hears it before it is done.
+    pub(crate) async fn announce(&self, message: impl Into<String>) {
+        self.step(message);
+        tokio::task::yield_now().await;
+    }
+
+    /// Notes that the servers go on by themselves from here, and how to wait for it.
+    pub(crate) fn set_resume_hint(&self, how: impl Into<String>) {
+        lock(&self.remainder).goes_on = Some(how.into());
+    }
+
+    /// Notes, before a call is sent, what it will create.
+    pub(crate) fn record_pending(&self, resource: &Resource) {
+        self.update_created(|created| created.put(resource.clone()));
+    }
+
+    /// Notes that it exists.
+    pub(crate) fn record_created(&self, resource: Resource) {
+        self.update_created(|created| created.put(resource.clone()));
+        self.emit(EventKind::Created { resource });
+    }
+
+    /// Reports that it was there already, and is used.
+    pub(crate) fn report_reused(&self, resource: Resource) {
+        self.emit(EventKind::Reused { resource });
+    }
+
+    /// Notes that it does not exist (any more).
+    pub(crate) fn record_removed(&self, resource: &Resource) {
+        self.discard_pending(resource);
+        self.emit(EventKind::Removed {
+            resource: resource.clone(),
+        });
+    }
+
+    /// Notes that the call proved to have created nothing.
+    pub(crate) fn discard_pending(&self, resource: &Resource) {
+        self.update_created(|created| created.remove(resource));
+    }
+
+    pub(crate) fn created(&self) -> Created {
+        lock(&self.remainder).created.clone()
+    }
+
+    pub(crate) fn update_created(&self, change: impl FnOnce(&mut Created)) {
+        change(&mut lock(&self.remainder).created);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    fn clock() -> Clock {
+        Clock::manual(jiff::Timestamp::from_second(1_770_000_000).unwrap())
+    }
+
+    #[tokio::test]
+    async fn events_come_in_order_and_before_the_result() {
+        let clock = clock();
+        let pace = clock.clone();
+        let mut operation = Operation::start(clock, move |report| async move {
+            for n in 0..3 {
+                report.step(n.to_string());
+                pace.sleep(Duration::from_secs(1)).await;
+                tokio::task::yield_now().await;
+            }
+            Ok(7)
+        });
+        let mut seen = Vec::new();
+        while let Some(event) = operation.next().await {
+            seen.push((event.at_ms, event.kind));
+        }
+        assert_eq!(seen.len(), 3);
+        assert_eq!(seen[2].0 - seen[0].0, 2000);
+        assert_eq!(operation.finish().await.unwrap(), 7);
+    }
+
+    #[tokio::test]
+    async fn what_was_created_is_known_although_the_operation_was_dropped() {
+        let resource = Resource::cluster("prod", None);
+        let asked = resource.clone();
+        let mut operation = Operation::<()>::start(clock(), move |report| async move {
+            report.record_pending(&asked);
+            report.step("sending");
+            std::future::pending().await
+        });
+        operation.next().await;
+        assert_eq!(operation.created().resources(), [resource]);
+    }
+
+    #[tokio::test]
+    async fn an_error_is_the_result() {
+        let operation = Operation::<()>::start(clock(), |report| async move {
+            report.step("begin");
+            Err(Error::new(ErrorKind::Forbidden, "no"))
+        });
+        assert_eq!(operation.await.unwrap_err().kind(), ErrorKind::Forbidden);
+    }
+}

@@ -1,0 +1,138 @@
+//! Waits for one state by the loop of `follow`, and repeats one request as often as that repeats a step.
+
+use std::convert::Infallible;
+use std::ops::ControlFlow;
+
+use lifecycle_core::Millis;
+use sdk_transport::{Clock, Error, ErrorKind};
+
+use super::operation::Reporter;
+use super::options::is_transient;
+use super::{MAX_CONSECUTIVE_FAILURES, Next, Reconciler, Requeue, reconcile};
+use crate::WatchOptions;
+
+/// Nobody waits longer than this for servers that do not answer at all.
+const MAX_UNREACHABLE_MS: Millis = 3_600_000;
+
+/// Looks until there is what is waited for. A look that goes on says why, which is told once unless it is empty; one that gives up has an error.
+pub(crate) async fn poll_until<T: Send, F>(
+    clock: &Clock,
+    options: &WatchOptions,
+    report: &Reporter,
+    look: impl FnMut() -> F + Send,
+) -> Result<T, Error>
+where
+    F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
+{
+    let mut wait = PollReconciler {
+        poll: look,
+        report,
+        last_response_ms: report.now_ms(),
+        result: None,
+        reason: String::new(),
+        reported_reason: String::new(),
+    };
+    Box::pin(reconcile(&mut wait, clock, options, report)).await?;
+    let missing = || Error::new(ErrorKind::Internal, "a wait has ended without its result");
+    wait.result.ok_or_else(missing)
+}
+
+struct PollReconciler<'a, T, L> {
+    poll: L,
+    report: &'a Reporter,
+    /// When a look was answered last.
+    last_response_ms: Millis,
+    result: Option<T>,
+    reason: String,
+    reported_reason: String,
+}
+
+impl<T: Send, L, F> Reconciler for PollReconciler<'_, T, L>
+where
+    L: FnMut() -> F + Send,
+    F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
+{
+    type Observation = ControlFlow<T, String>;
+    type Step = Infallible;
+
+    async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
+        let seen = (self.poll)().await?;
+        self.last_response_ms = report.now_ms();
+        Ok(seen)
+    }
+
+    fn plan(&mut self, seen: Self::Observation) -> Result<Next<Infallible>, Error> {
+        Ok(match seen {
+            ControlFlow::Break(found) => {
+                self.result = Some(found);
+                Next::Done
+            }
+            ControlFlow::Continue(why) => {
+                self.reason = why;
+                Next::Wait
+            }
+        })
+    }
+
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
+        match step {}
+    }
+
+    fn is_transient(&self, error: &Error) -> bool {
+        is_transient(error)
+            && self.report.now_ms().saturating_sub(self.last_response_ms) < MAX_UNREACHABLE_MS
+    }
+
+    fn report_waiting(&mut self, report: &Reporter) {
+        if !self.reason.is_empty() && self.reported_reason != self.reason {
+            report.step(self.reason.clone());
+            self.reported_reason.clone_from(&self.reason);
+        }
+    }
+
+    fn timeout_error(&self) -> Error {
+        let message = format!("the time is over: {}", self.reason);
+        Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
+    }
+}
+
+/// Sends one request again after a pause while its outcome asks for that, as often as a step of an operation may fail in a row.
+pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
+    clock: &Clock,
+    options: &WatchOptions,
+    report: Option<&Reporter>,
+    is_passing: fn(&Result<T, Error>) -> bool,
+    request: impl FnMut() -> F,
+) -> Result<T, Error> {
+    retry_up_to(
+        MAX_CONSECUTIVE_FAILURES,
+        clock,
+        options,
+        report,
+        is_passing,
+        request,
+    )
+    .await
+}
+
+/// The same for so many pauses.
+pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
+    pauses: u32,
+    clock: &Clock,
+    options: &WatchOptions,
+    report: Option<&Reporter>,
+    is_passing: fn(&Result<T, Error>) -> bool,
+    mut request: impl FnMut() -> F,
+) -> Result<T, Error> {
+    for _ in 0..pauses {
+        let outcome = request().await;
+        if !is_passing(&outcome) {
+            return outcome;
+        }
+        if let (Err(error), Some(report)) = (&outcome, report) {
+            report.poll_failed(error);
+        }
+        clock.sleep(options.poll_interval()).await;
+    }
+    request().await
+}

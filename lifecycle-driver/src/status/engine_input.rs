@@ -1,0 +1,164 @@
+//! From what the two servers say to the world that the engine judges.
+
+use std::collections::BTreeMap;
+
+use lifecycle_core::{
+    ClusterObs, ClusterSpec, Desired, Machine, Millis, Node, Owner, PcgObs, Policy, PoolSpec,
+    Subnet, Tri, World,
+};
+use palette_client::Gateway;
+
+use super::Look;
+
+/// A cluster as it is at present, told as its document tells it: the engine sees only what differs. `workers` are the pools that it has, and `as_it_is` puts
+/// what it has of a pool in the place of what is wanted.
+pub(crate) fn current_spec(
+    target: &ClusterSpec,
+    workers: Vec<PoolSpec>,
+    is_replaced: impl Fn(&str) -> bool,
+    as_it_is: impl Fn(&mut PoolSpec),
+) -> ClusterSpec {
+    let mut present = target.clone();
+    let is_there = |pool: &PoolSpec| workers.iter().any(|now| now.id == pool.id);
+    present.workers.retain(is_there);
+    let goes = workers.into_iter();
+    let goes = goes.filter(|now| target.pool(&now.id).is_none());
+    present.workers.extend(goes);
+    for pool in present.control_plane.iter_mut().chain(&mut present.workers) {
+        as_it_is(pool);
+        if is_replaced(&pool.id) {
+            "present".clone_into(&mut pool.revision);
+        }
+    }
+    present
+}
+
+/// What a world is made of.
+#[derive(Default)]
+pub(crate) struct EngineInput<'a> {
+    /// The cluster as it is wanted at present; absent if there is none.
+    pub(crate) spec: Option<&'a ClusterSpec>,
+    /// The cluster as it was seen.
+    pub(crate) look: Option<&'a Look>,
+    /// Absent if MAAS was not asked.
+    pub(crate) machines: Option<Vec<Machine>>,
+    pub(crate) subnets: Vec<Subnet>,
+    pub(crate) gateways: &'a [Gateway],
+}
+
+impl EngineInput<'_> {
+    pub(crate) fn into_world(self, now_ms: Millis, policy: &Policy) -> World {
+        let mut world = World::new(now_ms);
+        world.policy = policy.clone();
+        world.observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
+        if self.machines.is_none() {
+            world.observed.unread.insert("machines".to_owned());
+        }
+        world.observed.machines = self.machines.unwrap_or_default();
+        world.observed.subnets = self.subnets;
+        for gateway in self.gateways {
+            let seen = PcgObs {
+                state: Some(gateway.status.state.clone()).filter(|state| !state.is_empty()),
+                healthy: gateway.is_running(),
+                size: 0,
+                version: None,
+            };
+            world
+                .observed
+                .pcgs
+                .insert(gateway.metadata.name.clone(), seen);
+        }
+        if let Some(spec) = self.spec {
+            world.desired = Desired {
+                clusters: vec![spec.clone()],
+                ..Desired::default()
+            };
+        }
+        if let (Some(spec), Some(look)) = (self.spec, self.look) {
+            world
+                .observed
+                .clusters
+                .insert(spec.id.clone(), to_engine_cluster(look));
+            let owners = owners_by_hostname(&spec.id, look);
+            for machine in &mut world.observed.machines {
+                machine.owner = owners.get(&machine.hostname).cloned();
+                // What runs on a VM host makes room for its successor there.
+                let pool = machine.owner.as_ref().and_then(|owner| owner.pool.as_ref());
+                if let Some(pool) = pool.and_then(|pool| spec.pool(pool)) {
+                    machine.reservation.clone_from(&pool.reservation);
+                }
+            }
+            world.observed.nodes = to_engine_nodes(spec, look);
+        }
+        world
+    }
+}
+
+/// Whose machine carries which host name.
+pub(crate) fn owners_by_hostname(cluster: &str, look: &Look) -> BTreeMap<String, Owner> {
+    look.nodes
+        .iter()
+        .filter(|node| !node.name.is_empty())
+        .map(|node| {
+            let owner = Owner {
+                cluster: cluster.to_owned(),
+                pool: Some(node.pool.clone()),
+                node: Some(node.name.clone()),
+            };
+            (node.name.clone(), owner)
+        })
+        .collect()
+}
+
+fn to_engine_cluster(look: &Look) -> ClusterObs {
+    let running = look.is("Running");
+    ClusterObs {
+        state: look.state.clone(),
+        message: look
+            .conditions
+            .iter()
+            .find(|c| c.status == "False" && !c.message.is_empty())
+            .map(|c| c.message.clone()),
+        initialized: running || look.nodes.iter().any(|node| node.ready),
+        // Palette tells no such moment; that it has passed is what counts.
+        provisioned_ms: running.then_some(
+            look.nodes
+                .iter()
+                .filter_map(|node| node.created_ms)
+                .max()
+                .unwrap_or(look.at_ms),
+        ),
+        deletion_started_ms: look.deletion_started_ms,
+        abort_started_ms: look.abort_started_ms,
+        ..ClusterObs::default()
+    }
+}
+
+fn to_engine_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
+    look.nodes
+        .iter()
+        .filter(|node| !node.name.is_empty())
+        .map(|seen| {
+            let mut node = Node::new(&spec.id, &seen.pool, &seen.name);
+            let pool = spec.pool(&seen.pool);
+            // Palette does not tell what a node was made from. At rest that is what its pool asks for.
+            node.revision = pool.map(|pool| pool.revision.clone());
+            node.k8s_version = pool.and_then(|pool| pool.k8s_version);
+            node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());
+            node.system_id = look
+                .machines
+                .iter()
+                .find(|machine| machine.hostname == seen.name)
+                .map(|machine| machine.system_id.clone());
+            node.created_ms = seen.created_ms.unwrap_or(look.at_ms);
+            node.zone = seen.zone.clone();
+            node.ready = Tri::from(seen.ready);
+            node.cordoned = seen.cordoned;
+            if seen.ready {
+                node.joined_ms = Some(node.created_ms);
+                node.ready_since_ms = Some(node.created_ms);
+            }
+            node
+        })
+        .collect()
+}

@@ -1,0 +1,267 @@
+//! Why machines fail while a cluster is made or changed, in MAAS's words.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::Timestamp;
+use lifecycle_core::{MachineStatus, Millis};
+use maas_client::{Client, Diagnosis, EventFilter};
+use sdk_transport::text::one_line;
+
+use super::{Look, MachineSeen};
+use crate::reconcile::event::SCRIPT_OUTPUT_LINE;
+use crate::reconcile::operation::Reporter;
+use crate::{EventKind, Resource};
+
+/// As MAAS labels it.
+const FAILED_DEPLOYMENT: &str = "Failed deployment";
+
+/// So many lines of a failed script are reported.
+const SCRIPT_TAIL_LINES: usize = 5;
+
+/// The machines that have failed since an operation began.
+pub(crate) struct MachineFailures {
+    maas: Client,
+    /// What becomes of the machine with this host name that MAAS could not deploy, as the end of a sentence.
+    describe_consequence: fn(&str) -> String,
+    /// How often each has failed, by host name, and why the last time.
+    failures: BTreeMap<String, (u32, String)>,
+}
+
+impl MachineFailures {
+    pub(crate) fn new(maas: &Client, what_follows: fn(&str) -> String) -> Self {
+        Self {
+            maas: maas.clone(),
+            describe_consequence: what_follows,
+            failures: BTreeMap::new(),
+        }
+    }
+
+    /// What has changed since the poll before. Machines that have failed come with the reason, also if they were given back between the two.
+    pub(crate) async fn explain_changes(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
+        let mut events = Vec::new();
+        for (was, machine, since_ms) in released_while_deploying(before, now) {
+            if let Some(reason) = self.latest_error(&machine.system_id, since_ms).await {
+                self.record(machine, &reason);
+                events.push(EventKind::Machine {
+                    system_id: machine.system_id.clone(),
+                    hostname: machine.hostname.clone(),
+                    from: Some(was.label.clone()),
+                    to: FAILED_DEPLOYMENT.to_owned(),
+                    reason: Some(reason + &(self.describe_consequence)(&machine.hostname)),
+                });
+            }
+        }
+        let mut reasons = BTreeMap::new();
+        for machine in newly_failed(before, now) {
+            let reason = self.diagnose(machine, before.at_ms).await;
+            reasons.insert(machine.system_id.clone(), reason);
+        }
+        events.extend(now.changes(before).into_iter().map(|mut change| {
+            if let EventKind::Machine {
+                system_id, reason, ..
+            } = &mut change
+            {
+                *reason = reasons.remove(system_id);
+            }
+            change
+        }));
+        events
+    }
+
+    /// The machines that failed and why, as the end of a sentence; empty if none has.
+    pub(crate) fn summary(&self) -> String {
+        let known = self.failures.iter();
+        let told = known.map(|(machine, (times, reason))| match times {
+            1 => format!("; {machine} failed: {reason}"),
+            times => format!("; {machine} failed {times} times: {reason}"),
+        });
+        told.collect()
+    }
+
+    fn record(&mut self, machine: &MachineSeen, reason: &str) {
+        let known = self.failures.entry(machine.hostname.clone()).or_default();
+        *known = (known.0 + 1, reason.to_owned());
+    }
+
+    async fn diagnose(&mut self, machine: &MachineSeen, since_ms: Millis) -> String {
+        let handle = self.maas.machine(&machine.system_id);
+        let (reason, output) = match handle.diagnose().await {
+            // It was given back and taken again meanwhile.
+            Ok(diagnosis) if diagnosis.status_name != machine.label => {
+                let error = self.latest_error(&machine.system_id, since_ms).await;
+                let reason = error.unwrap_or_else(|| "MAAS no longer says why".to_owned());
+                (reason, String::new())
+            }
+            Ok(diagnosis) => (diagnosis.to_string(), script_output_tail(&diagnosis)),
+            Err(error) => (format!("MAAS does not say why: {error}"), String::new()),
+        };
+        let reason = one_line(&reason).into_owned();
+        self.record(machine, &reason);
+        let follows = match machine.status {
+            MachineStatus::FailedDeployment => (self.describe_consequence)(&machine.hostname),
+            _ => String::new(),
+        };
+        reason + &follows + &output
+    }
+
+    /// The latest error that MAAS has noted about a machine, unless it is older. Without an answer it stays unknown whether there is one.
+    async fn latest_error(&self, system_id: &str, since_ms: Millis) -> Option<String> {
+        let latest = EventFilter::new().system_id([system_id]);
+        let latest = latest.level("ERROR").limit(1);
+        let found = self.maas.events().query(&latest).await.ok()?;
+        let event = found.events.into_iter().next()?;
+        let at_ms = event.created.map(Timestamp::as_millisecond)?;
+        (at_ms >= since_ms).then(|| self.maas.cleaned(&event.to_string()))
+    }
+}
+
+/// Whether somebody has to know why the machine is in this state.
+fn has_failed(status: MachineStatus) -> bool {
+    matches!(
+        status,
+        MachineStatus::FailedDeployment
+            | MachineStatus::FailedReleasing
+            | MachineStatus::FailedDiskErasing
+            | MachineStatus::FailedCommissioning
+            | MachineStatus::FailedTesting
+            | MachineStatus::Broken
+    )
+}
+
+fn is_being_deployed(status: MachineStatus) -> bool {
+    matches!(status, MachineStatus::Allocated | MachineStatus::Deploying)
+}
+
+/// The machines that have failed and had not at the poll before.
+fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
+    let failed = now.machines.iter().filter(|it| has_failed(it.status));
+    let is_new = |machine: &&MachineSeen| {
+        let mut known = before.machines.iter();
+        let known = known.find(|it| it.system_id == machine.system_id);
+        known.is_none_or(|it| it.status != machine.status)
+    };
+    failed.filter(is_new).collect()
+}
+
+/// The machines that were being deployed and that their nodes have lost since, as they were and as they are, each with the moment since when its node was
+/// wanted. Those that still show a failure are not among them.
+fn released_while_deploying<'l>(
+    before: &'l Look,
+    now: &'l Look,
+) -> Vec<(&'l MachineSeen, &'l MachineSeen, Millis)> {
+    let lost = before.nodes.iter().filter(|node| {
+        let mut nodes = now.nodes.iter();
+        !nodes.any(|it| (&it.uid, &it.name) == (&node.uid, &node.name))
+    });
+    let machines = lost.filter_map(|node| {
+        let of_node = |machine: &&MachineSeen| machine.hostname == node.name;
+        let was = before.machines.iter().find(of_node)?;
+        let machine = now.machines.iter().find(of_node)?;
+        let is_hidden = is_being_deployed(was.status) && !has_failed(machine.status);
+        let since_ms = node.created_ms.unwrap_or(before.at_ms);
+        is_hidden.then_some((was, machine, since_ms))
+    });
+    machines.collect()
+}
+
+/// The end of what failed scripts wrote, if that is more than the line that a diagnosis shows.
+fn script_output_tail(diagnosis: &Diagnosis) -> String {
+    let mut text = String::new();
+    for script in &diagnosis.failed_scripts {
+        let lines: Vec<&str> = script.output.trim_end().lines().collect();
+        if lines.len() > 1 {
+            for line in &lines[lines.len().saturating_sub(SCRIPT_TAIL_LINES)..] {
+                text.push_str(SCRIPT_OUTPUT_LINE);
+                text.push_str(&one_line(&format!("{}: {line}", script.name)));
+            }
+        }
+    }
+    text
+}
+
+#[derive(Default)]
+pub(crate) struct AllocationTracker {
+    /// The system ids of those that the cluster had before. The operation answers for them only if it said so itself.
+    initial_machines: BTreeSet<String>,
+}
+
+impl AllocationTracker {
+    /// Begins with what there is before anything is done.
+    pub(crate) fn new(before: &Look) -> Self {
+        let machines = before.machines.iter();
+        Self {
+            initial_machines: machines.map(|it| it.system_id.clone()).collect(),
+        }
+    }
+
+    /// Notes what has become of the machines.
+    pub(crate) fn record(
+        &self,
+        look: &Look,
+        resource_of: impl Fn(&MachineSeen) -> Resource,
+        report: &Reporter,
+    ) {
+        for machine in &look.machines {
+            let resource = resource_of(machine);
+            report.update_created(|created| {
+                if machine.back {
+                    created.remove(&resource);
+                } else if !self.initial_machines.contains(&machine.system_id)
+                    || created.contains(&resource)
+                {
+                    created.put(resource);
+                }
+            });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::status::NodeSeen;
+
+    use super::*;
+
+    fn look(status: MachineStatus, nodes: Vec<NodeSeen>) -> Look {
+        let machine = MachineSeen {
+            system_id: "qqtgah".to_owned(),
+            hostname: "node22".to_owned(),
+            status,
+            ..MachineSeen::default()
+        };
+        Look {
+            machines: vec![machine],
+            nodes,
+            ..Look::default()
+        }
+    }
+
+    #[test]
+    fn a_failed_deployment_is_explained_once() {
+        let deploying = look(MachineStatus::Deploying, Vec::new());
+        let failed = look(MachineStatus::FailedDeployment, Vec::new());
+        assert_eq!(newly_failed(&deploying, &failed).len(), 1);
+        assert_eq!(newly_failed(&failed, &failed).len(), 0);
+        assert_eq!(newly_failed(&failed, &deploying).len(), 0);
+    }
+
+    #[test]
+    fn maas_is_asked_about_a_machine_that_its_node_lost_while_it_was_deployed() {
+        let node = |name: &str| NodeSeen {
+            uid: "bee058fa".to_owned(),
+            name: name.to_owned(),
+            created_ms: Some(7),
+            ..NodeSeen::default()
+        };
+        let before = look(MachineStatus::Deploying, vec![node("node22")]);
+        let since = |status, nodes| {
+            let now = look(status, nodes);
+            let machines = released_while_deploying(&before, &now).into_iter();
+            machines.map(|it| it.2).collect::<Vec<_>>()
+        };
+        assert_eq!(since(MachineStatus::Ready, vec![node("node13")]), [7]);
+        assert_eq!(since(MachineStatus::Ready, Vec::new()), [7]);
+        assert!(since(MachineStatus::Deployed, vec![node("node22")]).is_empty());
+        assert!(since(MachineStatus::FailedDeployment, Vec::new()).is_empty());
+    }
+}

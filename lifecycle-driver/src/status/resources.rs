@@ -1,0 +1,341 @@
+//! What exists because of an operation, and how to remove it.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use call_definitions::plain;
+use sdk_transport::write_escaped;
+use serde::Serialize;
+
+/// What kind of thing a [`Resource`] is.
+#[plain(Copy, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum ResourceKind {
+    /// A cluster in Palette.
+    Cluster,
+    /// A machine in MAAS that a cluster holds.
+    Machine,
+    /// A cloud account in Palette.
+    CloudAccount,
+    /// A private cloud gateway.
+    Gateway,
+    /// A name in the DNS of MAAS.
+    DnsName,
+    /// An object in a management cluster of Cluster API, such as `maasmachinetemplate/edge-workers-0f3a9c21`.
+    Object,
+}
+
+impl fmt::Display for ResourceKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(match self {
+            Self::Cluster => "cluster",
+            Self::Machine => "machine",
+            Self::CloudAccount => "cloud account",
+            Self::Gateway => "gateway",
+            Self::DnsName => "DNS name",
+            Self::Object => "object",
+        })
+    }
+}
+
+/// Something in Palette or MAAS.
+#[plain(Eq)]
+pub struct Resource {
+    /// What kind of thing.
+    pub kind: ResourceKind,
+    /// The name a user knows it by.
+    pub name: String,
+    /// Its id on its server; absent: it was asked for and nobody knows whether it exists.
+    pub uid: Option<String>,
+    /// Of a machine: who held it for the cluster, as far as MAAS told.
+    pub holder: Option<Holder>,
+    /// Of a cluster and its objects in a management cluster of Cluster API: their namespace.
+    pub namespace: Option<String>,
+}
+
+impl Resource {
+    fn new(kind: ResourceKind, name: impl Into<String>, uid: Option<String>) -> Self {
+        Self {
+            kind,
+            name: name.into(),
+            uid,
+            holder: None,
+            namespace: None,
+        }
+    }
+
+    /// A cluster.
+    #[must_use]
+    pub fn cluster(name: impl Into<String>, uid: Option<String>) -> Self {
+        Self::new(ResourceKind::Cluster, name, uid)
+    }
+
+    /// A cloud account.
+    #[must_use]
+    pub fn cloud_account(name: impl Into<String>, uid: Option<String>) -> Self {
+        Self::new(ResourceKind::CloudAccount, name, uid)
+    }
+
+    /// A private cloud gateway.
+    #[must_use]
+    pub fn gateway(name: impl Into<String>, uid: Option<String>) -> Self {
+        Self::new(ResourceKind::Gateway, name, uid)
+    }
+
+    /// A name in the DNS of MAAS, with its number there.
+    #[must_use]
+    pub fn dns_name(fqdn: impl Into<String>, id: i64) -> Self {
+        Self::new(ResourceKind::DnsName, fqdn, Some(id.to_string()))
+    }
+
+    /// A machine, by host name and MAAS's id.
+    #[must_use]
+    pub fn machine(hostname: impl Into<String>, system_id: Option<String>) -> Self {
+        Self::new(ResourceKind::Machine, hostname, system_id)
+    }
+
+    /// An object in a management cluster, by its kind and name.
+    #[must_use]
+    pub fn object(name: impl Into<String>, uid: &str) -> Self {
+        Self::new(ResourceKind::Object, name, Some(uid.to_owned()))
+    }
+
+    /// In a namespace of a management cluster.
+    #[must_use]
+    pub fn in_namespace(mut self, name: &str) -> Self {
+        self.namespace = Some(name.to_owned());
+        self
+    }
+
+    pub(crate) fn with_holder(mut self, holder: Holder) -> Self {
+        self.holder = Some(holder).filter(Holder::is_known);
+        self
+    }
+
+    /// How to remove it, as one sentence for people. Machines go back to MAAS with what they work for: nothing says here whether that still runs, so that no
+    /// command is named which would take one away.
+    #[must_use]
+    pub fn how_to_remove(&self) -> String {
+        let mark = self
+            .holder
+            .as_ref()
+            .and_then(|it| it.annotations.get(NODE_ANNOTATION));
+        if let Some(name) = mark.and_then(|mark| mark.split('/').next()) {
+            return format!("it works for the pools of {name}, and goes back to MAAS with them");
+        }
+        if let Some(namespace) = &self.namespace {
+            let cluster = match self.kind {
+                ResourceKind::Cluster => "cluster ",
+                _ => "",
+            };
+            let delete = format!(
+                "kubectl --namespace {namespace} delete {cluster}{}",
+                self.name
+            );
+            return match self.kind {
+                ResourceKind::Cluster => {
+                    format!("`delete` gives it back with its machines, as does `{delete}`")
+                }
+                _ => delete,
+            };
+        }
+        match (self.kind, &self.uid) {
+            (ResourceKind::Cluster, Some(uid)) => format!(
+                "`delete` gives it back with its machines, or `abort` while it is being provisioned; in Palette: DELETE /v1/spectroclusters/{uid}"
+            ),
+            (ResourceKind::Cluster, None) => format!(
+                "look for {:?} among Palette's clusters and delete it if it is there",
+                self.name
+            ),
+            (ResourceKind::CloudAccount, Some(uid)) => format!(
+                "delete it in Palette once no cluster uses it (DELETE /v1/cloudaccounts/maas/{uid})"
+            ),
+            (ResourceKind::CloudAccount, None) => format!(
+                "look for {:?} among Palette's MAAS cloud accounts and delete it if it is there",
+                self.name
+            ),
+            (ResourceKind::Gateway, Some(uid)) => {
+                format!(
+                    "delete it in Palette once no cluster needs it (DELETE /v1/overlords/{uid})"
+                )
+            }
+            (ResourceKind::Gateway, None) => format!(
+                "look for {:?} among Palette's gateways and delete it if it is there",
+                self.name
+            ),
+            (ResourceKind::DnsName, Some(id)) => {
+                format!("if nothing else uses it: maas <profile> dnsresource delete {id}")
+            }
+            (ResourceKind::Object, _) => "delete it with kubectl".to_owned(),
+            (ResourceKind::DnsName, None) => "remove it in MAAS if nothing else uses it".to_owned(),
+            (ResourceKind::Machine, _) => {
+                "it works for its cluster, and goes back to MAAS with it".to_owned()
+            }
+        }
+    }
+
+    /// The same of what is left over: what it worked for is gone.
+    pub(crate) fn how_to_remove_leftover(&self) -> String {
+        match (self.kind, &self.uid) {
+            (ResourceKind::Machine, Some(id)) => {
+                format!("if nothing uses it by now: maas <profile> machine release {id}")
+            }
+            _ => self.how_to_remove(),
+        }
+    }
+
+    fn is_same_resource(&self, other: &Self) -> bool {
+        self.kind == other.kind && self.name == other.name
+    }
+}
+
+impl fmt::Display for Resource {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write_escaped!(f, "{} {}", self.kind, self.name)?;
+        match &self.uid {
+            Some(uid) => write_escaped!(f, " ({uid})"),
+            None => f.write_str(" (asked for; not known whether it exists)"),
+        }
+    }
+}
+
+/// The ledger of an operation: everything that exists, or may exist, because of it. In the order in which it should be removed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, serde::Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct Created(Vec<Resource>);
+
+impl Created {
+    /// What exists, in the order in which to remove it.
+    #[must_use]
+    pub fn resources(&self) -> &[Resource] {
+        &self.0
+    }
+
+    /// Whether there is nothing.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The resource of this kind, for kinds of which an operation creates at most one.
+    #[must_use]
+    pub fn get(&self, kind: ResourceKind) -> Option<&Resource> {
+        self.0.iter().find(|r| r.kind == kind)
+    }
+
+    pub(crate) fn contains(&self, resource: &Resource) -> bool {
+        self.0.iter().any(|r| r.is_same_resource(resource))
+    }
+
+    /// Adds a resource, or what is now known of it.
+    pub fn put(&mut self, resource: Resource) {
+        self.0.retain(|r| !r.is_same_resource(&resource));
+        self.0.push(resource);
+        self.0.sort_by_key(|r| r.kind);
+    }
+
+    /// Takes a resource out.
+    pub fn remove(&mut self, resource: &Resource) {
+        self.0.retain(|r| !r.is_same_resource(resource));
+    }
+}
+
+/// One line per resource with how to remove it.
+impl fmt::Display for Created {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (i, resource) in self.0.iter().enumerate() {
+            if i > 0 {
+                f.write_str("\n")?;
+            }
+            write_escaped!(f, "{resource}: {}", resource.how_to_remove())?;
+        }
+        Ok(())
+    }
+}
+
+/// The annotation that names a machine of machine pools: `document/pool/node`.
+pub(crate) const NODE_ANNOTATION: &str = "palette-maas.node";
+
+/// Who holds a machine, as MAAS tells it. Two clusters may use one MAAS user, and not everybody annotates: each part may be missing, and only
+/// two that contradict each other say that a machine has changed hands.
+#[plain(Default, Eq)]
+#[serde(default)]
+pub struct Holder {
+    /// The MAAS user.
+    pub owner: Option<String>,
+    /// Those workload annotations that name the cluster.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub annotations: BTreeMap<String, String>,
+}
+
+impl Holder {
+    /// The holder of a machine, by its owner and all of its annotations, of which only those are kept that name the cluster by one of `ids`.
+    pub(crate) fn from_machine(
+        owner: Option<&str>,
+        annotations: &BTreeMap<String, String>,
+        ids: &[&str],
+    ) -> Self {
+        Self {
+            owner: owner.filter(|owner| !owner.is_empty()).map(str::to_owned),
+            annotations: annotations
+                .iter()
+                .filter(|(_, value)| ids.contains(&value.as_str()))
+                .map(|(name, value)| (name.clone(), value.clone()))
+                .collect(),
+        }
+    }
+
+    /// Whether a machine that this one held is somebody else's by now.
+    pub(crate) fn conflicts_with(
+        &self,
+        owner: Option<&str>,
+        annotations: &BTreeMap<String, String>,
+    ) -> bool {
+        let other_owner = self
+            .owner
+            .as_deref()
+            .zip(owner.filter(|owner| !owner.is_empty()))
+            .is_some_and(|(before, now)| before != now);
+        other_owner
+            || self
+                .annotations
+                .iter()
+                .any(|(name, value)| annotations.get(name).is_some_and(|now| now != value))
+    }
+
+    pub(crate) fn is_known(&self) -> bool {
+        *self != Self::default()
+    }
+
+    /// Takes in what is now known of the same holder.
+    pub(crate) fn merge(&mut self, more: Self) {
+        self.owner = self.owner.take().or(more.owner);
+        self.annotations.extend(more.annotations);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+
+    /// Whoever stops an upgrade reads this of nodes that are ready.
+    #[test]
+    fn no_command_takes_a_machine_from_what_it_works_for() {
+        let machine = || Resource::machine("node01", Some("p77gwg".to_owned()));
+        let note = BTreeMap::from([(NODE_ANNOTATION.to_owned(), "lab/storage/1".to_owned())]);
+        let of_pools = machine().with_holder(Holder {
+            owner: None,
+            annotations: note,
+        });
+        for machine in [machine(), of_pools, Resource::machine("node01", None)] {
+            let said = Created(vec![machine]).to_string();
+            assert!(said.contains("goes back to MAAS with"), "{said}");
+            assert!(!said.contains('`') && !said.contains("release"), "{said}");
+        }
+        // What it worked for is gone.
+        let leftover = machine().how_to_remove_leftover();
+        assert!(leftover.ends_with("machine release p77gwg"), "{leftover}");
+    }
+}
