@@ -1,68 +1,98 @@
-//! What carries a cluster or pools of machines out, as the loop of `follow` sees it.
+//! The reconcile loop that drives every operation, and the [`Reconciler`] trait that back ends implement.
+//!
+//! The loop owns the poll interval, the timeout, retries and progress events.
 
 pub(crate) mod event;
 pub(crate) mod operation;
 pub(crate) mod options;
 pub(crate) mod poll;
 
-use std::future::Future;
+use std::future::ready;
 
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use self::operation::Reporter;
 use self::options::{WatchOptions, is_transient};
 
-/// When it is looked at again after something was sent.
-pub(crate) enum Requeue {
-    /// At once: more may follow.
-    Now,
-    /// After a pause.
-    AfterInterval,
-}
+/// Maximum number of consecutive steps that may fail with a transient error or a conflict.
+pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;
 
-/// What comes next.
+/// The result of [`Reconciler::plan`].
 pub(crate) enum Next<S> {
-    /// This has to be sent.
     Execute(S),
-    /// The servers go on by themselves.
+    /// The servers are making progress without further requests.
     Wait,
-    /// All is as wanted.
+    /// The desired state is reached.
     Done,
 }
 
-/// One operation on one cluster. Each step follows from what is there: what this value keeps between two polls may be lost, so that any program can go on
-/// where another one ended, and several may work at the same time.
+/// When to observe again after a step was executed.
+pub(crate) enum Requeue {
+    Now,
+    AfterInterval,
+}
+
+/// One operation on one cluster or one set of machine pools.
+///
+/// Each iteration of [`reconcile`] runs the phases `observe`, `sync`, `plan` and `execute`. The hooks `before_observe`
+/// and `after_plan` exist for writes whose order matters to concurrent controllers.
+///
+/// Every step follows from the observed state. A reconciler's own state may be lost at any time, so another process
+/// must be able to resume the operation, or to run it concurrently.
 pub(crate) trait Reconciler: Send {
-    /// What one poll shows.
     type Observation: Send;
-    /// What can be sent.
     type Step: Send;
 
-    /// Looks at what is there, and reports what is new.
+    /// Makes writes that the next observation must reflect. Errors are handled like those of `observe`.
+    fn before_observe(&mut self, _: &Reporter) -> impl Future<Output = Result<(), Error>> + Send {
+        ready(Ok(()))
+    }
+
+    /// Reads the current state and reports changes. Makes no writes. Transient errors are retried until the timeout.
     fn observe(
         &mut self,
         report: &Reporter,
     ) -> impl Future<Output = Result<Self::Observation, Error>> + Send;
 
-    /// What follows from that.
+    /// Renews leases and recovers annotations. Returns the observation to plan with, which it may amend or replace.
+    /// Errors are handled like those of `observe`.
+    fn sync(
+        &mut self,
+        observation: Self::Observation,
+        _: &Reporter,
+    ) -> impl Future<Output = Result<Self::Observation, Error>> + Send {
+        ready(Ok(observation))
+    }
+
+    /// Decides what to do next. Performs no I/O.
     ///
     /// # Errors
-    /// Why it will never be as wanted.
-    fn plan(&mut self, seen: Self::Observation) -> Result<Next<Self::Step>, Error>;
+    /// The desired state can never be reached. This ends the operation.
+    fn plan(&mut self, observation: Self::Observation) -> Result<Next<Self::Step>, Error>;
 
-    /// Sends it. Each step can be repeated.
+    /// Persists state that planning produced, before any step runs and even if there is no step. Returns the decision
+    /// to act on, which it may amend. Errors are handled like those of `observe`.
+    fn after_plan(
+        &mut self,
+        next: Next<Self::Step>,
+        _: &Reporter,
+    ) -> impl Future<Output = Result<Next<Self::Step>, Error>> + Send {
+        ready(Ok(next))
+    }
+
+    /// Executes a step, which must be safe to repeat. It may fail at most [`MAX_CONSECUTIVE_FAILURES`] times in a row.
     fn execute(
         &mut self,
         step: Self::Step,
         report: &Reporter,
     ) -> impl Future<Output = Result<Requeue, Error>> + Send;
 
-    /// Whether looking again may help after this error.
+    /// Returns whether another iteration may succeed after this error.
     fn is_transient(&self, error: &Error) -> bool {
         is_transient(error)
     }
 
-    /// Pauses between two polls.
+    /// Sleeps between two iterations.
     fn sleep(
         &mut self,
         clock: &Clock,
@@ -72,103 +102,108 @@ pub(crate) trait Reconciler: Send {
         clock.sleep(options.poll_interval())
     }
 
-    /// Percent, what is done and how much there is; nothing for what has no end. A hundred percent are reported at the end alone.
+    /// Returns `(percent, done, total)`, or `None` for an operation without an end. The loop reports 100 percent only
+    /// on completion.
     fn progress(&self) -> Option<(u8, u32, u32)> {
         None
     }
 
-    /// Says what is waited for, once for each step.
+    /// Called after [`Next::Wait`], to report what the operation is waiting for, once for each reason.
     fn report_waiting(&mut self, _: &Reporter) {}
 
-    /// The error of an operation that takes too long: what it waits for. What has no end never does.
+    /// Returns the error for a timeout, which should say what the operation was waiting for.
     fn timeout_error(&self) -> Error {
         Error::new(ErrorKind::Timeout, "it takes too long")
     }
 }
 
-/// So many steps in a row may fail for a passing reason, or because somebody else was quicker.
-pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;
-
-/// How often in a row a step may fail like this. A refusal may mean that somebody else was quicker: another look says what is left to do.
-fn allowed_failures(error: &Error, may_pass: bool) -> u32 {
-    match error.kind() {
-        _ if may_pass => MAX_CONSECUTIVE_FAILURES,
-        _ if error.status().is_none() => 0,
-        ErrorKind::AlreadyExists | ErrorKind::NotFound | ErrorKind::StateConflict => {
-            MAX_CONSECUTIVE_FAILURES
-        }
-        // The servers say the same of what was never possible.
-        ErrorKind::BadRequest => 1,
-        _ => 0,
-    }
-}
-
-/// Goes on until all is as wanted.
+/// Runs a reconciler until it reaches the desired state.
 ///
 /// # Errors
-/// Those of the backend that do not pass; [`Timeout`](ErrorKind::Timeout) with what is waited for.
-pub(crate) async fn reconcile<B: Reconciler>(
-    backend: &mut B,
+/// Permanent errors of the reconciler, a step that fails too often, and [`Timeout`](ErrorKind::Timeout).
+pub(crate) async fn reconcile<R: Reconciler>(
+    reconciler: &mut R,
     clock: &Clock,
     options: &WatchOptions,
     report: &Reporter,
 ) -> Result<(), Error> {
     let mut reported = (0, 0, 0);
     let mut failures = 0;
-    let mut has_begun = false;
+    let mut has_started = false;
     loop {
-        let failure = match backend.observe(report).await {
-            Ok(seen) => {
-                let next = backend.plan(seen)?;
-                has_begun |= !matches!(next, Next::Execute(_));
-                // What there is before anything is sent is no progress.
-                let progress = backend.progress().filter(|_| has_begun);
-                if let Some((percent, done, total)) = progress {
-                    let percent = match next {
-                        Next::Done => 100,
-                        Next::Execute(_) | Next::Wait => percent.min(99),
-                    };
-                    report.progress(&mut reported, (percent, done, total));
-                }
-                match next {
-                    Next::Done => return Ok(()),
-                    Next::Wait => {
-                        backend.report_waiting(report);
-                        None
-                    }
-                    Next::Execute(step) => match backend.execute(step, report).await {
-                        Ok(then) => {
-                            has_begun = true;
-                            failures = 0;
-                            match then {
-                                Requeue::Now => continue,
-                                Requeue::AfterInterval => None,
-                            }
-                        }
-                        Err(error) => {
-                            failures += 1;
-                            // A step that has waited until the end says what for.
-                            let is_over =
-                                error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
-                            if is_over
-                                || failures > allowed_failures(&error, backend.is_transient(&error))
-                            {
-                                return Err(error);
-                            }
-                            Some(error)
-                        }
-                    },
-                }
+        let planned = match observe_and_sync(reconciler, report).await {
+            Ok(observation) => {
+                let next = reconciler.plan(observation)?;
+                reconciler.after_plan(next, report).await
             }
-            Err(error) if backend.is_transient(&error) => Some(error),
-            Err(error) => return Err(error),
+            Err(error) => Err(error),
         };
-        if let Some(error) = failure {
-            report.poll_failed(&error);
+        if let Ok(next) = &planned {
+            // The state before the first step does not count as progress.
+            has_started |= !matches!(next, Next::Execute(_));
+            if let Some((percent, done, total)) = reconciler.progress().filter(|_| has_started) {
+                let percent = match next {
+                    Next::Done => 100,
+                    Next::Execute(_) | Next::Wait => percent.min(99),
+                };
+                report.progress(&mut reported, (percent, done, total));
+            }
+        }
+        match planned {
+            Ok(Next::Done) => return Ok(()),
+            Ok(Next::Wait) => reconciler.report_waiting(report),
+            Ok(Next::Execute(step)) => match reconciler.execute(step, report).await {
+                Ok(requeue) => {
+                    has_started = true;
+                    failures = 0;
+                    if matches!(requeue, Requeue::Now) {
+                        continue;
+                    }
+                }
+                Err(error) => {
+                    failures += 1;
+                    // A step that waited until the deadline has the more specific timeout error.
+                    let timed_out =
+                        error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
+                    if timed_out
+                        || failures > allowed_failures(&error, reconciler.is_transient(&error))
+                    {
+                        return Err(error);
+                    }
+                    report.poll_failed(&error);
+                }
+            },
+            Err(error) if reconciler.is_transient(&error) => report.poll_failed(&error),
+            Err(error) => return Err(error),
         }
         if report.is_timed_out(options) {
-            return Err(backend.timeout_error());
+            return Err(reconciler.timeout_error());
         }
-        backend.sleep(clock, options, report).await;
+        reconciler.sleep(clock, options, report).await;
+    }
+}
+
+async fn observe_and_sync<R: Reconciler>(
+    reconciler: &mut R,
+    report: &Reporter,
+) -> Result<R::Observation, Error> {
+    reconciler.before_observe(report).await?;
+    let observation = reconciler.observe(report).await?;
+    reconciler.sync(observation, report).await
+}
+
+/// Returns how many consecutive times a step may fail with this error.
+///
+/// A rejection can mean that another controller acted first. The next observation then shows what remains to be done.
+fn allowed_failures(error: &Error, is_transient: bool) -> u32 {
+    match error.kind() {
+        _ if is_transient => MAX_CONSECUTIVE_FAILURES,
+        _ if error.status().is_none() => 0,
+        ErrorKind::AlreadyExists | ErrorKind::NotFound | ErrorKind::StateConflict => {
+            MAX_CONSECUTIVE_FAILURES
+        }
+        // The servers use this status both for a lost race and for a request that can never succeed.
+        ErrorKind::BadRequest => 1,
+        _ => 0,
     }
 }
