@@ -12,6 +12,7 @@ use testbed::{Fault, FaultKind};
 
 use crate::support::documents::small;
 use crate::support::events::told;
+use crate::support::faults::inject_fault;
 use crate::support::palette::{Bench, bench};
 use crate::support::real_management_cluster::Management;
 use crate::support::requests::changes;
@@ -196,7 +197,7 @@ async fn hosts_with_guests_are_not_taken_away_by_a_change() {
     }
     // A region that does not answer is not one without VM hosts.
     let away = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", FaultKind::Refuse);
-    bench.testbed.faults().order(away);
+    let fault = inject_fault(&bench.testbed, away);
     let impatient = bench
         .driver
         .clone()
@@ -208,7 +209,7 @@ async fn hosts_with_guests_are_not_taken_away_by_a_change() {
             .is_err()
     );
     assert!(impatient.delete("hosts").await.is_err());
-    bench.testbed.faults().clear();
+    drop(fault);
     assert_eq!(changes(&bench.testbed), Vec::<String>::new());
 
     let mut other_key = hosts.clone();
@@ -276,10 +277,10 @@ async fn a_maas_without_vm_hosts_is_refused_with_that_reason() {
         retry_after: None,
         body: Some("Unknown API endpoint: /MAAS/api/2.0/vm-hosts/.".to_owned()),
     };
-    bench
-        .testbed
-        .faults()
-        .order(Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", missing));
+    let _fault = inject_fault(
+        &bench.testbed,
+        Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", missing),
+    );
     for document in [hosts(), guests()] {
         let text = bench.driver.check(&document).await.to_string();
         assert!(text.contains("this MAAS has no VM hosts"), "{text}");

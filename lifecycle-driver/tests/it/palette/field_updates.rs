@@ -13,6 +13,7 @@ use testbed::{Fault, FaultKind};
 
 use crate::support::documents::{EXAMPLE, fields_of};
 use crate::support::events::told;
+use crate::support::faults::inject_fault;
 use crate::support::palette::{Bench, bench, created, palette};
 use crate::support::requests::changes;
 
@@ -593,10 +594,10 @@ async fn what_palette_does_not_tell_is_not_passed_over() {
         retry_after: None,
         body: Some(r#"{"code":"OperationForbidden","message":"no","ref":"r"}"#.into()),
     };
-    bench
-        .testbed
-        .faults()
-        .order(Fault::new("GET", "*/features/backup", refuse));
+    let _fault = inject_fault(
+        &bench.testbed,
+        Fault::new("GET", "*/features/backup", refuse),
+    );
     document.features.backup_policy.as_mut().unwrap().ttl_hours = 24;
     let preview = bench.driver.preview_update(&document).await.unwrap();
     let told: Vec<&str> = preview.warnings.iter().map(|w| w.path.as_str()).collect();

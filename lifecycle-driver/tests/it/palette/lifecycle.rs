@@ -12,6 +12,7 @@ use testbed::{Fault, FaultKind};
 
 use crate::support::documents::document;
 use crate::support::events::told;
+use crate::support::faults::inject_fault;
 use crate::support::palette::{Bench, bench, driver};
 use crate::support::requests::changes;
 use crate::support::scaled_time::maas;
@@ -190,8 +191,8 @@ async fn a_whole_life_leaves_nothing_over() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_creation_whose_answer_got_lost_is_found_by_name_and_not_repeated() {
     let bench = bench().await;
-    bench.testbed.faults().order(unanswered(CLUSTERS));
-    bench.testbed.faults().order(unanswered(ACCOUNTS));
+    let _fault = inject_fault(&bench.testbed, unanswered(CLUSTERS));
+    let _fault = inject_fault(&bench.testbed, unanswered(ACCOUNTS));
     let (document, positions) = document();
     let uid = bench.driver.submit(&document, &positions).await.unwrap();
     assert_eq!(
@@ -210,10 +211,10 @@ async fn a_creation_whose_answer_got_lost_is_found_by_name_and_not_repeated() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_creation_of_which_nothing_is_found_is_named_as_unknown() {
     let bench = bench().await;
-    bench
-        .testbed
-        .faults()
-        .order(Fault::new("POST", CLUSTERS, FaultKind::ResetAfterHeaders).times(1));
+    let _fault = inject_fault(
+        &bench.testbed,
+        Fault::new("POST", CLUSTERS, FaultKind::ResetAfterHeaders).times(1),
+    );
     let (document, positions) = document();
     let mut operation = bench.driver.submit(&document, &positions);
     while operation.next().await.is_some() {}
@@ -248,10 +249,10 @@ async fn a_refused_creation_names_what_was_made_before_it() {
         retry_after: None,
         body: Some(r#"{"code":"InvalidMachinePool","message":"no","ref":"r"}"#.into()),
     };
-    bench
-        .testbed
-        .faults()
-        .order(Fault::new("POST", CLUSTERS, refuse).times(1));
+    let _fault = inject_fault(
+        &bench.testbed,
+        Fault::new("POST", CLUSTERS, refuse).times(1),
+    );
     let (document, positions) = document();
     let mut operation = bench.driver.create(&document, &positions);
     while operation.next().await.is_some() {}
@@ -339,12 +340,14 @@ async fn watching_survives_passing_failures() {
         retry_after: None,
         body: None,
     };
-    bench.testbed.faults().order(
+    let _fault = inject_fault(
+        &bench.testbed,
         Fault::new("GET", "/MAAS/api/2.0/machines/", busy)
             .after(3)
             .times(2),
     );
-    bench.testbed.faults().order(
+    let _fault = inject_fault(
+        &bench.testbed,
         Fault::new("GET", "/v1/events/*", FaultKind::ResetAfterHeaders)
             .after(2)
             .times(2),

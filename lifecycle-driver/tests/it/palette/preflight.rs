@@ -6,6 +6,7 @@ use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
 use crate::support::documents::{changed, document};
+use crate::support::faults::inject_fault;
 use crate::support::palette::{bench, driver};
 use crate::support::requests::changes;
 
@@ -259,11 +260,14 @@ async fn a_wrong_key_fails_its_check_and_is_not_repeated() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_slow_maas_is_waited_for() {
     let bench = bench().await;
-    bench.testbed.faults().order(Fault::new(
-        "GET",
-        "/MAAS/api/2.0/machines/",
-        FaultKind::Delay { ms: 1500 },
-    ));
+    let _fault = inject_fault(
+        &bench.testbed,
+        Fault::new(
+            "GET",
+            "/MAAS/api/2.0/machines/",
+            FaultKind::Delay { ms: 1500 },
+        ),
+    );
     let (document, positions) = document();
     let preflight = bench.driver.preflight(&document, &positions).await;
     assert!(preflight.ok, "{preflight}");

@@ -10,6 +10,7 @@ use testbed::{Fault, FaultKind};
 
 use crate::support::documents::document;
 use crate::support::events::told;
+use crate::support::faults::inject_fault;
 use crate::support::simulated_time::{builder, driver, watch};
 
 /// The cluster is created within the limit, and its agent then never takes a change.
@@ -28,7 +29,7 @@ async fn a_silent_agent_has_only_the_time_that_is_left() {
         seconds: None,
     };
     let fault = Fault::new("PATCH", "/v1/spectroclusters/*/profiles", trouble);
-    testbed.faults().order(fault);
+    let _fault = inject_fault(&testbed, fault);
     let profile = cluster.cluster_profile.as_mut().unwrap();
     profile.packs.push(PackOverride {
         name: "cni-calico".to_owned(),

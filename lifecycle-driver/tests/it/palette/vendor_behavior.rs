@@ -16,6 +16,7 @@ use testbed::{Fault, FaultKind};
 
 use crate::support::documents::document;
 use crate::support::events::told;
+use crate::support::faults::inject_fault;
 use crate::support::palette::{Bench, bench, created};
 use crate::support::requests::changes;
 use crate::support::scaled_time::maas;
@@ -190,7 +191,7 @@ async fn a_change_of_the_profile_waits_for_the_clusters_agent() {
         seconds: Some(300),
     };
     let fault = Fault::new("PATCH", "/v1/spectroclusters/*/profiles", trouble);
-    bench.testbed.faults().order(fault.times(1));
+    let _fault = inject_fault(&bench.testbed, fault.times(1));
     let profile = document.cluster_profile.as_mut().unwrap();
     profile.packs.push(PackOverride {
         name: "cni-calico".to_owned(),

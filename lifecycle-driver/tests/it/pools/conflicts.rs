@@ -10,6 +10,7 @@ use maas_client::{Client, MachineFilter};
 use sdk_transport::{Clock, Error};
 use testbed::{Fault, FaultKind, SeenRequest, Testbed};
 
+use crate::support::faults::inject_fault;
 use crate::support::pools::{driver_of, held, pools, region};
 
 fn with_image(size: u32, image: &str) -> PoolsFile {
@@ -37,11 +38,11 @@ async fn machines_of_others_are_left_alone_however_late_an_event_is_read() {
         if act == "is next to go" || act == "giving" {
             driver.apply(&with_image(2, "jammy")).await.unwrap();
         }
-        if act == "taking" {
+        let _fault = (act == "taking").then(|| {
             let lost = Fault::new("POST", "*/machines/", FaultKind::Refuse);
             let lost = lost.op("allocate").deed_done().after(1).times(1);
-            testbed.faults().order(lost);
-        }
+            inject_fault(&testbed, lost)
+        });
         let mut rollout = driver.apply(&with_image(2, "noble"));
         let event = until(&mut rollout, act).await.unwrap();
         let machines = testbed.region().machines();

@@ -15,6 +15,7 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::events::told;
 use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{driver_with, held, pools, region};
 
 struct Bench {
@@ -709,16 +710,15 @@ async fn no_pod_is_left_on_a_node_because_a_note_came_late() {
         body: Some("busy".to_owned()),
     };
     let refused = Fault::new("POST", "*/machines/*", refused).op("set_workload_annotations");
-    let mut has_failed = false;
+    let mut fault = None;
     while let Some(event) = rollout.next().await {
         let text = event.to_string();
-        if text.contains("is next to go") && !has_failed {
-            has_failed = true;
-            bench.testbed.faults().order(refused.clone().times(4));
+        if text.contains("is next to go") && fault.is_none() {
+            fault = Some(inject_fault(&bench.testbed, refused.clone().times(4)));
         }
     }
     rollout.finish().await.unwrap();
-    assert!(has_failed);
+    assert!(fault.is_some());
     let state = bench.kubernetes.state();
     assert!(state.lost.is_empty(), "{:?}", state.lost);
 }

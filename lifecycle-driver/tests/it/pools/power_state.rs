@@ -7,6 +7,7 @@ use maas_client::{
 use testbed::{Fault, FaultKind};
 
 use crate::support::events::pause_at;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{Fixture, HOUR, lab};
 use crate::support::requests::{check_power, power_cuts, powers_off};
 
@@ -226,7 +227,7 @@ async fn address_is_reserved_if_the_failed_test_cannot_be_overridden() {
         body: None,
     };
     let fault = Fault::new("POST", "*/machines/*", forbidden).op("override_failed_testing");
-    it.testbed.faults().order(fault);
+    let _fault = inject_fault(&it.testbed, fault);
     it.admin.service(&file, &memtester()).await.unwrap_err();
     assert_eq!(it.requests("override_failed_testing"), 1);
     assert!(reserved(&it).await.contains(&machine.ip_addresses[0]));

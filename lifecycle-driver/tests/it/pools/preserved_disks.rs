@@ -11,6 +11,7 @@ use maas_client::{
 use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::events::until;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{driver_of, held, keeping, pools, region, store};
 
 /// The tag of the pool's own machines.
@@ -279,6 +280,8 @@ async fn a_server_of_another_pool_is_left_to_it() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_machine_that_cannot_be_deployed_stops_no_pool() {
+    // The driver tries the refused machine in only one of the two runs.
+    let mut fired = 0;
     for refused in 0..2 {
         let (testbed, driver, client) = region().await;
         let machines = store(&client, 2).await;
@@ -320,7 +323,9 @@ async fn a_machine_that_cannot_be_deployed_stops_no_pool() {
         assert_eq!(handle.get().await.unwrap().status, NodeStatus::Ready);
         let refusals = told.iter().filter(|it| it.contains("not like this"));
         assert!(refusals.count() <= 1, "{told:#?}");
+        fired += testbed.faults().list()[0].happened;
     }
+    assert!(fired > 0, "the fault never fired");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -328,7 +333,7 @@ async fn nobody_installs_over_a_machine_that_was_allocated_by_another_program() 
     let (testbed, driver, client) = region().await;
     let machines = store(&client, 2).await;
     let slow = Fault::new("POST", "*/machines/", FaultKind::Delay { ms: 700 });
-    testbed.faults().order(slow.op("allocate").times(1));
+    let _fault = inject_fault(&testbed, slow.op("allocate").times(1));
     let document = keeping(1, "a: 1", "sdb");
     let running = tokio::spawn(async move { driver.apply(&document).await });
     // MAAS has just forgotten the disk: the machine is Ready, and another program of the same user is faster.
@@ -422,7 +427,7 @@ async fn two_programs_install_only_the_servers_of_the_pool() {
         driver.apply(&document("a: 1")).await.unwrap();
         let own = held(&client).await;
         let slow = Fault::new("GET", "*/machines/", FaultKind::Delay { ms: 40 });
-        testbed.faults().order(slow.probability(0.5));
+        let _fault = inject_fault(&testbed, slow.probability(0.5));
         let mut changes = testbed.region().subscribe();
         let (one, other) = (document("a: 2"), document("a: 2"));
         let (driver_of_other, _) = driver_of(&testbed);

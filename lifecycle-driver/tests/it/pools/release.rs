@@ -9,6 +9,7 @@ use maas_client::Client;
 use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::events::told;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{held, keeping, pools, region, store};
 use crate::support::simulated_time;
 
@@ -89,7 +90,7 @@ async fn erasing_that_begins_at_the_very_moment_is_broken_off() {
         body: Some("false".to_owned()),
     };
     let asked = Fault::new("GET", "*/maas/", not_yet);
-    testbed.faults().order(asked);
+    let fault = inject_fault(&testbed, asked);
     let mut changes = testbed.region().subscribe();
     // The server has to start before anything is erased.
     testbed.clock().set_speed(20.0).unwrap();
@@ -100,7 +101,7 @@ async fn erasing_that_begins_at_the_very_moment_is_broken_off() {
     assert!(all_kept(&testbed));
 
     testbed.clock().set_speed(3000.0).unwrap();
-    testbed.faults().clear();
+    drop(fault);
     erase_disks(&client, false).await;
     driver.delete("lab").await.unwrap();
     assert!(held(&client).await.is_empty() && all_kept(&testbed));
@@ -198,9 +199,7 @@ async fn a_machine_that_maas_does_not_take_back_is_named_within_minutes() {
         body: Some(format!("{why} {stays}")),
     };
     let path = format!("*/machines/{system_id}/");
-    testbed
-        .faults()
-        .order(Fault::new("POST", &path, refusal).op("release"));
+    let fault = inject_fault(&testbed, Fault::new("POST", &path, refusal).op("release"));
     let began = testbed.clock().now();
     let (outcome, events) = told(driver.delete("lab")).await;
     let took = testbed.clock().now().duration_since(began);
@@ -213,7 +212,7 @@ async fn a_machine_that_maas_does_not_take_back_is_named_within_minutes() {
     assert!(tries.count() < 10);
     assert_eq!(held(&client).await.iter().collect::<Vec<_>>(), [stays]);
 
-    testbed.faults().clear();
+    drop(fault);
     driver.delete("lab").await.unwrap();
     assert!(held(&client).await.is_empty());
 }

@@ -16,6 +16,7 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::events::told;
 use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{driver_of, held, pools, region};
 
 /// Servers that have stopped answering, by host name, with the number of starts that mend them.
@@ -578,7 +579,7 @@ async fn a_silent_vm_host_is_neither_restarted_nor_replaced() {
         body: Some(host.to_string()),
     };
     let path = "/MAAS/api/2.0/vm-hosts/";
-    testbed.faults().order(Fault::new("GET", path, hosts));
+    let _fault = inject_fault(&testbed, Fault::new("GET", path, hosts));
     fall_sick(&testbed, &sick, name, 1);
     let mut keeping = driver.keep(file);
     let mut told = String::new();

@@ -16,6 +16,7 @@ use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{held, pools};
 use crate::support::requests::{changes, check_power, power_cuts, powers_off};
 
@@ -505,7 +506,7 @@ async fn a_region_that_knows_no_vm_hosts_any_more_has_none() {
         body: Some("VM host (KVM) support has been removed from MAAS.".to_owned()),
     };
     let removed = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", removed);
-    testbed.faults().order(removed);
+    let _fault = inject_fault(&testbed, removed);
     let serviced = driver.service(&file, &ServiceOptions::new()).await;
     assert_eq!(serviced.unwrap().machines.len(), 1);
     check_power(&testbed);
@@ -661,7 +662,7 @@ async fn a_system_is_shut_down_before_its_server_is_tested() {
     let late = Fault::new("POST", "*/machines/*", late)
         .op("power_off")
         .deed_done();
-    testbed.faults().order(late);
+    let _fault = inject_fault(&testbed, late);
     let (told, outcome) = serviced(&testbed, &driver, &file, &options).await;
     outcome.unwrap();
     let (asked, cut) = (&names[0], &names[1]);

@@ -7,6 +7,7 @@ use maas_client::MachineFilter;
 use testbed::{Fault, FaultKind};
 
 use crate::support::events::until;
+use crate::support::faults::inject_fault;
 use crate::support::pools::{held, pools, region};
 
 #[tokio::test(flavor = "multi_thread")]
@@ -72,12 +73,12 @@ async fn it_costs_little_at_rest_and_survives_a_region_that_is_gone() {
         retry_after: None,
         body: None,
     };
-    let fault = testbed.faults().order(Fault::new("*", "*", gone));
+    let fault = inject_fault(&testbed, Fault::new("*", "*", gone));
     let told = until(&mut watch, "it is tried again").await;
     assert_eq!(told.len(), 1, "{told:?}");
     let ten_minutes = clock.sleep(Duration::from_secs(600));
     tokio::select! { () = ten_minutes => {}, event = watch.next() => panic!("said once: {event:?}") }
-    testbed.faults().cancel(fault);
+    drop(fault);
     let told = until(&mut watch, "it goes on").await;
     assert_eq!(told.len(), 1, "{told:?}");
     let all = client.machines().list(&MachineFilter::new()).await.unwrap();

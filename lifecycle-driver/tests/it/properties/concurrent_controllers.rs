@@ -353,7 +353,7 @@ fn second_maas_user_neither_loses_machines_nor_causes_losses() {
     let outcomes = side_by_side(&seeds, async |(): &mut (), seed| {
         (format!("seed {seed}"), life_beside_other_user(*seed).await)
     });
-    check_failures(outcomes, &[]);
+    check_failures(outcomes);
 }
 
 #[test]
@@ -364,7 +364,7 @@ fn lifecycle_works_on_maas_without_vm_hosts() {
         servers.testbed().region().upgrade_to_maas_4();
         (format!("{back_end:?}"), life(servers, 0).await)
     });
-    check_failures(outcomes, &[]);
+    check_failures(outcomes);
 }
 
 #[test]
@@ -396,5 +396,5 @@ fn all_end_as_wanted_and_nothing_is_left_over() {
             ),
         },
     );
-    check_failures(outcomes, &[]);
+    check_failures(outcomes);
 }

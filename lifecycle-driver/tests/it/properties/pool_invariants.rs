@@ -15,6 +15,7 @@ use testbed::{Fault, FaultKind, SimClock, Testbed};
 use tokio::sync::broadcast::Receiver;
 use tokio::task::JoinSet;
 
+use crate::support::faults::{fail_next_deploy, inject_fault};
 use crate::support::pools::{driver_of, held, pools, region};
 
 const SIZE: u32 = 4;
@@ -189,22 +190,20 @@ async fn storm(seed: u64) {
         retry_after: None,
         body: None,
     };
-    let faults = testbed.faults();
-    faults.order(Fault::new("*", "*", busy).probability(0.1));
+    let unavailable = inject_fault(&testbed, Fault::new("*", "*", busy).probability(0.1));
     // MAAS does it, and the answer is lost.
     let lost = Fault::new("*", "*", FaultKind::Refuse).deed_done();
-    faults.order(lost.probability(0.05));
+    let lost = inject_fault(&testbed, lost.probability(0.05));
     let unlucky = first
         .iter()
         .nth(usize::try_from(seed).unwrap() % first.len());
-    let region = testbed.region();
-    region.fail_next_deploy(unlucky.unwrap(), "a cable was loose");
+    let _failure = fail_next_deploy(&testbed, unlucky.unwrap());
     // Every other time programs are stopped, too.
     let stop = |number: u64| (number * 7919 + seed * 104_729) % 600;
     let mut stops: Vec<u64> = (0..seed % 2 * 40).map(stop).collect();
     let clock = testbed.clock();
     insist(&driver, &storage("a: 2"), &mut witness, &clock, &mut stops).await;
-    faults.clear();
+    drop((unavailable, lost));
     assert_eq!(held(&client).await, first, "seed {seed}");
     check_disks(&testbed, &first).await;
     driver.delete("lab").await.unwrap();

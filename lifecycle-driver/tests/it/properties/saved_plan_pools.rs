@@ -11,6 +11,7 @@ use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 
 use crate::support::cases::try_each;
+use crate::support::faults::fail_next_deploy;
 use crate::support::pools::{held, pools, region};
 use crate::support::requests::changes;
 
@@ -78,8 +79,7 @@ async fn whoever_stops_anywhere_goes_on_with_the_same_agreement() {
     let taking = actions.find(|action| action.verb.name() == "allocate");
     let unlucky = client.machine(taking.unwrap().verb.system_id().unwrap());
     let hostname = unlucky.get().await.unwrap().hostname;
-    let region = testbed.region();
-    region.fail_next_deploy(&hostname, "a cable was loose");
+    let _failure = fail_next_deploy(&testbed, &hostname);
     let agreement = preview.agreement.unwrap();
     assert_eq!((agreement.lost.len(), agreement.taken["storage"]), (2, 3));
     let driver = driver.agreed(&agreement);

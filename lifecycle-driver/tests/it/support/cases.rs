@@ -1,6 +1,5 @@
 //! Runners for tests that have many generated cases.
 
-use std::fmt::Write as _;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -46,40 +45,6 @@ pub(crate) fn random(of: impl Hash) -> u64 {
     hasher.finish()
 }
 
-/// Compares what fails with the list of what is known to fail: by the name of the case, and with what happens. Both have to agree.
-pub(crate) fn check_failures(
-    found: impl IntoIterator<Item = (String, Result<(), String>)>,
-    known: &[(&str, &str)],
-) {
-    let mut wrong = String::new();
-    let mut names = Vec::new();
-    for (name, outcome) in found {
-        let known = known.iter().find(|(it, _)| *it == name);
-        match (&outcome, known) {
-            (Ok(()), None) => {}
-            (Err(happens), Some((_, expected))) if happens.contains(expected) => {}
-            (Err(happens), Some((_, expected))) => {
-                writeln!(
-                    wrong,
-                    "{name}: {happens}\n    and not, as listed: {expected}"
-                )
-                .unwrap();
-            }
-            (Err(happens), None) => writeln!(wrong, "{name}: {happens}").unwrap(),
-            (Ok(()), Some(_)) => {
-                writeln!(wrong, "{name} works now: take it off the list").unwrap();
-            }
-        }
-        names.push(name);
-    }
-    for (name, _) in known.iter().filter(|(it, _)| {
-        std::env::var_os("EDIT").is_none() && !names.iter().any(|name| name == it)
-    }) {
-        writeln!(wrong, "{name} is listed, and no such case exists").unwrap();
-    }
-    assert!(wrong.is_empty(), "\n{wrong}");
-}
-
 /// Tries something with so many random values.
 pub(crate) fn try_each<S: Strategy>(cases: u32, values: S, try_one: impl AsyncFn(S::Value)) {
     let mut runtime = tokio::runtime::Builder::new_multi_thread();
@@ -94,4 +59,13 @@ pub(crate) fn try_each<S: Strategy>(cases: u32, values: S, try_one: impl AsyncFn
         Ok(())
     });
     tried.unwrap();
+}
+
+/// Panics with the name and error of every case that failed.
+pub(crate) fn check_failures(outcomes: Vec<(String, Result<(), String>)>) {
+    let failures: Vec<String> = outcomes
+        .into_iter()
+        .filter_map(|(name, outcome)| outcome.err().map(|error| format!("{name}: {error}")))
+        .collect();
+    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }

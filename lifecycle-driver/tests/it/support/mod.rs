@@ -5,6 +5,7 @@ pub(crate) mod documents;
 pub(crate) mod events;
 pub(crate) mod fake_kubernetes;
 pub(crate) mod fake_management_cluster;
+pub(crate) mod faults;
 pub(crate) mod palette;
 pub(crate) mod pools;
 pub(crate) mod real_management_cluster;

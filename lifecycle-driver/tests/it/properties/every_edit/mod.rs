@@ -19,15 +19,6 @@ use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
 use crate::support::cases::{check_failures, side_by_side};
 use crate::support::documents::EXAMPLE;
 
-/// What is otherwise today, and what happens. Whoever mends one takes it off.
-const FAILS_THROUGH_PALETTE: &[(&str, &str)] = &[];
-
-/// The same through Cluster API.
-const FAILS_THROUGH_CLUSTER_API: &[(&str, &str)] = &[];
-
-/// The same for machine pools.
-const FAILS_ON_MACHINES: &[(&str, &str)] = &[];
-
 #[test]
 fn every_field_has_an_edit() {
     let cluster = CLUSTER_FIELDS.iter().map(|field| field.path);
@@ -111,17 +102,17 @@ fn palette_does_what_the_preview_announces() {
     let mut edits = cluster_edits::all();
     edits.extend(cluster_edits::pairs(if is_thorough { 200 } else { 4 }));
     let outcomes = judged!(palette, edits);
-    check_failures(outcomes, FAILS_THROUGH_PALETTE);
+    check_failures(outcomes);
 }
 
 #[test]
 fn cluster_api_does_what_the_preview_announces() {
     let outcomes = judged!(cluster_api, cluster_edits::all());
-    check_failures(outcomes, FAILS_THROUGH_CLUSTER_API);
+    check_failures(outcomes);
 }
 
 #[test]
 fn machine_pools_do_what_the_preview_announces() {
     let outcomes = judged!(machine_pools, pools_edits::all());
-    check_failures(outcomes, FAILS_ON_MACHINES);
+    check_failures(outcomes);
 }

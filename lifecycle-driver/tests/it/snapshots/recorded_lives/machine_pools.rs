@@ -8,6 +8,7 @@ use testbed::{Fault, FaultKind};
 
 use super::record::Record;
 use super::{deploying, seldom};
+use crate::support::faults::inject_fault;
 use crate::support::pools::pools;
 use crate::support::simulated_time::{builder, maas};
 
@@ -27,7 +28,7 @@ pub(super) async fn life() -> String {
         body: None,
     };
     let lost = Fault::new("POST", "/MAAS/api/2.0/machines/", lost).op("allocate");
-    testbed.faults().order(lost.deed_done().times(1));
+    let _fault = inject_fault(&testbed, lost.deed_done().times(1));
     let mut creating = driver.apply(&pools(2, "a: 1"));
     let machine = record.until(&mut creating, deploying).await;
     let region = testbed.region();

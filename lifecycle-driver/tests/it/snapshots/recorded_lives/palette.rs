@@ -8,6 +8,7 @@ use testbed::{Fault, FaultKind};
 
 use super::record::Record;
 use super::{deploying, is_step, seldom, small};
+use crate::support::faults::inject_fault;
 use crate::support::simulated_time::{builder, driver};
 
 const CREATES: &str = "/v1/spectroclusters/maas";
@@ -28,7 +29,7 @@ fn waits(event: &EventKind) -> Option<()> {
 pub(super) async fn life() -> String {
     let testbed = builder().start().await.unwrap();
     let driver = driver(&testbed).watch(seldom());
-    let (region, faults) = (testbed.region(), testbed.faults());
+    let region = testbed.region();
     let asks = ApplyOptions::new();
     let approved = ApplyOptions::new().approve_repave(true);
     let mut record = Record::new(&testbed, Arc::default());
@@ -42,7 +43,8 @@ pub(super) async fn life() -> String {
 
     record.begin("Creation: an answer gets lost, a machine fails, and MAAS is away for a while");
     record.answer("preview", driver.preview(&cluster).await);
-    faults.order(
+    let _lost_response = inject_fault(
+        &testbed,
         Fault::new("POST", CREATES, status(504))
             .deed_done()
             .times(1),
@@ -52,7 +54,10 @@ pub(super) async fn life() -> String {
     region
         .fail_deployment(&machine, "the disk is gone")
         .unwrap();
-    faults.order(Fault::new("GET", MACHINES, status(503)).after(2).times(12));
+    let _outage = inject_fault(
+        &testbed,
+        Fault::new("GET", MACHINES, status(503)).after(2).times(12),
+    );
     record.end(creating).await;
 
     record.begin("The same again");
