@@ -73,8 +73,8 @@ prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, 
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden::
 	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
 	cargo test --locked --release -p testbed --test it soak::
-	cargo test --locked --release -p lifecycle-driver --test it -- pool_invariants:: every_edit:: concurrent_controllers:: whoever_can_be_mended
-	cargo test --locked --release -p lifecycle-driver --test it -- --ignored several_programs_restart
+	cargo test --locked --release -p lifecycle-driver --test it -- pool_invariants:: every_edit:: concurrent_controllers:: repair_soak
+	cargo test --locked --release -p lifecycle-driver --test it -- --ignored concurrent_controllers_restart
 	bash tests/libmaas.sh
 	bash tests/page.sh
 

@@ -16,7 +16,7 @@ use testbed::Testbed;
 const SIZE: usize = 12;
 
 /// The peak of this process, in MiB.
-fn peak_mib() -> usize {
+fn peak_memory_mib() -> usize {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
     let line = status
         .lines()
@@ -31,7 +31,7 @@ fn peak_mib() -> usize {
 }
 
 /// Requests for lists of machines, each of which is one of a poll's, and all requests.
-fn calls(testbed: &Testbed) -> (usize, usize) {
+fn count_requests(testbed: &Testbed) -> (usize, usize) {
     let requests = testbed.history().requests();
     let lists = requests
         .iter()
@@ -41,10 +41,10 @@ fn calls(testbed: &Testbed) -> (usize, usize) {
 
 #[tokio::main]
 async fn main() {
-    let asked = std::env::var("POOLS")
+    let requested = std::env::var("POOLS")
         .ok()
         .and_then(|pools| pools.parse().ok());
-    for pools in asked.map_or(vec![50, 200], |pools| vec![pools]) {
+    for pools in requested.map_or(vec![50, 200], |pools| vec![pools]) {
         measure(pools).await;
     }
 }
@@ -88,17 +88,17 @@ async fn measure(pools: usize) {
     let driver =
         PoolDriver::new(client).watch(WatchOptions::new().interval(Duration::from_secs(300)));
     let file = PoolsFile::parse(&text, "pools.yaml").unwrap();
-    for what in ["all machines come", "at rest"] {
+    for phase in ["all machines come", "at rest"] {
         testbed.history().clear();
         let began = Instant::now();
         let applied = driver.apply(&file).await.unwrap();
         assert_eq!(applied.look.nodes.len(), pools * SIZE);
         let took = began.elapsed().as_secs_f64();
-        let (lists, all) = calls(&testbed);
+        let (lists, all) = count_requests(&testbed);
         println!(
-            "{pools} pools, {} machines, {what}: {all} calls, {lists} of them lists, {took:.1} s, peak {} MiB",
+            "{pools} pools, {} machines, {phase}: {all} calls, {lists} of them lists, {took:.1} s, peak {} MiB",
             pools * SIZE,
-            peak_mib()
+            peak_memory_mib()
         );
     }
     testbed.stop().await;

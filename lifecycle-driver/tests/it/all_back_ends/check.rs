@@ -13,16 +13,16 @@ use lifecycle_driver::{
 use sdk_transport::ErrorKind;
 use serde_json::json;
 
-use crate::support::documents::{EXAMPLE, document};
-use crate::support::events::told;
-use crate::support::palette::{Bench, bench};
-use crate::support::requests::changes;
-use crate::support::scaled_time::maas;
+use crate::support::documents::{EXAMPLE, example_cluster};
+use crate::support::events::run_with_events;
+use crate::support::palette::{PaletteFixture, start_palette};
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::maas_client;
 
 const POOLS: &str = include_str!("../../../../examples/pools.yaml");
 const GATEWAY: &str = include_str!("../../../../examples/gateway.yaml");
 
-fn plan(preflight: &Preflight) -> &Check {
+fn plan_check(preflight: &Preflight) -> &Check {
     let plan = preflight.check(CheckName::Plan);
     plan.unwrap_or_else(|| panic!("{preflight}"))
 }
@@ -32,28 +32,28 @@ fn errors(preflight: &Preflight) -> Vec<&Problem> {
     problems.filter(|problem| problem.is_error()).collect()
 }
 
-async fn created(bench: &Bench) -> ClusterDocument {
-    let (document, _) = document();
-    crate::support::palette::created(bench, &document).await;
+async fn create_example_cluster(fixture: &PaletteFixture) -> ClusterDocument {
+    let (document, _) = example_cluster();
+    crate::support::palette::create_cluster(fixture, &document).await;
     document
 }
 
 /// The place of a text in the example.
-fn line_of(text: &str) -> usize {
+fn example_line_number(text: &str) -> usize {
     let line = EXAMPLE.lines().position(|line| line.contains(text));
     line.unwrap() + 1
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_new_cluster_is_checked_as_before_its_creation() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let found = bench.driver.check((&document, &positions)).await;
+async fn new_cluster_gets_the_creation_preflight_checks() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let found = fixture.driver.check((&document, &positions)).await;
     assert!(found.ok && found.addresses.is_some(), "{found}");
-    assert_eq!(plan(&found).summary, "edge-lab will be created");
+    assert_eq!(plan_check(&found).summary, "edge-lab will be created");
     let mut large = document.clone();
     large.workers[0].size = 20;
-    let found = bench.driver.check((&large, &positions)).await;
+    let found = fixture.driver.check((&large, &positions)).await;
     let [missing] = errors(&found)[..] else {
         panic!("{found}");
     };
@@ -63,53 +63,64 @@ async fn a_new_cluster_is_checked_as_before_its_creation() {
         text.contains("would make virtual machines on lxdhost, virshhost"),
         "{text}"
     );
-    assert_eq!(plan(&found).outcome, CheckOutcome::Skipped, "{found}");
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(plan_check(&found).outcome, CheckOutcome::Skipped, "{found}");
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_a_running_cluster_only_what_keeps_it_from_changing_is_an_error() {
-    let bench = bench().await;
-    let document = created(&bench).await;
-    let sent = changes(&bench.testbed).len();
-    let found = bench.driver.check(&document).await;
+async fn running_cluster_fails_check_only_for_problems_that_block_the_update() {
+    let fixture = start_palette().await;
+    let document = create_example_cluster(&fixture).await;
+    let sent = write_summaries(&fixture.testbed).len();
+    let found = fixture.driver.check(&document).await;
     assert!(found.ok, "{found}");
-    assert_eq!(plan(&found).summary, "edge-lab is as described");
+    assert_eq!(plan_check(&found).summary, "edge-lab is as described");
 
     let mut larger = document.clone();
     larger.workers[0].size += 1;
-    let found = bench.driver.check(&larger).await;
+    let found = fixture.driver.check(&larger).await;
     assert!(found.ok, "{found}");
-    assert_eq!(plan(&found).summary, "No node of edge-lab will be replaced");
+    assert_eq!(
+        plan_check(&found).summary,
+        "No node of edge-lab will be replaced"
+    );
     larger.workers[0].size = 20;
-    let found = bench.driver.check(&larger).await;
+    let found = fixture.driver.check(&larger).await;
     let codes: Vec<&str> = errors(&found).iter().map(|it| &*it.code).collect();
     assert_eq!(codes, ["E_CAPACITY"], "{found}");
 
     let text = EXAMPLE.replace("domain: lab.test", "domain: other.test");
     let elsewhere = AnyDocument::parse(&text, "cluster.yaml").unwrap();
-    let found = bench.driver.check(&elsewhere.cluster().unwrap()).await;
+    let found = fixture.driver.check(&elsewhere.cluster().unwrap()).await;
     let [refused] = errors(&found)[..] else {
         panic!("{found}");
     };
     let line = refused.position.map(|position| position.line as usize);
-    assert_eq!(line, Some(line_of("domain: lab.test")), "{refused}");
-    assert_eq!(changes(&bench.testbed).len(), sent, "nothing is changed");
+    assert_eq!(
+        line,
+        Some(example_line_number("domain: lab.test")),
+        "{refused}"
+    );
+    assert_eq!(
+        write_summaries(&fixture.testbed).len(),
+        sent,
+        "nothing is changed"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_that_is_still_being_created_is_not_as_described_yet() {
-    let bench = bench().await;
-    bench.testbed.clock().set_speed(100.0).unwrap();
-    let (document, _) = document();
-    let mut creation = bench.driver.apply(&document, &ApplyOptions::new());
+async fn cluster_that_is_still_provisioning_is_not_reported_as_up_to_date() {
+    let fixture = start_palette().await;
+    fixture.testbed.clock().set_speed(100.0).unwrap();
+    let (document, _) = example_cluster();
+    let mut creation = fixture.driver.apply(&document, &ApplyOptions::new());
     while let Some(event) = creation.next().await {
         if matches!(&event.kind, EventKind::Created { resource } if resource.kind == ResourceKind::Cluster)
         {
             break;
         }
     }
-    let preview = bench.driver.preview(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert_eq!(preview.unfinished, Some(Unfinished::Creation), "{preview}");
     assert!(preview.feasible && preview.has_work() && !preview.is_new);
     let text = preview.to_string();
@@ -117,30 +128,30 @@ async fn a_cluster_that_is_still_being_created_is_not_as_described_yet() {
         text.starts_with("edge-lab is still being created; it takes about "),
         "{text}"
     );
-    assert!(bench.driver.check(&document).await.ok);
-    bench.testbed.clock().set_speed(1500.0).unwrap();
+    assert!(fixture.driver.check(&document).await.ok);
+    fixture.testbed.clock().set_speed(1500.0).unwrap();
     creation.finish().await.unwrap();
-    let preview = bench.driver.preview(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert!(!preview.has_work(), "{preview}");
 }
 
 /// A pool with another name is another pool. It needs machines before the old one gives its back.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_that_takes_the_place_of_another_one_needs_machines_beside_it() {
-    let bench = bench().await;
-    let mut document = created(&bench).await;
+async fn renamed_pool_needs_capacity_in_addition_to_the_old_pool() {
+    let fixture = start_palette().await;
+    let mut document = create_example_cluster(&fixture).await;
     document.workers[0].name = "renamed".to_owned();
-    let found = bench.driver.check(&document).await;
+    let found = fixture.driver.check(&document).await;
     let [missing] = errors(&found)[..] else {
         panic!("{found}");
     };
     let found = (missing.code.as_str(), missing.path.as_str());
     assert_eq!(found, ("E_CAPACITY", "/workers/0"), "{missing}");
-    let (refused, _) = told(bench.driver.apply(&document, &ApplyOptions::new())).await;
+    let (refused, _) = run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     assert_eq!(refused.unwrap_err().code(), "E_CAPACITY");
 }
 
-fn management(server: &str, folder: &std::path::Path) -> ManagementCluster {
+fn management_cluster_at(server: &str, folder: &std::path::Path) -> ManagementCluster {
     let file = folder.join("management.kubeconfig");
     let text = json!({
         "current-context": "lab",
@@ -153,24 +164,24 @@ fn management(server: &str, folder: &std::path::Path) -> ManagementCluster {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_management_cluster_maas_is_checked_and_the_rest_is_skipped() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn unreachable_management_cluster_skips_the_plan_but_still_checks_maas() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.managed_by = ManagedBy::ClusterApi;
     let folder = tempfile::tempdir().unwrap();
-    let maas = maas(&bench.testbed, bench.testbed.maas_api_key());
+    let maas = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
     // Nobody listens there.
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     drop(listener);
-    let driver = Driver::cluster_api(management(&address, folder.path()), maas).unwrap();
+    let driver = Driver::cluster_api(management_cluster_at(&address, folder.path()), maas).unwrap();
     let found = driver.check(&document).await;
     let machines = found.check(CheckName::Machines).unwrap();
     assert!(
         machines.summary.contains("workers in zone default need 1"),
         "{found}"
     );
-    let skipped = plan(&found);
+    let skipped = plan_check(&found);
     assert_eq!(skipped.outcome, CheckOutcome::Skipped, "{found}");
     assert!(
         skipped
@@ -184,18 +195,18 @@ async fn without_a_management_cluster_maas_is_checked_and_the_rest_is_skipped() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_document_has_the_driver_that_carries_it_out() {
-    let bench = bench().await;
-    let clusters = AnyDriver::Clusters(Box::new(bench.driver.clone()));
-    let client = maas(&bench.testbed, bench.testbed.maas_api_key());
+async fn any_driver_rejects_documents_of_another_back_end() {
+    let fixture = start_palette().await;
+    let clusters = AnyDriver::Clusters(Box::new(fixture.driver.clone()));
+    let client = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
     let pools = AnyDriver::Pools(Box::new(PoolDriver::new(client)));
-    for (text, who, driver, other) in [
+    for (text, managed_by, driver, other) in [
         (EXAMPLE, ManagedBy::Palette, &clusters, &pools),
         (GATEWAY, ManagedBy::Palette, &clusters, &pools),
         (POOLS, ManagedBy::Engine, &pools, &clusters),
     ] {
         let document = AnyDocument::parse(text, "document.yaml").unwrap();
-        assert_eq!(document.managed_by(), who);
+        assert_eq!(document.managed_by(), managed_by);
         let found = driver.check(&document).await.unwrap();
         assert!(!found.checks.is_empty(), "{found}");
         let refused = other.check(&document).await.unwrap_err();
@@ -204,17 +215,17 @@ async fn each_document_has_the_driver_that_carries_it_out() {
     }
     let pools_of = AnyDocument::parse(POOLS, "pools.yaml").unwrap();
     assert!(pools.check(&pools_of).await.unwrap().ok);
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_takes_a_cluster_of_the_engine_for_one_of_palette() {
-    let bench = bench().await;
-    let driver = AnyDriver::Clusters(Box::new(bench.driver.clone()));
+async fn palette_driver_rejects_documents_managed_by_the_engine() {
+    let fixture = start_palette().await;
+    let driver = AnyDriver::Clusters(Box::new(fixture.driver.clone()));
     for text in [EXAMPLE, GATEWAY] {
         let text = text.replace(
             "https://console.spectrocloud.com",
-            &bench.testbed.palette_url(),
+            &fixture.testbed.palette_url(),
         );
         let text = format!("{text}\nmanaged_by: engine\n");
         let document = AnyDocument::parse(&text, "document.yaml").unwrap();
@@ -228,5 +239,5 @@ async fn nobody_takes_a_cluster_of_the_engine_for_one_of_palette() {
         AnyDocument::parse(&format!("{EXAMPLE}\nmanaged_by: engine\n"), "document.yaml").unwrap();
     let preview = driver.preview(&document).await.unwrap().to_string();
     assert!(preview.contains("cluster_api"), "{preview}");
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }

@@ -5,35 +5,38 @@ use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{ApplyOptions, IN_MAINTENANCE};
 use maas_client::{CreateTag, UpdateTagNodes};
 
-use crate::support::documents::{changed, document, edge};
-use crate::support::fake_management_cluster::Management;
-use crate::support::palette::bench;
-use crate::support::requests::changes;
-use crate::support::scaled_time::maas;
+use crate::support::documents::{edge_cluster, example_cluster, example_cluster_with};
+use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::palette::start_palette;
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::maas_client;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn palette_is_not_asked_to_give_a_machine_in_maintenance_back() {
-    let bench = bench().await;
-    let pools = PoolDriver::new(maas(&bench.testbed, bench.testbed.maas_api_key()));
-    let (document, _) = document();
-    let region = bench.testbed.region();
+async fn palette_driver_refuses_to_release_a_machine_in_maintenance() {
+    let fixture = start_palette().await;
+    let pools = PoolDriver::new(maas_client(
+        &fixture.testbed,
+        fixture.testbed.maas_api_key(),
+    ));
+    let (document, _) = example_cluster();
+    let region = fixture.testbed.region();
     let machines = region.machines().into_iter();
     let free = machines.filter(|machine| machine.status == "Ready");
     let (hostnames, free): (Vec<String>, Vec<String>) = free
         .map(|machine| (machine.hostname, machine.system_id))
         .unzip();
-    let client = maas(&bench.testbed, bench.testbed.maas_api_key());
+    let client = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
     let tags = client.tags();
     tags.create("maintenance", &CreateTag::new()).await.unwrap();
     let all = UpdateTagNodes::new().add(free.clone());
     tags.update_nodes("maintenance", &all).await.unwrap();
     // Palette chooses by itself: what it may take is named.
-    let check = bench.driver.check(&document).await;
+    let check = fixture.driver.check(&document).await;
     let warned = |text: &str| text.contains("W_WOULD_WAIT") && text.contains("in maintenance");
     assert!(warned(&check.to_string()), "{check}");
     let all = UpdateTagNodes::new().remove(free);
     tags.update_nodes("maintenance", &all).await.unwrap();
-    let check = bench.driver.check(&document).await;
+    let check = fixture.driver.check(&document).await;
     assert!(check.ok && !warned(&check.to_string()), "{check}");
 
     // What somebody takes out of service here is out of its reach.
@@ -49,44 +52,44 @@ async fn palette_is_not_asked_to_give_a_machine_in_maintenance_back() {
         let machine = region.machine_named(hostname).unwrap();
         assert_eq!(machine.status, "Ready");
     }
-    let applied = bench.driver.apply(&document, &ApplyOptions::new()).await;
+    let applied = fixture.driver.apply(&document, &ApplyOptions::new()).await;
     let nodes = applied.unwrap().look.nodes.into_iter();
     let mut workers = nodes.filter(|node| node.pool == "workers");
     let worker = workers.next().unwrap().name;
     let set = MachineSet::Machine(worker.clone());
     pools.begin_maintenance(&set).await.unwrap();
-    let sent = changes(&bench.testbed);
-    let workers = changed("size: 2", "size: 1").0;
+    let sent = write_summaries(&fixture.testbed);
+    let workers = example_cluster_with("size: 2", "size: 1").0;
     let mut others = document.clone();
     others.workers[0].machines.min_cpu += 1;
     let approved = ApplyOptions::new().approve_repave(true);
     for document in [&workers, &others] {
-        let preview = bench.driver.preview(document).await.unwrap();
+        let preview = fixture.driver.preview(document).await.unwrap();
         assert!(!preview.feasible, "{preview}");
         assert!(preview.to_string().contains(&worker), "{preview}");
-        let error = bench.driver.apply(document, &approved).await.unwrap_err();
+        let error = fixture.driver.apply(document, &approved).await.unwrap_err();
         assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
     }
-    let error = bench.driver.delete("edge-lab").await.unwrap_err();
+    let error = fixture.driver.delete("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
     assert!(error.to_string().contains(&worker), "{error}");
-    assert_eq!(changes(&bench.testbed), sent);
+    assert_eq!(write_summaries(&fixture.testbed), sent);
     // Others may go meanwhile.
     let mut smaller = workers;
-    let look = bench.driver.status("edge-lab").await.unwrap();
+    let look = fixture.driver.status("edge-lab").await.unwrap();
     let mut nodes = look.nodes.into_iter();
     let other = nodes.find(|node| node.pool == "workers" && node.name != worker);
     smaller.workers[0].remove_first = vec![other.unwrap().name];
-    assert!(bench.driver.preview(&smaller).await.unwrap().feasible);
+    assert!(fixture.driver.preview(&smaller).await.unwrap().feasible);
 
     pools.end_maintenance(&set).await.unwrap();
-    bench.driver.delete("edge-lab").await.unwrap();
+    fixture.driver.delete("edge-lab").await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cluster_api_is_not_asked_to_give_a_machine_in_maintenance_back() {
-    let wanted = edge();
-    let management = Management::running(&wanted).await;
+async fn cluster_api_driver_refuses_to_release_a_machine_in_maintenance() {
+    let wanted = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&wanted).await;
     let driver = &management.driver;
     let nodes = driver.status("edge").await.unwrap().nodes;
     let mut workers = nodes.into_iter().filter(|node| node.pool == "workers");

@@ -10,23 +10,23 @@ use maas_client::{CreateBond, LinkMode, LinkOptions};
 use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::small;
-use crate::support::events::told;
+use crate::support::documents::small_cluster_api_cluster;
+use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
-use crate::support::palette::{Bench, bench};
-use crate::support::real_management_cluster::Management;
-use crate::support::requests::changes;
-use crate::support::scaled_time::maas;
+use crate::support::palette::{PaletteFixture, start_palette};
+use crate::support::real_management_cluster::RealManagementCluster;
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::maas_client;
 
-fn read(text: &str) -> ClusterDocument {
+fn parse_cluster(text: &str) -> ClusterDocument {
     read_cluster(text)
         .unwrap_or_else(|error| panic!("{error}"))
         .0
 }
 
 /// A control plane of three servers that become VM hosts.
-fn hosts() -> ClusterDocument {
-    read(
+fn vm_host_cluster() -> ClusterDocument {
+    parse_cluster(
         "\
 name: hosts
 cluster_profile: {name: maas-infra, version: 1.0.0}
@@ -42,8 +42,8 @@ control_plane:
 }
 
 /// A control plane of three virtual machines, and one server that works.
-fn guests() -> ClusterDocument {
-    read(
+fn guest_cluster() -> ClusterDocument {
+    parse_cluster(
         "\
 name: guests
 cluster_profile: {name: maas-infra, version: 1.0.0}
@@ -61,8 +61,8 @@ workers:
     )
 }
 
-async fn apply(bench: &Bench, document: &ClusterDocument) {
-    let applied = told(bench.driver.apply(document, &ApplyOptions::new())).await;
+async fn apply(fixture: &PaletteFixture, document: &ClusterDocument) {
+    let applied = run_with_events(fixture.driver.apply(document, &ApplyOptions::new())).await;
     let last = &applied.1[applied.1.len().saturating_sub(20)..];
     applied
         .0
@@ -70,17 +70,17 @@ async fn apply(bench: &Bench, document: &ClusterDocument) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
-    let bench = bench().await;
-    let (hosts, guests) = (hosts(), guests());
+async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
+    let fixture = start_palette().await;
+    let (hosts, guests) = (vm_host_cluster(), guest_cluster());
 
-    let found = bench.driver.check(&guests).await;
+    let found = fixture.driver.check(&guests).await;
     let text = found.to_string();
     assert!(!found.ok && text.contains("room for 0"), "{text}");
     assert!(text.contains("E_CAPACITY"), "{text}");
 
-    apply(&bench, &hosts).await;
-    let region = bench.testbed.region();
+    apply(&fixture, &hosts).await;
+    let region = fixture.testbed.region();
     let made = region.vm_hosts();
     let made: Vec<_> = made
         .iter()
@@ -88,11 +88,11 @@ async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
         .collect();
     assert_eq!(made.len(), 3, "{made:?}");
 
-    let found = bench.driver.check(&guests).await;
+    let found = fixture.driver.check(&guests).await;
     assert!(found.ok, "{found}");
-    let preview = bench.driver.preview(&guests).await.unwrap();
+    let preview = fixture.driver.preview(&guests).await.unwrap();
     assert!(preview.feasible, "{preview}");
-    apply(&bench, &guests).await;
+    apply(&fixture, &guests).await;
     let machines = region.machines();
     let virtual_machines = machines
         .iter()
@@ -105,23 +105,23 @@ async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
             .all(|machine| machine.status == "Deployed" && machine.cpu_count == 1)
     );
     // One on each host.
-    let left: Vec<u64> = region
+    let free_cores: Vec<u64> = region
         .vm_hosts()
         .iter()
         .filter(|host| host.name.starts_with("lxd-host-"))
         .map(|host| host.cores)
         .collect();
     let before: Vec<u64> = made.iter().map(|host| host.cores - 1).collect();
-    assert_eq!(left, before);
+    assert_eq!(free_cores, before);
 
     // What runs is as the documents say.
     for document in [&hosts, &guests] {
-        let preview = bench.driver.preview(document).await.unwrap();
+        let preview = fixture.driver.preview(document).await.unwrap();
         assert_eq!(
             (preview.changes.as_slice(), preview.warnings.as_slice()),
             (&[][..], &[][..])
         );
-        let described = bench.driver.describe(&document.name).await.unwrap();
+        let described = fixture.driver.describe(&document.name).await.unwrap();
         assert_eq!(described.vm_hosts, document.vm_hosts);
         assert_eq!(
             described.control_plane.on_vm_hosts,
@@ -130,28 +130,28 @@ async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
     }
 
     // Whoever deletes the hosts first would take the guests with them.
-    let preview = bench.driver.preview_delete("hosts").await.unwrap();
+    let preview = fixture.driver.preview_delete("hosts").await.unwrap();
     assert_eq!(preview.blockers[0].code, "E_VM_HOST_IN_USE", "{preview}");
-    let refused = bench.driver.delete("hosts").await.unwrap_err();
+    let refused = fixture.driver.delete("hosts").await.unwrap_err();
     assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
     assert!(refused.message().contains("vm-guests-"), "{refused}");
 
     // Larger virtual machines are other ones.
     let mut larger = guests.clone();
     larger.control_plane.machines.min_disk_gb = 61;
-    let preview = bench.driver.preview(&larger).await.unwrap();
+    let preview = fixture.driver.preview(&larger).await.unwrap();
     assert!(
         preview.changes.iter().any(Change::replaces_nodes),
         "{preview}"
     );
 
-    bench.driver.delete("guests").await.unwrap();
+    fixture.driver.delete("guests").await.unwrap();
     let gone = region.machines();
     assert!(
         gone.iter()
             .all(|machine| !machine.hostname.starts_with("vm-guests-"))
     );
-    bench.driver.delete("hosts").await.unwrap();
+    fixture.driver.delete("hosts").await.unwrap();
     assert!(
         region
             .vm_hosts()
@@ -162,19 +162,19 @@ async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
 
 /// Palette and Cluster API would give such a server back without a word.
 #[tokio::test(flavor = "multi_thread")]
-async fn hosts_with_guests_are_not_taken_away_by_a_change() {
-    let bench = bench().await;
-    let mut hosts = hosts();
-    let mut workers = guests().workers.remove(0);
+async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
+    let fixture = start_palette().await;
+    let mut hosts = vm_host_cluster();
+    let mut workers = guest_cluster().workers.remove(0);
     (hosts.control_plane.size, workers.size) = (1, 2);
     hosts.control_plane.rolling_update = Strategy::ExpandFirst;
     hosts.workers.push(workers);
-    apply(&bench, &hosts).await;
-    let mut guests = guests();
+    apply(&fixture, &hosts).await;
+    let mut guests = guest_cluster();
     guests.workers.clear();
     guests.control_plane.size = 1;
     guests.control_plane.machines.resource_pool = "pool-a".to_owned();
-    apply(&bench, &guests).await;
+    apply(&fixture, &guests).await;
     let of_guests = |problems: &[Problem]| {
         let found = problems.iter().find(|it| it.code == "E_VM_HOST_IN_USE");
         found.map(|problem| problem.message.clone())
@@ -183,22 +183,22 @@ async fn hosts_with_guests_are_not_taken_away_by_a_change() {
     let (mut smaller, mut without) = (hosts.clone(), hosts.clone());
     smaller.workers[0].size = 1;
     without.workers.clear();
-    bench.testbed.history().clear();
-    let mut said = String::new();
+    fixture.testbed.history().clear();
+    let mut message = String::new();
     for fewer in [&smaller, &without] {
-        let preview = bench.driver.preview(fewer).await.unwrap();
-        said = of_guests(&preview.blockers).unwrap_or_else(|| panic!("{preview}"));
-        assert!(said.contains("vm-guests-"), "{said}");
+        let preview = fixture.driver.preview(fewer).await.unwrap();
+        message = of_guests(&preview.blockers).unwrap_or_else(|| panic!("{preview}"));
+        assert!(message.contains("vm-guests-"), "{message}");
         let approved = ApplyOptions::new()
             .approve_repave(true)
             .despite_blockers(true);
-        let refused = bench.driver.apply(fewer, &approved).await.unwrap_err();
+        let refused = fixture.driver.apply(fewer, &approved).await.unwrap_err();
         assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
     }
     // A region that does not answer is not one without VM hosts.
-    let away = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", FaultKind::Refuse);
-    let fault = inject_fault(&bench.testbed, away);
-    let impatient = bench
+    let outage = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", FaultKind::Refuse);
+    let fault = inject_fault(&fixture.testbed, outage);
+    let impatient = fixture
         .driver
         .clone()
         .watch(WatchOptions::new().timeout(Duration::from_secs(1)));
@@ -210,21 +210,23 @@ async fn hosts_with_guests_are_not_taken_away_by_a_change() {
     );
     assert!(impatient.delete("hosts").await.is_err());
     drop(fault);
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 
     let mut other_key = hosts.clone();
     other_key.ssh_keys.push(
         "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl"
             .to_owned(),
     );
-    let preview = bench.driver.preview(&other_key).await.unwrap();
+    let preview = fixture.driver.preview(&other_key).await.unwrap();
     assert!(of_guests(&preview.warnings).is_some(), "{preview}");
 
-    let look = bench.driver.status("hosts").await.unwrap();
-    let empty = look.pool("workers").find(|node| !said.contains(&node.name));
+    let look = fixture.driver.status("hosts").await.unwrap();
+    let empty = look
+        .pool("workers")
+        .find(|node| !message.contains(&node.name));
     smaller.workers[0].remove_first = vec![empty.unwrap().name.clone()];
-    apply(&bench, &smaller).await;
-    let guests = bench.driver.status("guests").await.unwrap();
+    apply(&fixture, &smaller).await;
+    let guests = fixture.driver.status("guests").await.unwrap();
     assert!(
         guests.nodes.len() == 1 && guests.nodes[0].ready,
         "{guests:?}"
@@ -232,8 +234,8 @@ async fn hosts_with_guests_are_not_taken_away_by_a_change() {
 }
 
 #[test]
-fn a_control_plane_is_a_host_or_runs_on_one() {
-    let mut both = hosts();
+fn control_plane_cannot_be_both_vm_host_and_guest() {
+    let mut both = vm_host_cluster();
     both.control_plane.on_vm_hosts = true;
     let findings = both.check();
     assert_eq!(
@@ -245,10 +247,10 @@ fn a_control_plane_is_a_host_or_runs_on_one() {
 
 /// The provider puts a bridge on the card from which a server starts, and knows no other arrangement.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_starts_over_a_bond_is_named() {
-    let bench = bench().await;
-    let key = bench.testbed.maas_api_key().to_owned();
-    let maas = maas(&bench.testbed, &key);
+async fn check_reports_vm_host_candidate_that_boots_from_a_bond() {
+    let fixture = start_palette().await;
+    let key = fixture.testbed.maas_api_key().to_owned();
+    let maas = maas_client(&fixture.testbed, &key);
     let machine = maas.machines().find("node02").await.unwrap();
     let card = machine.boot_interface.unwrap().id;
     let interfaces = maas.interfaces(&machine.system_id);
@@ -257,32 +259,32 @@ async fn a_server_that_starts_over_a_bond_is_named() {
     let options = LinkOptions::new().subnet(1);
     let linked = interfaces.link_subnet(bond, LinkMode::Auto, &options);
     linked.await.unwrap();
-    let text = bench.driver.check(&hosts()).await.to_string();
+    let text = fixture.driver.check(&vm_host_cluster()).await.to_string();
     assert!(
         text.contains("node02 is free, but it starts over the bond bond0"),
         "{text}"
     );
-    let mut without = hosts();
+    let mut without = vm_host_cluster();
     without.vm_hosts = false;
-    let text = bench.driver.check(&without).await.to_string();
+    let text = fixture.driver.check(&without).await.to_string();
     assert!(!text.contains("node02"), "{text}");
 }
 
 /// MAAS 4 answers so.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_maas_without_vm_hosts_is_refused_with_that_reason() {
-    let bench = bench().await;
+async fn check_reports_maas_without_vm_host_support() {
+    let fixture = start_palette().await;
     let missing = FaultKind::Status {
         status: 404,
         retry_after: None,
         body: Some("Unknown API endpoint: /MAAS/api/2.0/vm-hosts/.".to_owned()),
     };
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", missing),
     );
-    for document in [hosts(), guests()] {
-        let text = bench.driver.check(&document).await.to_string();
+    for document in [vm_host_cluster(), guest_cluster()] {
+        let text = fixture.driver.check(&document).await.to_string();
         assert!(text.contains("this MAAS has no VM hosts"), "{text}");
     }
 }
@@ -290,15 +292,15 @@ async fn a_maas_without_vm_hosts_is_refused_with_that_reason() {
 /// The same with the controllers of Cluster API, and a stand-in for the provider that makes the machines.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 #[ignore = "needs the programs that `make cluster-api` builds"]
-async fn virtual_machines_come_and_go_with_cluster_api() {
-    let management = Management::start().await;
+async fn cluster_api_creates_and_deletes_virtual_machines() {
+    let management = RealManagementCluster::start().await;
     let region = management.testbed.region();
     let driver = management.driver("virtual");
-    let mut hosts = small("hosts", 1);
+    let mut hosts = small_cluster_api_cluster("hosts", 1);
     hosts.vm_hosts = true;
     let created = driver.apply(&hosts, &ApplyOptions::new()).await.unwrap();
     assert_eq!(created.look.nodes.len(), 2);
-    let mut guests = small("guests", 2);
+    let mut guests = small_cluster_api_cluster("guests", 2);
     guests.control_plane.on_vm_hosts = true;
     guests.control_plane.machines = MachineRequirements::new("default", 1, 2048);
     let preview = driver.preview(&guests).await.unwrap();

@@ -3,11 +3,13 @@
 use lifecycle_driver::pools::ServiceOptions;
 use serde_json::{Value, json};
 
-use crate::support::events::told;
-use crate::support::fake_management_cluster::{Management, with_worker};
+use crate::support::events::run_with_events;
+use crate::support::fake_management_cluster::{
+    FakeManagementCluster, start_cluster_with_one_worker,
+};
 
-impl Management {
-    fn add_rule(&self, name: &str, spec: &Value) {
+impl FakeManagementCluster {
+    fn add_drain_rule(&self, name: &str, spec: &Value) {
         let rule = json!({"kind": "MachineDrainRule", "metadata": {"name": name}, "spec": spec});
         let key = ("MachineDrainRule".to_owned(), name.to_owned());
         self.objects.lock().unwrap().all.insert(key, rule);
@@ -15,30 +17,30 @@ impl Management {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pods_leave_a_server_by_the_rules_of_the_management_cluster() {
-    let (management, kubernetes, worker) = with_worker().await;
+async fn service_drains_pods_according_to_machine_drain_rules() {
+    let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
     let of_app = |app: &str| json!([{"selector": {"matchLabels": {"app": app}}}]);
     let of_team = json!([{"namespaceSelector": {"matchLabels": {"team": "storage"}}}]);
     let control_plane = json!({"matchExpressions": [{"key": "cluster.x-k8s.io/control-plane", "operator": "Exists"}]});
     let no_worker = json!([{"selector": control_plane}]);
     let drain =
         |behavior: &str, pods: &Value| json!({"drain": {"behavior": behavior}, "pods": pods});
-    management.add_rule("a-skip", &drain("Skip", &of_app("agent")));
-    management.add_rule("b-wait", &drain("WaitCompleted", &of_app("batch")));
+    management.add_drain_rule("a-skip", &drain("Skip", &of_app("agent")));
+    management.add_drain_rule("b-wait", &drain("WaitCompleted", &of_app("batch")));
     // Only the first one by name counts.
-    management.add_rule(
+    management.add_drain_rule(
         "c-late",
         &json!({"drain": {"behavior": "Drain", "order": 5}, "pods": of_app("db")}),
     );
-    management.add_rule("d-skip", &drain("Skip", &of_app("db")));
-    management.add_rule("e-team", &drain("Skip", &of_team));
+    management.add_drain_rule("d-skip", &drain("Skip", &of_app("db")));
+    management.add_drain_rule("e-team", &drain("Skip", &of_team));
     let mut others = drain("Skip", &json!([]));
     others["machines"] = no_worker;
-    management.add_rule("f-control-plane", &others);
+    management.add_drain_rule("f-control-plane", &others);
 
     let place = |app: &str, drain: Option<&str>| {
         let mut state = kubernetes.state();
-        let name = state.place(app, &worker, drain);
+        let name = state.add_system_pod(app, &worker, drain);
         state.pods.get_mut(&name).unwrap()["metadata"]["labels"]["app"] = app.into();
         name
     };
@@ -54,7 +56,7 @@ async fn pods_leave_a_server_by_the_rules_of_the_management_cluster() {
         let mut state = kubernetes.state();
         let team = json!({"team": "storage"});
         state.namespaces.insert("shop".to_owned(), team);
-        state.serve();
+        state.add_web_pod();
         let mut pods = state.pods.iter_mut();
         let (name, pod) = pods.find(|(name, _)| name.starts_with("shop/")).unwrap();
         pod["spec"]["nodeName"] = (&*worker).into();
@@ -71,13 +73,16 @@ async fn pods_leave_a_server_by_the_rules_of_the_management_cluster() {
             continue;
         }
         let mut state = kubernetes.state();
-        assert!(!state.left.contains(&db), "it leaves after the others");
-        for (name, why) in [
+        assert!(
+            !state.evicted_pods.contains(&db),
+            "it leaves after the others"
+        );
+        for (name, reason) in [
             (&batch, "the MachineDrainRule b-wait"),
             (&report, "the label"),
         ] {
             if text.contains(name.as_str()) {
-                assert!(text.contains(why), "{text}");
+                assert!(text.contains(reason), "{text}");
                 state.pods.get_mut(name).unwrap()["status"]["phase"] = "Succeeded".into();
                 waited.push(name.clone());
             }
@@ -90,17 +95,17 @@ async fn pods_leave_a_server_by_the_rules_of_the_management_cluster() {
     waited.sort();
     assert_eq!(waited, [report.clone(), batch.clone()], "{events:#?}");
     assert_eq!(
-        kubernetes.state().left,
+        kubernetes.state().evicted_pods,
         [web, db],
         "{agent} {other} {disk} stay"
     );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn rules_that_cannot_be_read_are_named_beforehand() {
-    let (management, kubernetes, worker) = with_worker().await;
-    management.add_rule("all", &json!({"drain": {"behavior": "Skip"}}));
-    let pod = kubernetes.state().place("web", &worker, None);
+async fn preview_warns_if_drain_rules_or_namespaces_cannot_be_listed() {
+    let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
+    management.add_drain_rule("all", &json!({"drain": {"behavior": "Skip"}}));
+    let pod = kubernetes.state().add_system_pod("web", &worker, None);
     let workers = management.driver.workers("edge");
     let restart = ServiceOptions::new();
     let warnings = async || {
@@ -113,7 +118,7 @@ async fn rules_that_cannot_be_read_are_named_beforehand() {
     assert_eq!(warnings().await, "");
     kubernetes.state().forbidden = ["list namespaces".to_owned()].into();
     assert!(warnings().await.contains("may not list namespaces"));
-    let refuse = |code| management.objects.lock().unwrap().no_drain_rules = Some(code);
+    let refuse = |code| management.objects.lock().unwrap().drain_rule_error = Some(code);
     refuse(403);
     assert!(
         warnings()
@@ -123,7 +128,7 @@ async fn rules_that_cannot_be_read_are_named_beforehand() {
     // Cluster API before 1.9 has no such kind.
     refuse(404);
     assert_eq!(warnings().await, "");
-    let (serviced, events) = told(workers.service(&restart)).await;
+    let (serviced, events) = run_with_events(workers.service(&restart)).await;
     assert_eq!(serviced.unwrap().machines, [worker], "{events:#?}");
-    assert_eq!(kubernetes.state().left, [pod]);
+    assert_eq!(kubernetes.state().evicted_pods, [pod]);
 }

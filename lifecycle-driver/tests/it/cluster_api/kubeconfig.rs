@@ -9,12 +9,12 @@ use wiremock::matchers::{any, header, path};
 use wiremock::{Mock, MockServer, ResponseTemplate};
 
 /// Asks for a cluster at this server.
-async fn ask(server: &MockServer) -> Error {
-    ask_as(server, json!({"token": "a-token"})).await
+async fn describe_error(server: &MockServer) -> Error {
+    describe_error_as(server, json!({"token": "a-token"})).await
 }
 
 /// The same with these credentials.
-async fn ask_as(server: &MockServer, user: Value) -> Error {
+async fn describe_error_as(server: &MockServer, user: Value) -> Error {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("management.kubeconfig");
     let text = json!({
@@ -24,27 +24,34 @@ async fn ask_as(server: &MockServer, user: Value) -> Error {
         "users": [{"name": "admin", "user": user}],
     });
     std::fs::write(&file, text.to_string()).unwrap();
-    open(&file).unwrap().describe("edge").await.unwrap_err()
+    driver_for_kubeconfig(&file)
+        .unwrap()
+        .describe("edge")
+        .await
+        .unwrap_err()
 }
 
-fn open(kubeconfig: &Path) -> Result<lifecycle_driver::ClusterApiDriver, Error> {
+fn driver_for_kubeconfig(kubeconfig: &Path) -> Result<lifecycle_driver::ClusterApiDriver, Error> {
     // Nobody is asked there.
     let maas = maas_client::Client::builder("http://127.0.0.1:9/MAAS");
     let maas = maas.api_key("a:b:c".parse().unwrap()).build().unwrap();
     Driver::cluster_api(ManagementCluster::new().kubeconfig(kubeconfig), maas)
 }
 
-fn status(code: u16, reason: &str) -> ResponseTemplate {
+fn status_response(code: u16, reason: &str) -> ResponseTemplate {
     let body = json!({"kind": "Status", "status": "Failure", "reason": reason, "message": reason, "code": code});
     ResponseTemplate::new(code).set_body_json(body)
 }
 
 #[tokio::test]
-async fn expired_credentials_are_named_with_their_file() {
+async fn expired_credentials_error_names_the_kubeconfig() {
     let server = MockServer::start().await;
-    let answer = status(401, "Unauthorized");
-    Mock::given(any()).respond_with(answer).mount(&server).await;
-    let error = ask(&server).await;
+    let response = status_response(401, "Unauthorized");
+    Mock::given(any())
+        .respond_with(response)
+        .mount(&server)
+        .await;
+    let error = describe_error(&server).await;
     assert_eq!(error.kind(), ErrorKind::Unauthorized);
     let text = error.to_string();
     assert!(
@@ -54,15 +61,15 @@ async fn expired_credentials_are_named_with_their_file() {
 }
 
 #[tokio::test]
-async fn a_cluster_without_cluster_api_is_told_from_one_with_an_old_version() {
+async fn missing_cluster_api_is_distinguished_from_an_outdated_version() {
     let server = MockServer::start().await;
-    let nothing = status(404, "NotFound");
+    let nothing = status_response(404, "NotFound");
     Mock::given(any())
         .respond_with(nothing)
         .with_priority(9)
         .mount(&server)
         .await;
-    let error = ask(&server).await;
+    let error = describe_error(&server).await;
     assert_eq!(error.kind(), ErrorKind::NotFound);
     let text = error.to_string();
     assert!(text.contains("has no "), "{text}");
@@ -84,22 +91,22 @@ async fn a_cluster_without_cluster_api_is_told_from_one_with_an_old_version() {
         .respond_with(ResponseTemplate::new(200).set_body_json(kinds))
         .mount(&server)
         .await;
-    let error = ask(&server).await;
+    let error = describe_error(&server).await;
     assert_eq!(error.kind(), ErrorKind::ServerTooOld);
     let text = error.to_string();
     assert!(text.contains("as v1beta1, not as v1beta2"), "{text}");
 }
 
 #[test]
-fn a_kubeconfig_that_is_none_is_refused_before_anything_is_sent() {
-    let error = open(Path::new("/nowhere/kubeconfig")).unwrap_err();
+fn missing_kubeconfig_is_rejected_before_any_request() {
+    let error = driver_for_kubeconfig(Path::new("/nowhere/kubeconfig")).unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
     assert!(error.to_string().contains("/nowhere/kubeconfig"), "{error}");
 }
 
 /// A user whose credentials this shell script writes, told which cluster it is.
 #[cfg(unix)]
-fn script(text: &str) -> Value {
+fn exec_plugin_user(text: &str) -> Value {
     json!({"exec": {
         "apiVersion": "client.authentication.k8s.io/v1", "command": "sh", "args": ["-c", text], "env": [{"name": "AUDIENCE", "value": "lab"}],
         "installHint": "install the login of the lab", "interactiveMode": "IfAvailable", "provideClusterInfo": true,
@@ -108,38 +115,44 @@ fn script(text: &str) -> Value {
 
 #[cfg(unix)]
 #[tokio::test]
-async fn a_program_gives_the_token_and_another_one_when_that_is_refused() {
+async fn exec_plugin_is_run_again_when_its_token_is_rejected() {
     let server = MockServer::start().await;
     let count = tempfile::NamedTempFile::new().unwrap();
     let count = count.path().display();
     let first = Mock::given(header("authorization", "Bearer lab-token-1"));
-    let refused = first.respond_with(status(401, "Unauthorized"));
+    let refused = first.respond_with(status_response(401, "Unauthorized"));
     refused.with_priority(1).mount(&server).await;
-    let nothing = status(404, "NotFound");
+    let nothing = status_response(404, "NotFound");
     Mock::given(any())
         .respond_with(nothing)
         .mount(&server)
         .await;
-    let user = script(&format!(
+    let user = exec_plugin_user(&format!(
         r#"echo "$KUBERNETES_EXEC_INFO" >> {count}
         echo '{{"kind": "ExecCredential", "status": {{"token": "'$AUDIENCE-token-$(wc -l < {count} | tr -d ' ')'"}}}}'"#
     ));
-    let error = ask_as(&server, user).await;
+    let error = describe_error_as(&server, user).await;
     assert!(error.to_string().contains("clusterctl init"), "{error}");
-    let told = std::fs::read_to_string(count.to_string()).unwrap();
-    let told: Vec<Value> = told.lines().map(|it| it.parse().unwrap()).collect();
+    let exec_requests = std::fs::read_to_string(count.to_string()).unwrap();
+    let exec_requests: Vec<Value> = exec_requests
+        .lines()
+        .map(|it| it.parse().unwrap())
+        .collect();
     let calls = server.received_requests().await.unwrap().len();
-    assert!((2..calls).contains(&told.len()), "{told:?}");
+    assert!(
+        (2..calls).contains(&exec_requests.len()),
+        "{exec_requests:?}"
+    );
     // As kubectl 1.32 asks.
     let cluster = json!({"server": server.uri(), "config": null});
     let spec = json!({"interactive": false, "cluster": cluster});
-    let asked = json!({"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "spec": spec});
-    assert_eq!(told[0], asked);
+    let expected = json!({"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "spec": spec});
+    assert_eq!(exec_requests[0], expected);
 }
 
 #[cfg(unix)]
 #[tokio::test]
-async fn a_program_without_credentials_says_why() {
+async fn exec_plugin_failure_is_explained_without_leaking_its_output() {
     let server = MockServer::start().await;
     for (text, expected) in [
         (
@@ -161,7 +174,7 @@ async fn a_program_without_credentials_says_why() {
             "gave no usable certificate",
         ),
     ] {
-        let error = ask_as(&server, script(text)).await;
+        let error = describe_error_as(&server, exec_plugin_user(text)).await;
         let text = error.to_string();
         assert!(
             text.contains(expected) && text.contains("a terminal"),
@@ -169,9 +182,9 @@ async fn a_program_without_credentials_says_why() {
         );
         assert!(!text.contains("secret"), "{text}");
     }
-    let mut missing = script("");
+    let mut missing = exec_plugin_user("");
     missing["exec"]["command"] = "./login-of-the-lab".into();
-    let error = ask_as(&server, missing).await.to_string();
+    let error = describe_error_as(&server, missing).await.to_string();
     assert!(error.contains("install the login of the lab"), "{error}");
     assert!(server.received_requests().await.unwrap().is_empty());
 }

@@ -10,21 +10,22 @@ use lifecycle_driver::{ApplyOptions, CheckName, CheckOutcome};
 use maas_client::{MachineFilter, MachineUpdate, NodeStatus};
 use sdk_transport::Error;
 
-use crate::support::documents::{EXAMPLE, changed, document};
-use crate::support::palette::bench;
-use crate::support::scaled_time::maas;
+use crate::support::documents::{EXAMPLE, example_cluster, example_cluster_with};
+use crate::support::palette::start_palette;
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::maas_client;
 
 /// Written by `palette-maas manifests examples/cluster.yaml`.
 const GOLDEN: &str = include_str!("../../../../examples/manifests.yaml");
 
-fn of(text: &str, file: &str) -> Result<Manifests, Error> {
+fn render_manifests(text: &str, file: &str) -> Result<Manifests, Error> {
     let (document, positions) = read_cluster(text).unwrap();
     Manifests::of(&document, &positions, file, &Options::new())
 }
 
 #[test]
-fn the_example_works_as_it_is() {
-    let manifests = of(EXAMPLE, "examples/cluster.yaml").unwrap();
+fn example_document_produces_the_golden_manifests() {
+    let manifests = render_manifests(EXAMPLE, "examples/cluster.yaml").unwrap();
     assert_eq!(manifests.yaml, GOLDEN);
     let left_out: Vec<&str> = manifests
         .warnings
@@ -51,10 +52,10 @@ fn the_example_works_as_it_is() {
 }
 
 #[test]
-fn the_example_comes_back_with_all_that_manifests_can_hold() {
+fn golden_manifests_convert_back_to_the_example_document() {
     let (read, warnings) = document_of(GOLDEN, "manifests.yaml").unwrap();
     assert_eq!(warnings, []);
-    let (mut expected, _) = document();
+    let (mut expected, _) = example_cluster();
     expected.managed_by = ManagedBy::ClusterApi;
     (expected.cluster_profile, expected.cloud_account) = (None, None);
     expected.features = lifecycle_core::spec::Features::default();
@@ -65,13 +66,14 @@ fn the_example_comes_back_with_all_that_manifests_can_hold() {
 }
 
 #[test]
-fn addons_lie_beside_the_document() {
+fn addon_paths_are_relative_to_the_document() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("cluster.yaml").display().to_string();
     let plugin = "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: cni\n";
     fs::write(folder.path().join("cni.yaml"), plugin).unwrap();
     fs::write(folder.path().join("page.html"), "<html>\n<p>404\n</html>\n").unwrap();
-    let with = |addon: &str| of(&format!("{EXAMPLE}\naddons: [\"{addon}\"]\n"), &file);
+    let with =
+        |addon: &str| render_manifests(&format!("{EXAMPLE}\naddons: [\"{addon}\"]\n"), &file);
 
     let manifests = with("cni.yaml").unwrap();
     let mut objects = manifests.objects.iter();
@@ -96,13 +98,13 @@ fn addons_lie_beside_the_document() {
 }
 
 #[test]
-fn all_that_is_wrong_has_its_line() {
+fn manifest_errors_include_line_numbers() {
     let text = EXAMPLE.replacen("image: ubuntu/jammy\n", "", 1).replacen(
         "on_no_spare: wait",
         "on_no_spare: refuse",
         1,
     );
-    let error = of(&text, "cluster.yaml").unwrap_err();
+    let error = render_manifests(&text, "cluster.yaml").unwrap_err();
     let problems = error.details().unwrap()["problems"].as_array().unwrap();
     assert_eq!(problems.len(), 2, "{error}");
     let line = text[..text.find("on_no_spare: refuse").unwrap()]
@@ -116,7 +118,7 @@ fn all_that_is_wrong_has_its_line() {
 
 /// As people write it: variables have no value yet.
 #[test]
-fn a_template_is_to_be_filled_in_first() {
+fn manifests_with_unexpanded_variables_are_rejected() {
     let template =
         "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: \"${NAME}\"}\n";
     let error = document_of(template, "template.yaml").unwrap_err();
@@ -130,11 +132,11 @@ fn a_template_is_to_be_filled_in_first() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn palette_leaves_a_cluster_of_cluster_api_alone() {
-    let bench = bench().await;
-    let (mut document, positions) = document();
+async fn palette_driver_rejects_a_cluster_api_document() {
+    let fixture = start_palette().await;
+    let (mut document, positions) = example_cluster();
     document.managed_by = ManagedBy::ClusterApi;
-    let error = bench
+    let error = fixture
         .driver
         .apply((&document, &positions), &ApplyOptions::new())
         .await
@@ -143,26 +145,26 @@ async fn palette_leaves_a_cluster_of_cluster_api_alone() {
         error.to_string().contains("carried out by Cluster API"),
         "{error}"
     );
-    assert_eq!(crate::support::requests::changes(&bench.testbed), [""; 0]);
+    assert_eq!(write_summaries(&fixture.testbed), [""; 0]);
 }
 
 /// The way out: a cluster that Palette runs, as manifests.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_in_palette_becomes_manifests() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let created = bench
+async fn running_palette_cluster_exports_to_manifests() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let created = fixture
         .driver
         .apply((&document, &positions), &ApplyOptions::new());
     created.await.unwrap();
-    let described = bench
+    let described = fixture
         .driver
         .describe_for_cluster_api(&document.name)
         .await
         .unwrap();
     // What MAAS has deployed: in Palette the profile decides.
-    let client = maas(&bench.testbed, bench.testbed.maas_api_key());
-    let node = &bench.driver.status(&document.name).await.unwrap().nodes[0].name;
+    let client = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
+    let node = &fixture.driver.status(&document.name).await.unwrap().nodes[0].name;
     let machines = client.machines();
     let named = MachineFilter::new().hostname([node.clone()]);
     let machine = machines.list(&named).await.unwrap()[0].clone();
@@ -179,15 +181,15 @@ async fn a_cluster_in_palette_becomes_manifests() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn maas_is_asked_before_machines_are_taken() {
-    let bench = bench().await;
-    let administrator = maas(&bench.testbed, bench.testbed.maas_api_key());
-    let (document, positions) = document();
+async fn manifest_check_validates_the_document_against_maas() {
+    let fixture = start_palette().await;
+    let administrator = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
+    let (document, positions) = example_cluster();
     let found = check(&administrator, &document, &positions).await;
     assert!(found.is_ok(), "{found}");
-    assert_eq!(crate::support::requests::changes(&bench.testbed), [""; 0]);
+    assert_eq!(write_summaries(&fixture.testbed), [""; 0]);
 
-    for (from, to, name, says) in [
+    for (from, to, name, expected) in [
         (
             "image: ubuntu/jammy",
             "image: custom/u-2204-0-k-1328-0",
@@ -208,11 +210,11 @@ async fn maas_is_asked_before_machines_are_taken() {
         ),
         ("min_cpu: 8", "min_cpu: 512", CheckName::Machines, "missing"),
     ] {
-        let (document, positions) = changed(from, to);
+        let (document, positions) = example_cluster_with(from, to);
         let found = check(&administrator, &document, &positions).await;
         let failed = found.check(name).unwrap();
         assert_eq!(failed.outcome, CheckOutcome::Failed, "{found}");
-        assert!(found.to_string().contains(says), "{found}");
+        assert!(found.to_string().contains(expected), "{found}");
     }
 
     let machines = administrator.machines();
@@ -222,9 +224,9 @@ async fn maas_is_asked_before_machines_are_taken() {
     let free = machines.list(&free).await.unwrap();
     let fits = |it: &&maas_client::Machine| it.cpu_count >= 8 && it.memory >= 16384;
     let free = free.iter().find(fits).unwrap();
-    let told = format!("whether {} is on", free.hostname);
+    let warning = format!("whether {} is on", free.hostname);
     let before = check(&administrator, &document, &positions).await;
-    assert!(!before.to_string().contains(&told), "{before}");
+    assert!(!before.to_string().contains(&warning), "{before}");
     let by_hand = MachineUpdate::new().power_type("manual");
     administrator
         .machine(&free.system_id)
@@ -233,11 +235,11 @@ async fn maas_is_asked_before_machines_are_taken() {
         .unwrap();
     let found = check(&administrator, &document, &positions).await;
     assert!(
-        found.is_ok() && found.to_string().contains(&told),
+        found.is_ok() && found.to_string().contains(&warning),
         "{found}"
     );
 
-    let user = maas(&bench.testbed, bench.testbed.maas_user_api_key());
+    let user = maas_client(&fixture.testbed, fixture.testbed.maas_user_api_key());
     let found = check(&user, &document, &positions).await;
     assert_eq!(
         found.check(CheckName::MaasKey).unwrap().outcome,

@@ -6,48 +6,48 @@ use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::RepairOptions;
 use serde_json::Value;
 
-use crate::support::events::told;
-use crate::support::fake_management_cluster::with_worker;
-use crate::support::requests::powers_off;
+use crate::support::events::run_with_events;
+use crate::support::fake_management_cluster::start_cluster_with_one_worker;
+use crate::support::requests::shut_down_hook;
 
-fn allowed(repair: Repair) -> RepairOptions {
+fn options_with_policy(repair: Repair) -> RepairOptions {
     RepairOptions::new().allowed(repair)
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_silent_worker_is_restarted_while_its_cluster_is_held_off() {
-    let (management, kubernetes, worker) = with_worker().await;
+async fn unreachable_worker_is_restarted_and_its_pause_annotation_is_removed() {
+    let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
     {
         let mut state = kubernetes.state();
         state.hung.insert(worker.clone());
-        state.fall_silent(&worker);
+        state.mark_unreachable(&worker);
     }
     let workers = management.driver.workers("edge");
     let nothing = workers.repair(&RepairOptions::new()).await.unwrap();
     assert!(nothing.machines.is_empty(), "{nothing}");
-    let options = allowed(Repair::new().restart_after_s(600).power_cycle_after_s(3600));
+    let options = options_with_policy(Repair::new().restart_after_s(600).power_cycle_after_s(3600));
     let preview = workers.preview_repair(&options).await.unwrap();
     assert_eq!(
         preview.machines[0].next.as_deref(),
         Some("restart"),
         "{preview}"
     );
-    let (repaired, events) = told(workers.repair(&options)).await;
+    let (repaired, events) = run_with_events(workers.repair(&options)).await;
     let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     assert_eq!(repaired.machines.join(" "), worker, "{events:#?}");
     let objects = management.objects.lock().unwrap();
-    let held = |object: &&Value| {
+    let is_paused = |object: &&Value| {
         object["metadata"]["annotations"]
             .to_string()
             .contains("palette-maas ")
     };
-    let held: Vec<&Value> = objects.all.values().filter(held).collect();
-    assert!(held.is_empty(), "{held:#?}");
+    let is_paused: Vec<&Value> = objects.all.values().filter(is_paused).collect();
+    assert!(is_paused.is_empty(), "{is_paused:#?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn another_server_takes_the_place_of_a_worker_that_is_marked_as_broken() {
-    let (management, kubernetes, worker) = with_worker().await;
+async fn terminate_label_replaces_the_worker_and_marks_it_broken() {
+    let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
     {
         let mut state = kubernetes.state();
         let node = state.nodes.get_mut(&worker).unwrap();
@@ -63,13 +63,13 @@ async fn another_server_takes_the_place_of_a_worker_that_is_marked_as_broken() {
     let workers = management
         .driver
         .workers("edge")
-        .shut_down(powers_off(&management.testbed));
-    let mut watching = allowed(Repair::new());
+        .shut_down(shut_down_hook(&management.testbed));
+    let mut watching = options_with_policy(Repair::new());
     watching.watch = true;
     let mut repair = workers.repair(&watching);
-    let mut told = String::new();
-    let most = tokio::time::sleep(Duration::from_secs(60));
-    tokio::pin!(most);
+    let mut log = String::new();
+    let deadline = tokio::time::sleep(Duration::from_secs(60));
+    tokio::pin!(deadline);
     let mut is_released = false;
     loop {
         let machine = region.machine(&id).unwrap();
@@ -88,22 +88,22 @@ async fn another_server_takes_the_place_of_a_worker_that_is_marked_as_broken() {
         let pause = tokio::time::sleep(Duration::from_millis(20));
         tokio::select! {
             event = repair.next() => match event {
-                Some(event) => told.push_str(&format!("{event}\n")),
-                None => panic!("{told}: {:?}", repair.finish().await),
+                Some(event) => log.push_str(&format!("{event}\n")),
+                None => panic!("{log}: {:?}", repair.finish().await),
             },
             () = pause => {}
-            () = &mut most => panic!("{told}: {machine:?}"),
+            () = &mut deadline => panic!("{log}: {machine:?}"),
         }
     }
-    assert!(is_released, "{told}");
+    assert!(is_released, "{log}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_health_check_that_is_quicker_is_named() {
-    let (management, ..) = with_worker().await;
+async fn preview_warns_if_the_health_check_fires_before_the_repair() {
+    let (management, ..) = start_cluster_with_one_worker().await;
     let workers = management.driver.workers("edge");
     for (after_s, is_late) in [(600, false), (7200, true)] {
-        let options = allowed(Repair::new().restart_after_s(after_s));
+        let options = options_with_policy(Repair::new().restart_after_s(after_s));
         let preview = workers.preview_repair(&options).await.unwrap().to_string();
         let warning = "W_REPLACED: the health check of edge replaces a silent server after 60 min";
         assert_eq!(preview.contains(warning), is_late, "{preview}");

@@ -6,16 +6,16 @@ use lifecycle_driver::document::write;
 use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 use serde_json::{Value, json};
 
-use crate::support::documents::edge;
-use crate::support::events::told;
-use crate::support::fake_management_cluster::{Management, Objects};
+use crate::support::documents::edge_cluster;
+use crate::support::events::run_with_events;
+use crate::support::fake_management_cluster::{FakeManagementCluster, Objects};
 
-const NOTE: &str = "/metadata/annotations/palette-maas~1approved";
+const APPROVAL_ANNOTATION: &str = "/metadata/annotations/palette-maas~1approved";
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_machine_is_replaced_without_an_approval() {
-    let mut wanted = edge();
-    let management = Management::running(&wanted).await;
+async fn machine_replacement_requires_approval() {
+    let mut wanted = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&wanted).await;
     let (driver, objects) = (&management.driver, &management.objects);
     let before = objects.lock().unwrap().machines();
     let preview = driver.preview(&wanted).await.unwrap();
@@ -46,7 +46,7 @@ async fn no_machine_is_replaced_without_an_approval() {
     assert_eq!(objects.lock().unwrap().machines(), before);
 
     // What replaces nobody needs none.
-    let mut described = edge();
+    let mut described = edge_cluster();
     described.description = Some("Machines of the lab".to_owned());
     driver
         .apply(&described, &ApplyOptions::new())
@@ -57,8 +57,8 @@ async fn no_machine_is_replaced_without_an_approval() {
 
 /// `describe` writes a file, and whoever applies that file changes nothing.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_written_description_changes_nothing() {
-    let management = Management::running(&edge()).await;
+async fn describe_output_previews_as_no_change() {
+    let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
     let driver = &management.driver;
     let described = write(&driver.describe("edge").await.unwrap()).unwrap();
     let described = AnyDocument::parse(&described, "edge.yaml").unwrap();
@@ -69,9 +69,9 @@ async fn a_written_description_changes_nothing() {
 
 /// Stopped after each of its events in turn, an approved change goes on without a second approval.
 #[tokio::test(flavor = "multi_thread")]
-async fn what_an_approved_run_has_left_needs_no_second_approval() {
-    let mut wanted = edge();
-    let management = Management::running(&wanted).await;
+async fn interrupted_approved_update_resumes_without_a_second_approval() {
+    let mut wanted = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&wanted).await;
     let (driver, objects) = (&management.driver, &management.objects);
     let before = objects.lock().unwrap().machines();
     wanted.control_plane.machines.min_cpu += 1;
@@ -80,11 +80,11 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
     let mut events = 1;
     loop {
         let mut apply = driver.apply(&wanted, &options);
-        let mut seen = 0;
-        while seen < events && apply.next().await.is_some() {
-            seen += 1;
+        let mut count = 0;
+        while count < events && apply.next().await.is_some() {
+            count += 1;
         }
-        if seen < events {
+        if count < events {
             apply.finish().await.unwrap();
             break;
         }
@@ -99,12 +99,13 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
     assert!(now.is_disjoint(&before), "{now:?}");
 
     // The next change needs one of its own.
-    let note = |objects: &Objects| {
+    let approval = |objects: &Objects| {
         let mut all = objects.all.values();
-        all.find_map(|it| it.pointer(NOTE).cloned())
+        all.find_map(|it| it.pointer(APPROVAL_ANNOTATION).cloned())
     };
-    assert_eq!(note(&objects.lock().unwrap()), None);
-    let (applied, events) = told(driver.apply(&edge(), &ApplyOptions::new())).await;
+    assert_eq!(approval(&objects.lock().unwrap()), None);
+    let (applied, events) =
+        run_with_events(driver.apply(&edge_cluster(), &ApplyOptions::new())).await;
     assert_eq!(applied.unwrap_err().code(), APPROVAL_NEEDED);
     assert!(!events.iter().any(|it| matches!(it, EventKind::Node { .. })));
 }

@@ -13,7 +13,7 @@ use proptest::prelude::*;
 
 const EXAMPLE: &str = include_str!("../../../../examples/cluster.yaml");
 
-fn schema() -> serde_json::Value {
+fn cluster_schema() -> serde_json::Value {
     serde_json::from_str(include_str!(
         "../../../../lifecycle-core/schemas/cluster-document.json"
     ))
@@ -21,7 +21,7 @@ fn schema() -> serde_json::Value {
 }
 
 /// Code, line and path of each finding.
-fn told(error: &DocumentError) -> Vec<(Code, u32, &str)> {
+fn finding_summaries(error: &DocumentError) -> Vec<(Code, u32, &str)> {
     error
         .findings()
         .iter()
@@ -35,18 +35,18 @@ fn told(error: &DocumentError) -> Vec<(Code, u32, &str)> {
         .collect()
 }
 
-fn line_of(text: &str, needle: &str) -> u32 {
+fn line_number(text: &str, needle: &str) -> u32 {
     1 + u32::try_from(text.lines().position(|line| line.contains(needle)).unwrap()).unwrap()
 }
 
 /// The example with one piece of text replaced.
-fn with(from: &str, to: &str) -> String {
+fn example_with(from: &str, to: &str) -> String {
     assert_eq!(EXAMPLE.matches(from).count(), 1, "{from}");
     EXAMPLE.replace(from, to)
 }
 
 #[test]
-fn the_example_reads_checks_and_plans() {
+fn example_cluster_loads_without_warnings() {
     let (document, _, warnings) = read_checked_cluster(EXAMPLE).unwrap_or_else(|e| panic!("{e}"));
     assert_eq!(warnings, []);
     assert_eq!(document.name, "edge-lab");
@@ -75,7 +75,7 @@ fn the_example_reads_checks_and_plans() {
 }
 
 #[test]
-fn the_example_obeys_the_schema_that_its_first_line_names() {
+fn example_cluster_matches_its_json_schema() {
     let schema_path = EXAMPLE
         .lines()
         .next()
@@ -88,7 +88,7 @@ fn the_example_obeys_the_schema_that_its_first_line_names() {
         "../lifecycle-core/schemas/cluster-document.json"
     );
     let data = read_tree(EXAMPLE).unwrap().to_json();
-    let validator = jsonschema::validator_for(&schema()).unwrap();
+    let validator = jsonschema::validator_for(&cluster_schema()).unwrap();
     let errors: Vec<String> = validator
         .iter_errors(&data)
         .map(|e| format!("{}: {e}", e.instance_path()))
@@ -103,7 +103,7 @@ fn the_example_obeys_the_schema_that_its_first_line_names() {
 }
 
 #[test]
-fn the_reader_and_the_types_agree() {
+fn document_reader_and_serde_produce_the_same_document() {
     let (document, _) = read_cluster(EXAMPLE).unwrap();
     let json = serde_json::to_value(&document).unwrap();
     assert_eq!(
@@ -117,21 +117,21 @@ fn the_reader_and_the_types_agree() {
 }
 
 #[test]
-fn bounds_of_an_autoscaled_pool_leave_a_size_to_choose() {
+fn autoscaling_bounds_must_be_complete_and_ordered() {
     for (bounds, path) in [
         ("min_size: 1", "/workers/0/min_size"),
         ("max_size: 4", "/workers/0/max_size"),
         ("min_size: 3\n    max_size: 2", "/workers/0/max_size"),
     ] {
-        let text = with("    size: 2\n", &format!("    size: 2\n    {bounds}\n"));
+        let text = example_with("    size: 2\n", &format!("    size: 2\n    {bounds}\n"));
         let error = read_checked_cluster(&text).unwrap_err();
         let field = format!("    {}:", path.rsplit('/').next().unwrap());
         assert_eq!(
-            told(&error),
-            [(Code::Invalid, line_of(&text, &field), path)]
+            finding_summaries(&error),
+            [(Code::Invalid, line_number(&text, &field), path)]
         );
     }
-    let text = with(
+    let text = example_with(
         "    size: 2\n",
         "    size: 2\n    min_size: 1\n    max_size: 4\n",
     );
@@ -139,7 +139,7 @@ fn bounds_of_an_autoscaled_pool_leave_a_size_to_choose() {
 }
 
 #[test]
-fn five_mistakes_give_five_findings() {
+fn five_structural_errors_are_all_reported() {
     let text = EXAMPLE
         .replace("  size: 3\n", "  sise: 3\n")
         .replace("min_cpu: 8\n", "min_cpu: eight\n")
@@ -154,27 +154,27 @@ fn five_mistakes_give_five_findings() {
         );
     let error = read_cluster(&text).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [
             (Code::Required, 7, "/domain"),
             (
                 Code::Invalid,
-                line_of(&text, "pod_cidr: 10.244.0.0/33"),
+                line_number(&text, "pod_cidr: 10.244.0.0/33"),
                 "/network/pod_cidr"
             ),
             (
                 Code::UnknownField,
-                line_of(&text, "sise"),
+                line_number(&text, "sise"),
                 "/control_plane/sise"
             ),
             (
                 Code::Type,
-                line_of(&text, "eight"),
+                line_number(&text, "eight"),
                 "/workers/0/machines/min_cpu"
             ),
             (
                 Code::Invalid,
-                line_of(&text, "# Without a spare") - 1,
+                line_number(&text, "# Without a spare") - 1,
                 "/workers/0/rolling_update"
             ),
         ]
@@ -191,17 +191,17 @@ fn five_mistakes_give_five_findings() {
 }
 
 #[test]
-fn what_a_document_says_is_checked_with_its_place() {
-    let overlap = with(
+fn semantic_errors_include_line_and_path() {
+    let overlap = example_with(
         "pod_cidr: 10.244.0.0/16\n  service",
         "pod_cidr: 10.10.0.0/16\n  service",
     );
     let error = read_checked_cluster(&overlap).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [(
             Code::CidrOverlap,
-            line_of(&overlap, "pod_cidr: 10.10"),
+            line_number(&overlap, "pod_cidr: 10.10"),
             "/network/pod_cidr"
         )]
     );
@@ -212,31 +212,31 @@ fn what_a_document_says_is_checked_with_its_place() {
         "{error}"
     );
 
-    let even = with("  size: 3\n", "  size: 4\n");
+    let even = example_with("  size: 3\n", "  size: 4\n");
     let error = read_checked_cluster(&even).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [(
             Code::CpSizeEven,
-            line_of(&even, "size: 4"),
+            line_number(&even, "size: 4"),
             "/control_plane/size"
         )]
     );
 
-    let zones = with("[default, zone-a]\n", "[default, default]\n");
+    let zones = example_with("[default, zone-a]\n", "[default, default]\n");
     let error = read_checked_cluster(&zones).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [(
             Code::Invalid,
-            line_of(&zones, "default, default"),
+            line_number(&zones, "default, default"),
             "/workers/0/machines/availability_zones/1"
         )]
     );
 }
 
 #[test]
-fn mistakes_of_shape_and_of_meaning_are_told_in_one_go() {
+fn structural_and_semantic_errors_are_reported_together() {
     let text = EXAMPLE
         .replace("  size: 3\n", "  size: 4\n")
         .replace("domain: lab.test\n", "domian: lab.test\n")
@@ -252,43 +252,43 @@ fn mistakes_of_shape_and_of_meaning_are_told_in_one_go() {
         .replace("kubernetes_version: \"1.32.8\"", "kubernetes_version: 1.32");
     let error = read_checked_cluster(&text).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [
-            (Code::UnknownField, line_of(&text, "domian"), "/domian"),
+            (Code::UnknownField, line_number(&text, "domian"), "/domian"),
             (
                 Code::Type,
-                line_of(&text, "kubernetes_version: 1.32"),
+                line_number(&text, "kubernetes_version: 1.32"),
                 "/kubernetes_version"
             ),
-            (Code::Invalid, line_of(&text, "- AAAA"), "/ssh_keys/0"),
+            (Code::Invalid, line_number(&text, "- AAAA"), "/ssh_keys/0"),
             (
                 Code::CidrOverlap,
-                line_of(&text, "pod_cidr: 10.244"),
+                line_number(&text, "pod_cidr: 10.244"),
                 "/network/pod_cidr"
             ),
             (
                 Code::CpSizeEven,
-                line_of(&text, "size: 4"),
+                line_number(&text, "size: 4"),
                 "/control_plane/size"
             ),
             (
                 Code::UnknownField,
-                line_of(&text, "    allow_workloads: true"),
+                line_number(&text, "    allow_workloads: true"),
                 "/workers/0/allow_workloads"
             ),
             (
                 Code::Invalid,
-                line_of(&text, "default, default"),
+                line_number(&text, "default, default"),
                 "/workers/0/machines/availability_zones/1"
             ),
             (
                 Code::Type,
-                line_of(&text, "eight"),
+                line_number(&text, "eight"),
                 "/workers/0/machines/min_cpu"
             ),
             (
                 Code::UnknownField,
-                line_of(&text, "ttl_hour:"),
+                line_number(&text, "ttl_hour:"),
                 "/features/backup_policy/ttl_hour"
             ),
         ]
@@ -307,7 +307,7 @@ fn mistakes_of_shape_and_of_meaning_are_told_in_one_go() {
 }
 
 #[test]
-fn what_cannot_be_read_hides_nothing_else_and_invents_nothing() {
+fn unreadable_section_neither_hides_nor_adds_other_errors() {
     // However the whole of a part is lost, the rest is checked and nothing is said of what stands in for it.
     for (from, to) in [
         ("name: edge-lab\n", "name: [edge-lab]\n"),
@@ -321,16 +321,17 @@ fn what_cannot_be_read_hides_nothing_else_and_invents_nothing() {
             "      lab.test/tier: 7\n    taints: [{key: a}]\n",
         ),
     ] {
-        let faulty = with(from, to);
-        let shape = told(&read_cluster(&faulty).unwrap_err())
+        let faulty = example_with(from, to);
+        let shape = finding_summaries(&read_cluster(&faulty).unwrap_err())
             .into_iter()
             .map(|(code, _, path)| (code, path.to_owned()))
             .collect::<Vec<_>>();
         let of = |text: &str| {
             let error = read_checked_cluster(text).unwrap_err();
             assert!(!error.to_string().contains("stand-in"), "{error}");
-            let told = told(&error);
-            told.into_iter()
+            let findings = finding_summaries(&error);
+            findings
+                .into_iter()
                 .map(|(code, _, path)| (code, path.to_owned()))
                 .collect::<Vec<_>>()
         };
@@ -342,15 +343,15 @@ fn what_cannot_be_read_hides_nothing_else_and_invents_nothing() {
 }
 
 #[test]
-fn the_other_word_for_control_plane_is_read_and_never_printed() {
-    let text =
-        with("control_plane:\n", "master:\n").replace("  size: 3\n", "  size: 4\n  extra: 1\n");
+fn master_is_accepted_as_an_alias_but_never_printed() {
+    let text = example_with("control_plane:\n", "master:\n")
+        .replace("  size: 3\n", "  size: 4\n  extra: 1\n");
     let error = read_cluster(&text).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [(
             Code::UnknownField,
-            line_of(&text, "extra: 1"),
+            line_number(&text, "extra: 1"),
             "/control_plane/extra"
         )]
     );
@@ -358,15 +359,15 @@ fn the_other_word_for_control_plane_is_read_and_never_printed() {
     let text = text.replace("  extra: 1\n", "");
     let error = read_checked_cluster(&text).unwrap_err();
     assert_eq!(
-        told(&error),
+        finding_summaries(&error),
         [(
             Code::CpSizeEven,
-            line_of(&text, "size: 4"),
+            line_number(&text, "size: 4"),
             "/control_plane/size"
         )]
     );
     assert!(!error.to_string().contains("master"), "{error}");
-    let both = with("control_plane:\n", "master: {}\ncontrol_plane:\n");
+    let both = example_with("control_plane:\n", "master: {}\ncontrol_plane:\n");
     assert!(
         read_cluster(&both)
             .unwrap_err()
@@ -377,33 +378,34 @@ fn the_other_word_for_control_plane_is_read_and_never_printed() {
 }
 
 #[test]
-fn secrets_and_wrong_units_are_named_and_not_repeated() {
-    let text = with(
+fn inline_secrets_and_wrong_units_get_hints_without_echoing_secrets() {
+    let text = example_with(
         "cloud_account:\n",
         "maas_api_key: a:b:sesame\ncloud_account:\n  api_key: sesame\n",
     )
     .replace("min_memory_mib: 8192", "min_memory_gb: 8");
     let error = read_cluster(&text).unwrap_err();
-    let said = error.to_string();
+    let message = error.to_string();
     assert!(
-        said.contains("MAAS_API_KEY in the environment") && said.contains("memory is given in MiB"),
-        "{said}"
+        message.contains("MAAS_API_KEY in the environment")
+            && message.contains("memory is given in MiB"),
+        "{message}"
     );
-    assert!(!said.contains("sesame"), "{said}");
-    let private = with(
+    assert!(!message.contains("sesame"), "{message}");
+    let private = example_with(
         "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAbcdefghijklmnopqrstuvwxyz0123456789ABCDEF operator@lab.test",
         "\"-----BEGIN OPENSSH PRIVATE KEY----- sesame\"",
     );
-    let said = read_cluster(&private).unwrap_err().to_string();
+    let message = read_cluster(&private).unwrap_err().to_string();
     assert!(
-        said.contains("ssh_keys[0] is not a public SSH key") && !said.contains("sesame"),
-        "{said}"
+        message.contains("ssh_keys[0] is not a public SSH key") && !message.contains("sesame"),
+        "{message}"
     );
 }
 
 #[test]
-fn a_number_where_text_is_meant_is_explained() {
-    let error = read_cluster(&with(
+fn unquoted_version_number_gets_a_quoting_hint() {
+    let error = read_cluster(&example_with(
         "kubernetes_version: \"1.32.8\"",
         "kubernetes_version: 1.33",
     ))
@@ -415,12 +417,12 @@ fn a_number_where_text_is_meant_is_explained() {
         "{error}"
     );
     assert!(error.to_string().contains("put it in quotes"), "{error}");
-    let error = read_cluster(&with("  version: 1.0.0\n", "  version: 1.0\n")).unwrap_err();
-    assert_eq!(told(&error)[0].0, Code::Type);
+    let error = read_cluster(&example_with("  version: 1.0.0\n", "  version: 1.0\n")).unwrap_err();
+    assert_eq!(finding_summaries(&error)[0].0, Code::Type);
 }
 
 #[test]
-fn text_that_is_no_document_gives_one_finding_with_its_place() {
+fn invalid_yaml_gives_one_syntax_error_with_its_line() {
     for (text, line, message) in [
         ("", 1, "the document is empty"),
         ("# only a comment\n", 1, "the document is empty"),
@@ -444,7 +446,7 @@ fn text_that_is_no_document_gives_one_finding_with_its_place() {
 }
 
 /// Lists of ten aliases each, of which each refers to the list before.
-fn multiplying(lists: usize) -> String {
+fn exponential_aliases(lists: usize) -> String {
     let mut text = String::from("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
     for i in 1..lists {
         let aliases = vec![format!("*a{}", i - 1); 10].join(", ");
@@ -454,7 +456,7 @@ fn multiplying(lists: usize) -> String {
 }
 
 #[test]
-fn aliases_are_expanded_within_bounds() {
+fn yaml_alias_expansion_is_limited() {
     let tree = read_tree("a: &m {x: 1}\nb: *m\n").unwrap();
     assert_eq!(
         tree.to_json(),
@@ -467,7 +469,7 @@ fn aliases_are_expanded_within_bounds() {
     let aliases = |count: usize| vec!["*a"; count].join(", ");
     // The same as text, as a name, and in a group that others take in.
     let texts = [
-        multiplying(12),
+        exponential_aliases(12),
         format!("a: &a {long}\nb: [{}]\n", aliases(1000)),
         format!("a: &a\n  ? {long}\n  : 1\nb: [{}]\n", aliases(1000)),
         format!(
@@ -485,8 +487,8 @@ fn aliases_are_expanded_within_bounds() {
         }
     }
     // The alias that is too much has its place, and no more is read.
-    let error = read_tree(&multiplying(12)).unwrap_err();
-    assert_eq!(told(&error), [(Code::Syntax, 6, "")]);
+    let error = read_tree(&exponential_aliases(12)).unwrap_err();
+    assert_eq!(finding_summaries(&error), [(Code::Syntax, 6, "")]);
     assert!(error.findings()[0].item.hint.contains("write out"));
 
     // Each is one deeper than the one before.
@@ -503,7 +505,7 @@ fn aliases_are_expanded_within_bounds() {
 }
 
 #[test]
-fn a_document_has_an_end() {
+fn oversized_or_deeply_nested_document_is_rejected() {
     let document = |text: &str| read_cluster(text).unwrap_err().to_string();
     assert!(document(&"[".repeat(40)).contains("nested more than 32 deep"));
     assert!(document(&"- ".repeat(40)).contains("nested more than 32 deep"));
@@ -515,7 +517,7 @@ fn a_document_has_an_end() {
 
 /// Such as a kubeconfig with hundreds of clusters, or the objects of a whole management cluster.
 #[test]
-fn files_of_programs_are_as_long_as_they_are() {
+fn large_kubeconfig_is_not_subject_to_document_size_limits() {
     let certificate = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t".repeat(50);
     let cluster = |i: usize| {
         format!(
@@ -529,7 +531,7 @@ fn files_of_programs_are_as_long_as_they_are() {
 }
 
 #[test]
-fn revisions_change_with_what_needs_a_new_node_and_with_nothing_else() {
+fn revision_changes_only_for_fields_that_replace_nodes() {
     let plan = |text: &str| {
         read_cluster(text)
             .unwrap_or_else(|e| panic!("{e}"))
@@ -548,13 +550,16 @@ fn revisions_change_with_what_needs_a_new_node_and_with_nothing_else() {
     };
     let was = revisions(EXAMPLE);
     assert_ne!(was.0, was.1, "the pools take different machines");
-    let profile = revisions(&with("  version: 1.0.0\n", "  version: 1.1.0\n"));
+    let profile = revisions(&example_with("  version: 1.0.0\n", "  version: 1.1.0\n"));
     assert!(profile.0 != was.0 && profile.1 != was.1 && profile.2 == was.2);
-    let workers = revisions(&with("min_cpu: 8\n", "min_cpu: 16\n"));
+    let workers = revisions(&example_with("min_cpu: 8\n", "min_cpu: 16\n"));
     assert!(workers.0 == was.0 && workers.1 != was.1);
-    let label = revisions(&with("lab.test/tier: standard", "lab.test/tier: gold"));
+    let label = revisions(&example_with(
+        "lab.test/tier: standard",
+        "lab.test/tier: gold",
+    ));
     assert!(label.0 == was.0 && label.1 == was.1 && label.2 != was.2);
-    let size = revisions(&with("    size: 2\n", "    size: 5\n"));
+    let size = revisions(&example_with("    size: 2\n", "    size: 5\n"));
     assert_eq!(size, was);
     assert_eq!(
         base,
@@ -564,7 +569,7 @@ fn revisions_change_with_what_needs_a_new_node_and_with_nothing_else() {
 }
 
 #[test]
-fn straight_on_maas_neither_profile_nor_account_is_needed() {
+fn engine_managed_cluster_needs_no_profile_or_cloud_account() {
     let start = EXAMPLE.find("# The cluster profile holds").unwrap();
     let end = EXAMPLE.find("# The DNS domain").unwrap();
     let text = format!(
@@ -582,7 +587,7 @@ fn straight_on_maas_neither_profile_nor_account_is_needed() {
 }
 
 /// The machines that a real MAAS sent, as the engine sees them.
-fn inventory() -> Vec<Machine> {
+fn recorded_inventory() -> Vec<Machine> {
     let machines: Vec<serde_json::Value> = serde_json::from_str(include_str!(
         "../../../../simulated-servers/testbed-maas/inventory/machines.json"
     ))
@@ -628,10 +633,10 @@ fn inventory() -> Vec<Machine> {
 }
 
 #[test]
-fn the_recorded_inventory_serves_the_example_with_a_spare_for_each_pool() {
+fn recorded_inventory_fits_the_example_with_one_spare_per_pool() {
     let (document, _) = read_cluster(EXAMPLE).unwrap();
     let mut world = World::new(1_770_000_000_000);
-    world.observed.machines = inventory();
+    world.observed.machines = recorded_inventory();
     assert_eq!(
         world
             .observed
@@ -681,7 +686,7 @@ network:
 ";
 
 #[test]
-fn a_gateway_is_described_alike() {
+fn gateway_document_is_loaded_and_validated() {
     let (document, positions) = read_gateway(GATEWAY).unwrap_or_else(|e| panic!("{e}"));
     assert_eq!(document.check(), []);
     let plan = document.plan();
@@ -732,7 +737,10 @@ fn a_gateway_is_described_alike() {
     ) + "pairing_code: sesame\nsise: 1\n";
     let error = read_gateway(&secret).unwrap_err();
     assert_eq!(
-        told(&error).iter().map(|t| t.0).collect::<Vec<_>>(),
+        finding_summaries(&error)
+            .iter()
+            .map(|t| t.0)
+            .collect::<Vec<_>>(),
         [Code::Invalid, Code::UnknownField, Code::UnknownField]
     );
     assert!(!error.to_string().contains("sesame"), "{error}");
@@ -740,19 +748,22 @@ fn a_gateway_is_described_alike() {
     let both = GATEWAY.replace("size: 1\n", "size: 2\n") + "sise: 1\n";
     let error = read_checked_gateway(&both).unwrap_err();
     assert_eq!(
-        told(&error).iter().map(|t| t.0).collect::<Vec<_>>(),
+        finding_summaries(&error)
+            .iter()
+            .map(|t| t.0)
+            .collect::<Vec<_>>(),
         [Code::PcgSize, Code::UnknownField]
     );
 }
 
 proptest! {
     #[test]
-    fn no_text_makes_the_reader_panic(text in "[ -~\n\t&*:?|>'\"\\[\\]{}-]{0,200}") {
+    fn arbitrary_text_does_not_panic_the_reader(text in "[ -~\n\t&*:?|>'\"\\[\\]{}-]{0,200}") {
         let _ = read_checked_cluster(&text);
     }
 
     #[test]
-    fn no_edit_of_the_example_makes_the_reader_panic(at in 0..EXAMPLE.len(), length in 0_usize..40, insert in "\\PC{0,12}") {
+    fn mutated_example_does_not_panic_the_reader(at in 0..EXAMPLE.len(), length in 0_usize..40, insert in "\\PC{0,12}") {
         let text: String = EXAMPLE.chars().take(at).chain(insert.chars()).chain(EXAMPLE.chars().skip(at + length)).collect();
         match read_checked_cluster(&text) {
             Ok(_) => {}
@@ -762,7 +773,7 @@ proptest! {
 }
 
 #[test]
-fn documents_are_read_as_people_save_and_copy_them() {
+fn utf16_code_fences_and_merge_keys_are_accepted() {
     let read = |text: &str| {
         read_cluster(text)
             .unwrap_or_else(|error| panic!("{error}"))
@@ -795,10 +806,10 @@ fn documents_are_read_as_people_save_and_copy_them() {
 }
 
 #[test]
-fn the_usual_mistakes_are_named_with_their_own_line() {
-    let line = line_of(EXAMPLE, "name: edge-lab");
+fn common_yaml_mistakes_are_explained_with_their_line() {
+    let line = line_number(EXAMPLE, "name: edge-lab");
     let name = "name: edge-lab";
-    for (wrong, line, said) in [
+    for (wrong, line, message) in [
         ("name: {{ cluster }}", line, "a template was not filled in"),
         ("name:edge-lab", line, "a space is missing after `name:`"),
         ("name: edge-lab\u{a0}", line, "no-break space (U+00A0)"),
@@ -818,13 +829,13 @@ fn the_usual_mistakes_are_named_with_their_own_line() {
             "a tab where the line is indented",
         ),
     ] {
-        let error = read_cluster(&with(name, wrong)).unwrap_err();
+        let error = read_cluster(&example_with(name, wrong)).unwrap_err();
         let finding = &error.findings()[0];
-        assert!(finding.item.message.contains(said), "{wrong}: {error}");
+        assert!(finding.item.message.contains(message), "{wrong}: {error}");
         assert_eq!(finding.position.unwrap().line, line, "{wrong}: {error}");
     }
     let hint = |from: &str, to: &str| {
-        let error = read_cluster(&with(from, to)).unwrap_err();
+        let error = read_cluster(&example_with(from, to)).unwrap_err();
         error.findings()[0].item.hint.clone()
     };
     assert_eq!(

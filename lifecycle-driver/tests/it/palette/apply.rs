@@ -10,29 +10,33 @@ use lifecycle_driver::{
 use palette_client::NodePoolOptions;
 use sdk_transport::ErrorKind;
 
-use crate::support::documents::{EXAMPLE, document};
-use crate::support::events::told;
-use crate::support::palette::{Bench, bench, created};
-use crate::support::requests::changes;
+use crate::support::documents::{EXAMPLE, example_cluster};
+use crate::support::events::run_with_events;
+use crate::support::palette::{PaletteFixture, create_cluster, start_palette};
+use crate::support::requests::write_summaries;
 
-fn upgraded(document: &ClusterDocument) -> ClusterDocument {
+fn with_newer_profile(document: &ClusterDocument) -> ClusterDocument {
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = None;
     next
 }
 
-fn machines(bench: &Bench) -> BTreeSet<String> {
-    let machines = bench.testbed.region().machines().into_iter();
+fn cluster_hostnames(fixture: &PaletteFixture) -> BTreeSet<String> {
+    let machines = fixture.testbed.region().machines().into_iter();
     let held = machines.filter(|machine| machine.annotations.contains_key("palette-cluster"));
     held.map(|machine| machine.hostname).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_preview_says_what_apply_then_does() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let preview = bench.driver.preview((&document, &positions)).await.unwrap();
+async fn preview_describes_creation_resize_upgrade_and_unsupported_changes() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let preview = fixture
+        .driver
+        .preview((&document, &positions))
+        .await
+        .unwrap();
     assert!(
         preview.is_new && preview.feasible && !preview.needs_approval,
         "{preview}"
@@ -45,19 +49,19 @@ async fn a_preview_says_what_apply_then_does() {
             .starts_with("edge-lab will be created; it takes about "),
         "{preview}"
     );
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 
     let mut large = document.clone();
     large.workers[0].size = 500;
-    let preview = bench.driver.preview((&large, &positions)).await.unwrap();
+    let preview = fixture.driver.preview((&large, &positions)).await.unwrap();
     assert!(!preview.feasible, "{preview}");
     assert!(
         preview.blockers.iter().any(|it| it.code == "E_CAPACITY"),
         "{preview}"
     );
 
-    created(&bench, &document).await;
-    let same = bench.driver.preview(&document).await.unwrap();
+    create_cluster(&fixture, &document).await;
+    let same = fixture.driver.preview(&document).await.unwrap();
     assert!(
         same.feasible && !same.is_new && same.replaces.is_empty(),
         "{same}"
@@ -69,7 +73,7 @@ async fn a_preview_says_what_apply_then_does() {
 
     let mut larger = document.clone();
     larger.workers[0].size += 1;
-    let grown = bench.driver.preview(&larger).await.unwrap();
+    let grown = fixture.driver.preview(&larger).await.unwrap();
     assert!(
         grown.replaces.is_empty() && !grown.needs_approval,
         "{grown}"
@@ -78,14 +82,14 @@ async fn a_preview_says_what_apply_then_does() {
 
     let mut smaller = document.clone();
     smaller.workers[0].size -= 1;
-    let shrunk = bench.driver.preview(&smaller).await.unwrap();
+    let shrunk = fixture.driver.preview(&smaller).await.unwrap();
     let text = shrunk.to_string();
     let removed = "1 of 5 nodes of edge-lab will be removed: 1 of workers; ";
     assert!(text.starts_with(removed), "{text}");
 
-    let next = upgraded(&document);
-    let before = machines(&bench);
-    let preview = bench.driver.preview(&next).await.unwrap();
+    let next = with_newer_profile(&document);
+    let before = cluster_hostnames(&fixture);
+    let preview = fixture.driver.preview(&next).await.unwrap();
     let replaces: BTreeSet<String> = preview.replaces.iter().cloned().collect();
     assert_eq!(replaces, before, "the names that people see");
     assert!(preview.feasible && preview.needs_approval, "{preview}");
@@ -101,15 +105,15 @@ async fn a_preview_says_what_apply_then_does() {
 
     let mut elsewhere = document.clone();
     elsewhere.domain = "example.com".into();
-    let refused = bench.driver.preview(&elsewhere).await.unwrap();
+    let refused = fixture.driver.preview(&elsewhere).await.unwrap();
     assert!(!refused.feasible, "{refused}");
     assert_eq!(refused.blockers[0].path, "/domain", "{refused}");
 }
 
 /// Clusters of all kinds, each written down from what runs.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_document_of_a_running_cluster_changes_nothing() {
-    let bench = bench().await;
+async fn applying_describe_output_changes_nothing() {
+    let fixture = start_palette().await;
     let small = "\
 schema_version: 1
 name: small
@@ -136,26 +140,26 @@ workers: []
         );
     for text in [small, &other] {
         let (document, _) = read_cluster(text).unwrap_or_else(|error| panic!("{error}"));
-        created(&bench, &document).await;
-        let described = bench.driver.describe(&document.name).await.unwrap();
+        create_cluster(&fixture, &document).await;
+        let described = fixture.driver.describe(&document.name).await.unwrap();
         let text = write(&described).unwrap();
         let (read, positions) =
             read_cluster(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         assert_eq!(read, described);
-        let preview = bench.driver.preview((&read, &positions)).await.unwrap();
+        let preview = fixture.driver.preview((&read, &positions)).await.unwrap();
         assert_eq!(
             (preview.changes.as_slice(), preview.warnings.as_slice()),
             (&[][..], &[][..]),
             "{text}"
         );
-        let sent = changes(&bench.testbed).len();
-        let applied = bench
+        let sent = write_summaries(&fixture.testbed).len();
+        let applied = fixture
             .driver
             .apply(&read, &ApplyOptions::new())
             .await
             .unwrap();
         assert_eq!(
-            (applied.changes, changes(&bench.testbed).len()),
+            (applied.changes, write_summaries(&fixture.testbed).len()),
             (vec![], sent),
             "{text}"
         );
@@ -173,7 +177,7 @@ workers: []
             )
         );
     }
-    let kubeconfig = bench.driver.kubeconfig("small").await.unwrap();
+    let kubeconfig = fixture.driver.kubeconfig("small").await.unwrap();
     assert_eq!(
         (
             kubeconfig.to_string().as_str(),
@@ -181,12 +185,12 @@ workers: []
         ),
         ("***", true)
     );
-    let error = bench.driver.describe("nothing").await.unwrap_err();
+    let error = fixture.driver.describe("nothing").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
 /// Goes through an update until it waits for somebody.
-async fn until_asked<T>(operation: &mut Operation<T>) -> i64 {
+async fn run_until_approval_is_pending<T>(operation: &mut Operation<T>) -> i64 {
     let mut began_ms = None;
     while let Some(event) = operation.next().await {
         let began_ms = *began_ms.get_or_insert(event.at_ms);
@@ -199,39 +203,39 @@ async fn until_asked<T>(operation: &mut Operation<T>) -> i64 {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_update_that_waits_for_an_approval_says_so_at_once() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
-    let next = upgraded(&document);
-    bench.testbed.clock().set_speed(100.0).unwrap();
-    let mut update = bench.driver.update(&next, &UpdateOptions::new());
-    assert!(until_asked(&mut update).await < 10 * 60_000);
+async fn update_reports_a_pending_approval_promptly() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
+    let next = with_newer_profile(&document);
+    fixture.testbed.clock().set_speed(100.0).unwrap();
+    let mut update = fixture.driver.update(&next, &UpdateOptions::new());
+    assert!(run_until_approval_is_pending(&mut update).await < 10 * 60_000);
     drop(update);
     let waiting = ApplyOptions::new().wait_for_approval(true);
-    let mut apply = bench.driver.apply(&next, &waiting);
-    assert!(until_asked(&mut apply).await < 10 * 60_000);
+    let mut apply = fixture.driver.apply(&next, &waiting);
+    assert!(run_until_approval_is_pending(&mut apply).await < 10 * 60_000);
     drop(apply);
-    bench.testbed.clock().set_speed(1500.0).unwrap();
+    fixture.testbed.clock().set_speed(1500.0).unwrap();
 
     // The change is with Palette by now, and still replaces nodes; the earlier document takes it back.
-    let before = machines(&bench).len();
-    let waiting = bench.driver.preview(&next).await.unwrap();
+    let before = cluster_hostnames(&fixture).len();
+    let waiting = fixture.driver.preview(&next).await.unwrap();
     assert!(
         waiting.changes.is_empty() && waiting.needs_approval,
         "{waiting}"
     );
     assert_eq!(waiting.replaces.len(), before, "{waiting}");
-    let back = bench.driver.preview(&document).await.unwrap();
+    let back = fixture.driver.preview(&document).await.unwrap();
     assert!(back.replaces.is_empty() && !back.needs_approval, "{back}");
-    let applied = bench
+    let applied = fixture
         .driver
         .apply(&document, &ApplyOptions::new())
         .await
         .unwrap();
     assert_eq!(applied.changes.len(), 1, "{applied}");
 
-    bench
+    fixture
         .driver
         .apply(&next, &ApplyOptions::new())
         .await
@@ -243,26 +247,26 @@ async fn an_update_that_waits_for_an_approval_says_so_at_once() {
         .into_iter()
         .map(|node| node.uid)
         .collect();
-    let applied = bench.driver.apply(&next, &approved).await.unwrap();
+    let applied = fixture.driver.apply(&next, &approved).await.unwrap();
     let is_new = |node: &lifecycle_driver::NodeSeen| node.ready && !old.contains(&node.uid);
     assert!(applied.look.nodes.iter().all(is_new), "{applied:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_somebody_else_changes_meanwhile_ends_the_operation_and_is_named() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
+async fn concurrent_resize_fails_apply_with_a_state_conflict() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
     let mut larger = document.clone();
     larger.workers[0].size = 3;
-    bench.testbed.clock().set_speed(300.0).unwrap();
-    let mut apply = bench.driver.apply(&larger, &ApplyOptions::new());
+    fixture.testbed.clock().set_speed(300.0).unwrap();
+    let mut apply = fixture.driver.apply(&larger, &ApplyOptions::new());
     let mut changed_ms = None;
     while let Some(event) = apply.next().await {
         let is_waiting = matches!(&event.kind, EventKind::Step { message } if message.starts_with("waiting until"));
         if is_waiting && changed_ms.is_none() {
             changed_ms = Some(event.at_ms);
-            resize(&bench, "workers", 1).await;
+            resize_pool_externally(&fixture, "workers", 1).await;
         }
     }
     let error = apply.finish().await.unwrap_err();
@@ -271,24 +275,24 @@ async fn what_somebody_else_changes_meanwhile_ends_the_operation_and_is_named() 
         error.to_string().contains("pool workers: size 1 → 3"),
         "{error}"
     );
-    let passed_ms = bench.testbed.clock().now_millis() - changed_ms.unwrap();
+    let passed_ms = fixture.testbed.clock().now_millis() - changed_ms.unwrap();
     assert!(passed_ms < 30 * 60_000, "{passed_ms}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_somebody_else_changes_meanwhile_replaces_no_node_without_an_approval() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
+async fn concurrent_change_is_not_reverted_without_repave_approval() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
     let mut larger = document.clone();
     larger.workers[0].size = 3;
-    bench.testbed.clock().set_speed(300.0).unwrap();
-    let mut apply = bench.driver.apply(&larger, &ApplyOptions::new());
+    fixture.testbed.clock().set_speed(300.0).unwrap();
+    let mut apply = fixture.driver.apply(&larger, &ApplyOptions::new());
     let mut sent = 0;
     while let Some(event) = apply.next().await {
         let is_waiting = matches!(&event.kind, EventKind::Step { message } if message.starts_with("waiting until"));
         if is_waiting && sent == 0 {
-            let palette = another_client(&bench);
+            let palette = external_client(&fixture);
             let found = palette.clusters().find("edge-lab").await.unwrap();
             let cluster = palette.cluster(found.metadata.uid).get().await.unwrap();
             let config = palette.cloud_config(cluster.cloud_config_uid().unwrap());
@@ -297,25 +301,29 @@ async fn what_somebody_else_changes_meanwhile_replaces_no_node_without_an_approv
                 .update(&options.ntp_servers(["ntp.lab.test"]))
                 .await
                 .unwrap();
-            sent = changes(&bench.testbed).len();
+            sent = write_summaries(&fixture.testbed).len();
         }
     }
     let error = apply.finish().await.unwrap_err();
     assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
-    assert_eq!(changes(&bench.testbed).len(), sent, "nothing is sent");
+    assert_eq!(
+        write_summaries(&fixture.testbed).len(),
+        sent,
+        "nothing is sent"
+    );
 }
 
-fn another_client(bench: &Bench) -> palette_client::Client {
-    palette_client::Client::builder(bench.testbed.palette_url())
-        .api_key(bench.testbed.palette_api_key())
-        .project(bench.testbed.palette().project_name())
+fn external_client(fixture: &PaletteFixture) -> palette_client::Client {
+    palette_client::Client::builder(fixture.testbed.palette_url())
+        .api_key(fixture.testbed.palette_api_key())
+        .project(fixture.testbed.palette().project_name())
         .build()
         .unwrap()
 }
 
 /// As another program does it.
-async fn resize(bench: &Bench, pool: &str, size: u32) {
-    let palette = another_client(bench);
+async fn resize_pool_externally(fixture: &PaletteFixture, pool: &str, size: u32) {
+    let palette = external_client(fixture);
     let found = palette.clusters().find("edge-lab").await.unwrap();
     let cluster = palette.cluster(found.metadata.uid).get().await.unwrap();
     let pool = palette.node_pool(cluster.cloud_config_uid().unwrap(), pool);
@@ -324,20 +332,20 @@ async fn resize(bench: &Bench, pool: &str, size: u32) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_change_that_cannot_finish_ends_within_minutes() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
+async fn apply_fails_promptly_when_its_spare_machines_are_allocated_elsewhere() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
     let mut larger = document.clone();
     larger.workers[0].size = 3;
-    bench.testbed.clock().set_speed(300.0).unwrap();
-    let mut apply = bench.driver.apply(&larger, &ApplyOptions::new());
+    fixture.testbed.clock().set_speed(300.0).unwrap();
+    let mut apply = fixture.driver.apply(&larger, &ApplyOptions::new());
     let mut began_ms = None;
     while let Some(event) = apply.next().await {
         let is_sending = matches!(&event.kind, EventKind::Step { message } if message.starts_with("changing the pool"));
         if is_sending {
             // Somebody takes the machines that it counts on.
-            let region = bench.testbed.region();
+            let region = fixture.testbed.region();
             let machines = region.machines().into_iter();
             for machine in machines.filter(|machine| machine.status == "Ready") {
                 region.allocate(&machine.system_id, "user1", "").unwrap();
@@ -351,16 +359,16 @@ async fn a_change_that_cannot_finish_ends_within_minutes() {
         error.to_string().contains("it cannot be finished: "),
         "{error}"
     );
-    let passed_ms = bench.testbed.clock().now_millis() - began_ms.unwrap();
+    let passed_ms = fixture.testbed.clock().now_millis() - began_ms.unwrap();
     assert!(passed_ms < 60 * 60_000, "{passed_ms}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_that_fails_is_told_with_the_reason_of_maas() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
-    let region = bench.testbed.region();
+async fn failed_deployment_event_includes_the_maas_reason() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
+    let region = fixture.testbed.region();
     for machine in region
         .machines()
         .iter()
@@ -370,7 +378,8 @@ async fn a_machine_that_fails_is_told_with_the_reason_of_maas() {
     }
     let mut larger = document.clone();
     larger.workers[0].size = 3;
-    let (applied, events) = told(bench.driver.apply(&larger, &ApplyOptions::new())).await;
+    let (applied, events) =
+        run_with_events(fixture.driver.apply(&larger, &ApplyOptions::new())).await;
     let failures: Vec<String> = events
         .iter()
         .filter(|event| {
@@ -390,8 +399,8 @@ async fn a_machine_that_fails_is_told_with_the_reason_of_maas() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_deleted_gateway_gives_its_machines_back() {
-    let bench = bench().await;
+async fn deleting_a_gateway_releases_its_machines() {
+    let fixture = start_palette().await;
     let text = "\
 schema_version: 1
 name: edge-gateway
@@ -402,29 +411,31 @@ network: {pod_cidr: 10.245.0.0/16}
 ";
     let (gateway, positions, _) = read_checked_gateway(text).unwrap();
     let free = || {
-        let machines = bench.testbed.region().machines().into_iter();
+        let machines = fixture.testbed.region().machines().into_iter();
         machines.filter(|machine| machine.status == "Ready").count()
     };
     let before = free();
     let folder = tempfile::tempdir().unwrap();
     let manifest = folder.path().join("gateway.yaml");
-    let install = bench.driver.install_gateway(&gateway, &positions, manifest);
+    let install = fixture
+        .driver
+        .install_gateway(&gateway, &positions, manifest);
     install.await.unwrap();
     assert_eq!(free(), before - 1);
-    let gone = bench.driver.delete_gateway("edge-gateway").await.unwrap();
+    let gone = fixture.driver.delete_gateway("edge-gateway").await.unwrap();
     assert_eq!(
         (gone.machines.len(), gone.leftovers.len(), free()),
         (1, 0, before)
     );
-    let error = bench
+    let error = fixture
         .driver
         .delete_gateway("edge-gateway")
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
 
-    created(&bench, &document().0).await;
-    let needed = bench
+    create_cluster(&fixture, &example_cluster().0).await;
+    let needed = fixture
         .driver
         .delete_gateway("maas-gateway")
         .await
@@ -434,8 +445,8 @@ network: {pod_cidr: 10.245.0.0/16}
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_file_knows_its_lines_after_a_change() {
-    let bench = bench().await;
+async fn cluster_file_keeps_line_numbers_after_modification_in_memory() {
+    let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("cluster.yaml");
     let missing = ClusterFile::read(&path).unwrap_err();
@@ -450,7 +461,7 @@ async fn a_file_knows_its_lines_after_a_change() {
     std::fs::write(&path, EXAMPLE).unwrap();
     let mut cluster = ClusterFile::read(&path).unwrap();
     cluster.workers[0].size = 500;
-    let preview = bench.driver.preview(&cluster).await.unwrap();
+    let preview = fixture.driver.preview(&cluster).await.unwrap();
     let line = EXAMPLE
         .lines()
         .position(|line| line == "    size: 2")
@@ -462,6 +473,6 @@ async fn a_file_knows_its_lines_after_a_change() {
         "{preview}"
     );
     cluster.workers[0].size = 1;
-    let applied = bench.driver.apply(&cluster, &ApplyOptions::new()).await;
+    let applied = fixture.driver.apply(&cluster, &ApplyOptions::new()).await;
     assert_eq!(applied.unwrap().look.pool("workers").count(), 1);
 }

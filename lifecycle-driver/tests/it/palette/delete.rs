@@ -6,34 +6,38 @@ use lifecycle_driver::{ApplyOptions, EventKind};
 use palette_client::CloudAccountFilter;
 use sdk_transport::ErrorKind;
 
-use crate::support::documents::document;
-use crate::support::palette::{bench, palette};
+use crate::support::documents::example_cluster;
+use crate::support::palette::{project_client, start_palette};
 
 /// The cloud account has MAAS's key in it.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_next_deletion_removes_the_cloud_account_that_the_first_one_left() {
-    let bench = bench().await;
-    let (document, _) = document();
-    let created = bench.driver.apply(&document, &ApplyOptions::new()).await;
+async fn repeated_delete_removes_the_cloud_account_left_by_an_interrupted_delete() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    let created = fixture.driver.apply(&document, &ApplyOptions::new()).await;
     created.unwrap();
-    let preview = bench.driver.preview_delete(&document.name).await.unwrap();
-    let agreed = bench.driver.clone().agreed(&preview.agreement.unwrap());
-    let other = bench.driver.preview(&document).await.unwrap();
-    let other = bench.driver.clone().agreed(&other.agreement.unwrap());
-    let mut left = agreed.delete(&document.name);
-    while let Some(event) = left.next().await {
+    let preview = fixture.driver.preview_delete(&document.name).await.unwrap();
+    let agreed = fixture.driver.clone().agreed(&preview.agreement.unwrap());
+    let other = fixture.driver.preview(&document).await.unwrap();
+    let other = fixture.driver.clone().agreed(&other.agreement.unwrap());
+    let mut interrupted = agreed.delete(&document.name);
+    while let Some(event) = interrupted.next().await {
         if matches!(event.kind, EventKind::Machine { .. }) {
             break;
         }
     }
-    drop(left);
+    drop(interrupted);
     // Palette goes on by itself.
-    bench.testbed.clock().sleep(Duration::from_secs(3600)).await;
-    let palette = palette(&bench);
+    fixture
+        .testbed
+        .clock()
+        .sleep(Duration::from_secs(3600))
+        .await;
+    let palette = project_client(&fixture);
     let accounts = palette.cloud_accounts();
     let filter = CloudAccountFilter::new();
-    let there = accounts.list(&filter).collect_all().await.unwrap();
-    assert_eq!(there.len(), 1, "the one that was made for the cluster");
+    let remaining = accounts.list(&filter).collect_all().await.unwrap();
+    assert_eq!(remaining.len(), 1, "the one that was made for the cluster");
     let refused = other.delete(&document.name).await.unwrap_err();
     assert_eq!(refused.kind(), ErrorKind::InvalidInput, "{refused}");
     let deleted = agreed.delete(&document.name).await.unwrap();
@@ -46,18 +50,18 @@ async fn the_next_deletion_removes_the_cloud_account_that_the_first_one_left() {
             .unwrap()
             .is_empty()
     );
-    let gone = bench.driver.delete(&document.name).await.unwrap_err();
+    let gone = fixture.driver.delete(&document.name).await.unwrap_err();
     assert_eq!(gone.kind(), ErrorKind::NotFound);
 }
 
 /// The deletion of the last cluster that used it comes in between.
 #[tokio::test(flavor = "multi_thread")]
-async fn an_account_that_goes_while_a_cluster_is_created_is_made_again() {
-    let bench = bench().await;
-    let (document, _) = document();
-    let palette = palette(&bench);
+async fn cloud_account_deleted_during_creation_is_recreated() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    let palette = project_client(&fixture);
     let accounts = || palette.cloud_accounts().list(&CloudAccountFilter::new());
-    let mut creation = bench.driver.apply(&document, &ApplyOptions::new());
+    let mut creation = fixture.driver.apply(&document, &ApplyOptions::new());
     while let Some(event) = creation.next().await {
         if event.to_string().contains("creating the cluster") {
             break;

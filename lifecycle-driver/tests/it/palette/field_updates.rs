@@ -11,19 +11,19 @@ use palette_client::{VariableOptions, VariablesOptions};
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::{EXAMPLE, fields_of};
-use crate::support::events::told;
+use crate::support::documents::{EXAMPLE, schema_field_paths};
+use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
-use crate::support::palette::{Bench, bench, created, palette};
-use crate::support::requests::changes;
+use crate::support::palette::{PaletteFixture, create_cluster, project_client, start_palette};
+use crate::support::requests::write_summaries;
 
-fn schema_fields() -> BTreeSet<String> {
-    fields_of(include_str!(
+fn cluster_schema_fields() -> BTreeSet<String> {
+    schema_field_paths(include_str!(
         "../../../../lifecycle-core/schemas/cluster-document.json"
     ))
 }
 
-fn set(document: &mut Value, pointer: &str, value: Value) {
+fn set_at_pointer(document: &mut Value, pointer: &str, value: Value) {
     let (parent, name) = pointer.rsplit_once('/').unwrap();
     let parent = document.pointer_mut(parent).expect(pointer);
     match parent {
@@ -32,12 +32,12 @@ fn set(document: &mut Value, pointer: &str, value: Value) {
     }
 }
 
-fn read(json: &Value) -> ClusterDocument {
+fn parse_cluster(json: &Value) -> ClusterDocument {
     ClusterDocument::read(&Node::from_json(json)).unwrap_or_else(|findings| panic!("{findings:?}"))
 }
 
 /// The example with something in every field that an edit could empty.
-fn whole() -> Value {
+fn full_document() -> Value {
     let mut document = read_tree(EXAMPLE).unwrap().to_json();
     let taints = json!([{"key": "lab.test/dear", "value": "yes", "effect": "PreferNoSchedule"}]);
     for (pointer, value) in [
@@ -52,13 +52,13 @@ fn whole() -> Value {
             json!("always"),
         ),
     ] {
-        set(&mut document, pointer, value);
+        set_at_pointer(&mut document, pointer, value);
     }
     document
 }
 
 /// Another value for a field, with what has to change beside it. Pools stand for `{pool}`.
-fn edit(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
+fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
     let schedule = || json!("30 4 * * *");
     let newer = ("/kubernetes_version", json!("1.33.4"));
     let pool = field
@@ -205,20 +205,20 @@ fn edit(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
     }
 }
 
-fn edited(document: &Value, field: &str, profile_uid: &str) -> ClusterDocument {
+fn with_changed_field(document: &Value, field: &str, profile_uid: &str) -> ClusterDocument {
     let pool = ["/control_plane/", "/workers/*/"]
         .into_iter()
         .find(|pool| field.starts_with(pool));
     let place = pool.unwrap_or_default().replace('*', "0");
     let mut document = document.clone();
-    for (pointer, value) in edit(field, profile_uid) {
-        set(&mut document, &format!("{place}{pointer}"), value);
+    for (pointer, value) in sample_change(field, profile_uid) {
+        set_at_pointer(&mut document, &format!("{place}{pointer}"), value);
     }
-    read(&document)
+    parse_cluster(&document)
 }
 
 /// Whether an edit of a field replaces nodes, by the table of fields; nothing where that depends on the edit.
-fn may_replace(field: &str) -> Option<bool> {
+fn replaces_nodes(field: &str) -> Option<bool> {
     let depends = [
         // On what the packs of the profile are for.
         "/cluster_profile",
@@ -237,24 +237,24 @@ fn may_replace(field: &str) -> Option<bool> {
 }
 
 /// Gives the profile the variable that the whole document sets.
-async fn with_variable(bench: &Bench) {
+async fn declare_profile_variable(fixture: &PaletteFixture) {
     let region = VariableOptions::new().name("region");
-    for (_, uid) in bench.testbed.palette().profile_versions() {
-        let profile = palette(bench).tenant().cluster_profile(uid);
+    for (_, uid) in fixture.testbed.palette().profile_versions() {
+        let profile = project_client(fixture).tenant().cluster_profile(uid);
         let variables = VariablesOptions::new().variables([region.clone()]);
         profile.update_variables(&variables).await.unwrap();
     }
 }
 
 #[test]
-fn every_field_of_the_schema_is_in_one_of_the_lists() {
+fn every_field_of_the_cluster_schema_has_an_update_rule() {
     let listed: Vec<&str> = EDITS
         .iter()
         .flat_map(|(_, fields)| fields.iter().copied())
         .collect();
     let known: BTreeSet<String> = listed.iter().map(|field| (*field).to_owned()).collect();
     assert_eq!(known.len(), listed.len(), "a field is listed twice");
-    let schema = schema_fields();
+    let schema = cluster_schema_fields();
     let (new, gone): (Vec<_>, Vec<_>) = (
         schema.difference(&known).collect(),
         known.difference(&schema).collect(),
@@ -267,10 +267,10 @@ fn every_field_of_the_schema_is_in_one_of_the_lists() {
 }
 
 #[test]
-fn every_field_of_pools_says_whether_it_replaces_machines() {
+fn every_field_of_the_pools_schema_has_a_replacement_rule() {
     let schema = include_str!("../../../../lifecycle-core/schemas/pools-document.json");
     let listed = POOLS_FIELDS.iter().map(|(field, _)| (*field).to_owned());
-    let (listed, known): (BTreeSet<_>, _) = (listed.collect(), fields_of(schema));
+    let (listed, known): (BTreeSet<_>, _) = (listed.collect(), schema_field_paths(schema));
     let odd: Vec<_> = listed.symmetric_difference(&known).collect();
     assert!(
         odd.is_empty(),
@@ -279,27 +279,31 @@ fn every_field_of_pools_says_whether_it_replaces_machines() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_edit_of_any_field_is_carried_out_refused_or_told() {
-    let bench = bench().await;
-    let whole = whole();
-    with_variable(&bench).await;
-    created(&bench, &read(&whole)).await;
-    let unchanged = bench.driver.preview_update(&read(&whole)).await.unwrap();
+async fn change_to_any_field_is_planned_rejected_or_warned_about() {
+    let fixture = start_palette().await;
+    let whole = full_document();
+    declare_profile_variable(&fixture).await;
+    create_cluster(&fixture, &parse_cluster(&whole)).await;
+    let unchanged = fixture
+        .driver
+        .preview_update(&parse_cluster(&whole))
+        .await
+        .unwrap();
     assert_eq!(
         (unchanged.changes, unchanged.warnings),
         (vec![], vec![]),
         "Palette tells everything that was asked for"
     );
-    let sent = changes(&bench.testbed);
-    let uid = &bench.testbed.palette().profile_versions()[1].1;
+    let sent = write_summaries(&fixture.testbed);
+    let uid = &fixture.testbed.palette().profile_versions()[1].1;
     let mut wrong = Vec::new();
-    for field in schema_fields() {
+    for field in cluster_schema_fields() {
         if field == "/schema_version" {
             continue; // it has one value
         }
-        let outcome = bench
+        let outcome = fixture
             .driver
-            .preview_update(&edited(&whole, &field, uid))
+            .preview_update(&with_changed_field(&whole, &field, uid))
             .await;
         let names = |path: &Value| {
             let path = path.as_str().unwrap_or_default();
@@ -321,7 +325,8 @@ async fn an_edit_of_any_field_is_carried_out_refused_or_told() {
             (Edit::CarriedOut, Ok(preview)) => {
                 let mut changes = preview.changes.iter();
                 let replaces = changes.any(Change::replaces_nodes);
-                !preview.changes.is_empty() && may_replace(&field).is_none_or(|it| it == replaces)
+                !preview.changes.is_empty()
+                    && replaces_nodes(&field).is_none_or(|it| it == replaces)
             }
             (Edit::Refused(_), Err(error)) => error
                 .details()
@@ -346,16 +351,20 @@ async fn an_edit_of_any_field_is_carried_out_refused_or_told() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
-    assert_eq!(changes(&bench.testbed), sent, "previews change nothing");
+    assert_eq!(
+        write_summaries(&fixture.testbed),
+        sent,
+        "previews change nothing"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_carried_out_is_on_the_cluster_afterwards() {
-    let bench = bench().await;
-    let mut document = whole();
-    with_variable(&bench).await;
-    created(&bench, &read(&document)).await;
-    let uid = &bench.testbed.palette().profile_versions()[1].1;
+async fn all_supported_field_changes_converge_in_one_update() {
+    let fixture = start_palette().await;
+    let mut document = full_document();
+    declare_profile_variable(&fixture).await;
+    create_cluster(&fixture, &parse_cluster(&document)).await;
+    let uid = &fixture.testbed.palette().profile_versions()[1].1;
     // There is one profile, and too few machines fit all edits at once.
     let impossible = [
         "/cluster_profile/name",
@@ -367,44 +376,44 @@ async fn what_is_carried_out_is_on_the_cluster_afterwards() {
         "/resource_pool",
         "/machines/tags",
     ];
-    for field in schema_fields() {
+    for field in cluster_schema_fields() {
         let can_be = Edit::of(&field) == Some(Edit::CarriedOut)
             && !impossible.iter().any(|end| field.ends_with(end));
         if can_be {
-            document = serde_json::to_value(edited(&document, &field, uid)).unwrap();
+            document = serde_json::to_value(with_changed_field(&document, &field, uid)).unwrap();
         }
     }
-    let document = read(&document);
+    let document = parse_cluster(&document);
     let options = UpdateOptions::new().approve_repave(true);
-    let (updated, events) = told(bench.driver.update(&document, &options)).await;
+    let (updated, events) = run_with_events(fixture.driver.update(&document, &options)).await;
     let updated = updated.unwrap_or_else(|error| {
         let last = &events[events.len().saturating_sub(30)..];
         panic!("{error}\n{last:#?}")
     });
     assert_eq!(updated.changes.len(), 8, "{:?}", updated.changes);
-    let again = bench.driver.preview_update(&document).await.unwrap();
+    let again = fixture.driver.preview_update(&document).await.unwrap();
     assert_eq!(again.changes, []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn refused_edits_are_told_at_once_with_their_lines_and_nothing_is_sent() {
-    let bench = bench().await;
+async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
+    let fixture = start_palette().await;
     let (document, _) = read_cluster(EXAMPLE).unwrap();
-    created(&bench, &document).await;
-    let sent = changes(&bench.testbed);
+    create_cluster(&fixture, &document).await;
+    let sent = write_summaries(&fixture.testbed);
     let text = EXAMPLE
         .replace("domain: lab.test", "domain: maas")
         .replace("pod_cidr: 10.244.0.0/16", "pod_cidr: 10.200.0.0/16")
         .replace("lab.test/tier: standard", "lab.test/tier: gold");
     let (document, positions) = read_cluster(&text).unwrap();
-    let updating = bench
+    let updating = fixture
         .driver
         .update((&document, &positions), &UpdateOptions::new());
-    let error = told(updating).await.0.unwrap_err();
+    let error = run_with_events(updating).await.0.unwrap_err();
     assert_eq!(error.code(), "E_UNSUPPORTED");
     let problems = error.details().unwrap()["problems"].clone();
     let line = |needle: &str| 1 + text.lines().position(|line| line.contains(needle)).unwrap();
-    let told: Vec<(&str, u64)> = problems
+    let reported: Vec<(&str, u64)> = problems
         .as_array()
         .unwrap()
         .iter()
@@ -417,57 +426,61 @@ async fn refused_edits_are_told_at_once_with_their_lines_and_nothing_is_sent() {
         ("/domain", line("domain: maas") as u64),
         ("/network/pod_cidr", line("pod_cidr:") as u64),
     ];
-    assert_eq!(told, expected);
+    assert_eq!(reported, expected);
     let message = problems[0]["message"].as_str().unwrap();
     assert!(
         message.contains("the cluster has lab.test, the document says maas"),
         "{message}"
     );
-    assert_eq!(changes(&bench.testbed), sent, "not even the label");
+    assert_eq!(
+        write_summaries(&fixture.testbed),
+        sent,
+        "not even the label"
+    );
 }
 
 /// Each of these would replace all nodes if it went to Palette.
 #[tokio::test(flavor = "multi_thread")]
-async fn what_means_the_same_is_no_change() {
-    let bench = bench().await;
+async fn reordered_ssh_keys_and_reformatted_pack_values_are_no_change() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document
         .ssh_keys
         .push("ssh-rsa BBBBB second@lab.test".into());
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     document.ssh_keys.reverse();
     document.ssh_keys[0] = "ssh-rsa BBBBB another@laptop".into();
     let packs = &mut document.cluster_profile.as_mut().unwrap().packs;
     packs[0].values = format!("# for the lab\n{}", packs[0].values.replace('\n', "\r\n"));
-    let preview = bench.driver.preview_update(&document).await.unwrap();
+    let preview = fixture.driver.preview_update(&document).await.unwrap();
     assert_eq!(preview.changes, []);
     document.ssh_keys.pop();
-    let preview = bench.driver.preview_update(&document).await.unwrap();
+    let preview = fixture.driver.preview_update(&document).await.unwrap();
     assert!(preview.changes[0].replaces_nodes(), "{preview}");
 }
 
 /// They are in the document alone: neither the profile nor an override of its packs has them.
 #[tokio::test(flavor = "multi_thread")]
-async fn address_ranges_reach_the_cluster() {
-    let bench = bench().await;
+async fn pod_cidr_is_applied_without_a_pack_override() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document.cluster_profile.as_mut().unwrap().packs.clear();
     document.network.pod_cidr = Some("10.200.0.0/16".parse().unwrap());
-    created(&bench, &document).await;
-    let preview = bench.driver.preview_update(&document).await.unwrap();
+    create_cluster(&fixture, &document).await;
+    let preview = fixture.driver.preview_update(&document).await.unwrap();
     assert_eq!(preview.changes, []);
 }
 
 /// A pool under another name is a new pool, and the old one goes when the new one runs.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_takes_the_place_of_another() {
-    let bench = bench().await;
+async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     document.workers[0].name = "batch".into();
     document.workers[0].size = 1;
-    let updating = bench.driver.update(&document, &UpdateOptions::new());
-    let (updated, events) = told(updating).await;
+    let updating = fixture.driver.update(&document, &UpdateOptions::new());
+    let (updated, events) = run_with_events(updating).await;
     let updated = updated.unwrap();
     let changes: Vec<String> = updated.changes.iter().map(ToString::to_string).collect();
     assert_eq!(
@@ -487,43 +500,43 @@ async fn a_pool_takes_the_place_of_another() {
 
 /// Palette takes the empty text for all resource pools.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_without_a_resource_pool_is_changed_like_others() {
-    let bench = bench().await;
+async fn pool_without_a_resource_pool_can_be_resized() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document.workers[0].machines.resource_pool.clear();
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     document.workers[0].size += 1;
-    let updating = bench.driver.update(&document, &UpdateOptions::new());
+    let updating = fixture.driver.update(&document, &UpdateOptions::new());
     assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
-    let described = bench.driver.describe("edge-lab").await.unwrap();
+    let described = fixture.driver.describe("edge-lab").await.unwrap();
     assert_eq!(described.workers[0].machines.resource_pool, "");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn bounds_that_are_the_size_go_with_it() {
-    let bench = bench().await;
+async fn pool_whose_bounds_equal_its_size_can_be_resized() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     let pool = &mut document.workers[0];
     (pool.min_size, pool.max_size) = (Some(pool.size), Some(pool.size));
-    created(&bench, &document).await;
-    let mut described = bench.driver.describe("edge-lab").await.unwrap();
+    create_cluster(&fixture, &document).await;
+    let mut described = fixture.driver.describe("edge-lab").await.unwrap();
     described.workers[0].size += 1;
-    let updating = bench.driver.update(&described, &UpdateOptions::new());
+    let updating = fixture.driver.update(&described, &UpdateOptions::new());
     assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
-    let described = bench.driver.describe("edge-lab").await.unwrap();
+    let described = fixture.driver.describe("edge-lab").await.unwrap();
     assert_eq!(described.workers[0].max_size, None);
 }
 
 /// Palette takes machines for the new version while the server that was named is free again.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_is_to_go_may_come_back_with_a_new_version() {
-    let bench = bench().await;
+async fn preview_warns_that_an_upgrade_may_reallocate_a_removed_machine() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    created(&bench, &document).await;
-    let look = bench.driver.status("edge-lab").await.unwrap();
+    create_cluster(&fixture, &document).await;
+    let look = fixture.driver.status("edge-lab").await.unwrap();
     let bad = look.pool("workers").next().unwrap().name.clone();
     (document.workers[0].size, document.workers[0].remove_first) = (1, vec![bad.clone()]);
-    let preview = bench.driver.preview(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     let says = |preview: &lifecycle_driver::ClusterPreview| {
         let mut warnings = preview.warnings.iter();
         warnings.any(|it| it.message.contains(&format!("{bad} may be taken again")))
@@ -531,16 +544,16 @@ async fn a_server_that_is_to_go_may_come_back_with_a_new_version() {
     assert!(!says(&preview), "{preview}");
     document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     document.kubernetes_version = None;
-    let preview = bench.driver.preview(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert!(says(&preview), "{preview}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_size_of_an_autoscaled_pool_is_the_autoscalers() {
-    let bench = bench().await;
+async fn update_preserves_the_size_of_an_autoscaled_pool() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    created(&bench, &document).await;
-    let palette = palette(&bench);
+    create_cluster(&fixture, &document).await;
+    let palette = project_client(&fixture);
     let uid = palette
         .clusters()
         .find("edge-lab")
@@ -558,10 +571,11 @@ async fn the_size_of_an_autoscaled_pool_is_the_autoscalers() {
         .unwrap();
     let labels = &mut document.workers[0].labels;
     labels.insert("lab.test/more".into(), "yes".into());
-    let (updated, events) = told(bench.driver.update(&document, &UpdateOptions::new())).await;
+    let (updated, events) =
+        run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
     assert_eq!(updated.unwrap().changes.len(), 1);
-    let is_told = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size");
-    assert!(events.iter().any(is_told), "{events:?}");
+    let is_reported = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size");
+    assert!(events.iter().any(is_reported), "{events:?}");
     let now = pool.get().await.unwrap();
     assert_eq!(
         (now.size, now.min_size, now.max_size),
@@ -572,7 +586,7 @@ async fn the_size_of_an_autoscaled_pool_is_the_autoscalers() {
     // Bounds that the document gives are carried out, and bring the pool between them.
     document.workers[0].min_size = Some(1);
     document.workers[0].max_size = Some(2);
-    bench
+    fixture
         .driver
         .update(&document, &UpdateOptions::new())
         .await
@@ -585,21 +599,21 @@ async fn the_size_of_an_autoscaled_pool_is_the_autoscalers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_palette_does_not_tell_is_not_passed_over() {
-    let bench = bench().await;
+async fn preview_warns_if_the_backup_policy_cannot_be_read() {
+    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     let refuse = FaultKind::Status {
         status: 403,
         retry_after: None,
         body: Some(r#"{"code":"OperationForbidden","message":"no","ref":"r"}"#.into()),
     };
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new("GET", "*/features/backup", refuse),
     );
     document.features.backup_policy.as_mut().unwrap().ttl_hours = 24;
-    let preview = bench.driver.preview_update(&document).await.unwrap();
-    let told: Vec<&str> = preview.warnings.iter().map(|w| w.path.as_str()).collect();
-    assert_eq!(told, ["/features/backup_policy"]);
+    let preview = fixture.driver.preview_update(&document).await.unwrap();
+    let reported: Vec<&str> = preview.warnings.iter().map(|w| w.path.as_str()).collect();
+    assert_eq!(reported, ["/features/backup_policy"]);
 }

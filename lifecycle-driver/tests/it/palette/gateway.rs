@@ -11,19 +11,21 @@ use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::palette::{bench, driver, without_account};
-use crate::support::requests::changes;
+use crate::support::palette::{
+    driver_with_keys, driver_without_account_credentials, start_palette,
+};
+use crate::support::requests::write_summaries;
 
 /// Says what each question is about, and takes what the guide proposes wherever nothing else is wanted.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_guide_leads_to_a_document_that_passes_the_preflight() {
-    let bench = bench().await;
-    let asked = RefCell::new(Vec::new());
-    let document = bench
+async fn wizard_produces_a_document_that_passes_preflight() {
+    let fixture = start_palette().await;
+    let prompts = RefCell::new(Vec::new());
+    let document = fixture
         .driver
         .guide_gateway(|question| {
-            asked.borrow_mut().push(question.path.clone());
-            let time = asked
+            prompts.borrow_mut().push(question.path.clone());
+            let time = prompts
                 .borrow()
                 .iter()
                 .filter(|path| **path == question.path)
@@ -57,16 +59,16 @@ async fn the_guide_leads_to_a_document_that_passes_the_preflight() {
         })
         .await
         .unwrap();
-    let asked = asked.into_inner();
+    let prompts = prompts.into_inner();
     assert_eq!(
-        asked.iter().filter(|path| *path == "/name").count(),
+        prompts.iter().filter(|path| *path == "/name").count(),
         3,
-        "{asked:?}"
+        "{prompts:?}"
     );
-    let place = |path: &str| asked.iter().position(|asked| asked == path).unwrap();
+    let place = |path: &str| prompts.iter().position(|prompts| prompts == path).unwrap();
     assert!(place("/network/pod_cidr") < place("/maas/api_key"));
     assert!(place("/maas/api_key") < place("/machines/availability_zones"));
-    assert!(!asked.iter().any(|path| path == "/image_registry/name"));
+    assert!(!prompts.iter().any(|path| path == "/image_registry/name"));
 
     assert_eq!((document.name.as_str(), document.size), ("edge-gateway", 3));
     let maas = document.maas.as_ref().unwrap();
@@ -77,17 +79,21 @@ async fn the_guide_leads_to_a_document_that_passes_the_preflight() {
 
     let mut document = document;
     document.proxy = None;
-    let preflight = bench.driver.preflight_gateway(&document, &positions).await;
+    let preflight = fixture
+        .driver
+        .preflight_gateway(&document, &positions)
+        .await;
     assert!(preflight.ok, "{preflight}");
     let clocks = preflight.check(CheckName::Clocks).unwrap();
     assert_eq!(clocks.outcome, CheckOutcome::Passed, "{preflight}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ten_mistakes_are_told_at_once_each_with_its_line() {
-    let bench = bench().await;
-    let bed = &bench.testbed;
-    let driver = without_account(bed, bed.maas_api_key(), &bed.palette_api_key());
+async fn preflight_reports_all_errors_with_line_numbers() {
+    let fixture = start_palette().await;
+    let bed = &fixture.testbed;
+    let driver =
+        driver_without_account_credentials(bed, bed.maas_api_key(), &bed.palette_api_key());
     let text = "\
 schema_version: 1
 name: edge-gateway
@@ -139,7 +145,7 @@ proxy:
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_secret_is_named_by_its_place_and_printed_nowhere() {
+async fn secrets_are_referenced_by_source_and_never_printed() {
     let text = "\
 schema_version: 1
 name: gw
@@ -169,7 +175,7 @@ machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb
 }
 
 #[test]
-fn the_example_reads_and_obeys_its_schema() {
+fn example_gateway_matches_its_json_schema() {
     let text = include_str!("../../../../examples/gateway.yaml");
     let (_, _, warnings) = read_checked_gateway(text).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!(warnings, []);
@@ -182,11 +188,11 @@ fn the_example_reads_and_obeys_its_schema() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_guide_goes_on_from_answers_that_were_kept() {
-    let bench = bench().await;
+async fn wizard_resumes_from_saved_answers() {
+    let fixture = start_palette().await;
     let answers: Value = json!({"/ubuntu_pro_token": null, "/image_registry/url": "", "/maas/share_with_projects": true});
     let answers = answers.as_object().unwrap();
-    let GatewayStep::Ask(question) = bench.driver.gateway_question(answers).await.unwrap() else {
+    let GatewayStep::Ask(question) = fixture.driver.gateway_question(answers).await.unwrap() else {
         panic!("nothing more to ask");
     };
     assert_eq!(question.path, "/name");
@@ -194,9 +200,9 @@ async fn the_guide_goes_on_from_answers_that_were_kept() {
 
 /// An installation that is broken off at any of its steps goes on where it stood.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_is_installed_once_however_often_it_is_broken_off() {
-    let bench = bench().await;
-    let palette = bench.testbed.palette();
+async fn interrupted_installation_resumes_without_a_duplicate_gateway() {
+    let fixture = start_palette().await;
+    let palette = fixture.testbed.palette();
     let mut rules = palette.rules();
     rules.applies_manifests = false;
     palette.set_rules(rules);
@@ -220,7 +226,7 @@ network: {pod_cidr: 10.245.0.0/16}
     };
     #[cfg(unix)]
     assert_ne!(mode(), 0o600);
-    let install = || bench.driver.install_gateway(&document, &positions, &file);
+    let install = || fixture.driver.install_gateway(&document, &positions, &file);
 
     let mut events = Vec::new();
     let mut attempts = 0;
@@ -259,8 +265,8 @@ network: {pod_cidr: 10.245.0.0/16}
 
 /// From one node to three once there are machines for them, and no way back.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_grows_as_its_document_does() {
-    let bench = bench().await;
+async fn gateway_scales_up_but_not_down() {
+    let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
     let install = |size: u32, min_cpu: u32| {
@@ -270,11 +276,11 @@ async fn a_gateway_grows_as_its_document_does() {
              network: {{pod_cidr: 10.245.0.0/16}}\n"
         );
         let (document, positions, _) = read_checked_gateway(&text).unwrap();
-        bench.driver.install_gateway(&document, &positions, &file)
+        fixture.driver.install_gateway(&document, &positions, &file)
     };
     let small = install(1, 4).await.unwrap();
     let nodes = || {
-        let machines = bench.testbed.region().machines().into_iter();
+        let machines = fixture.testbed.region().machines().into_iter();
         machines
             .filter(|machine| machine.status == "Deployed")
             .count()
@@ -314,13 +320,13 @@ network: {pod_cidr: 10.245.0.0/16}
 
 /// Two people install a gateway each: none takes the one that registered for the other, also if both write into one folder.
 #[tokio::test(flavor = "multi_thread")]
-async fn each_installation_takes_the_gateway_of_its_own_manifest() {
-    let bench = bench().await;
+async fn installation_adopts_only_the_gateway_of_its_own_manifest() {
+    let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let install = |name: &str, file: &str| {
         let (document, positions, _) = read_checked_gateway(&SMALL.replace("NAME", name)).unwrap();
         let file = folder.path().join(file);
-        bench.driver.install_gateway(&document, &positions, file)
+        fixture.driver.install_gateway(&document, &positions, file)
     };
     let uid = |file: &str| {
         let text = std::fs::read_to_string(folder.path().join(file)).unwrap();
@@ -335,7 +341,11 @@ async fn each_installation_takes_the_gateway_of_its_own_manifest() {
     }
     drop(first);
     // Its gateway registers, and waits for an account.
-    bench.testbed.clock().sleep(Duration::from_secs(120)).await;
+    fixture
+        .testbed
+        .clock()
+        .sleep(Duration::from_secs(120))
+        .await;
     let mut second = install("gateway-b", "b.yaml");
     let mut warnings = Vec::new();
     while let Some(event) = second.next().await {
@@ -363,14 +373,15 @@ async fn each_installation_takes_the_gateway_of_its_own_manifest() {
 
 /// Two people install a gateway each, the second one up to a minute after the first: each manifest names the one that registers with it.
 #[tokio::test(flavor = "multi_thread")]
-async fn gateways_that_are_installed_side_by_side_are_not_mixed_up() {
+async fn concurrent_installations_do_not_swap_gateways() {
     for seed in 0..6 {
         let testbed = Testbed::builder().speed(1000.0).seed(seed).healthy(true);
         let testbed = testbed.start().await.unwrap();
         let folder = tempfile::tempdir().unwrap();
         let install = async |name: &str, after_s: u64| {
             testbed.clock().sleep(Duration::from_secs(after_s)).await;
-            let driver = driver(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
+            let driver =
+                driver_with_keys(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
             let text = SMALL.replace("NAME", name);
             let (document, positions, _) = read_checked_gateway(&text).unwrap();
             let file = folder.path().join(name);
@@ -385,14 +396,15 @@ async fn gateways_that_are_installed_side_by_side_are_not_mixed_up() {
 
 /// Two colleagues begin with the same document: there is one gateway afterwards, and both have it.
 #[tokio::test(flavor = "multi_thread")]
-async fn two_installations_of_one_gateway_end_with_one() {
+async fn concurrent_installations_of_one_document_create_one_gateway() {
     for seed in 0..4 {
         let testbed = Testbed::builder().speed(1000.0).seed(seed).healthy(true);
         let testbed = testbed.start().await.unwrap();
         let folder = tempfile::tempdir().unwrap();
         let install = async |who: &str, after_s: u64| {
             testbed.clock().sleep(Duration::from_secs(after_s)).await;
-            let driver = driver(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
+            let driver =
+                driver_with_keys(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
             let (document, positions, _) =
                 read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
             let file = folder.path().join(who);
@@ -418,45 +430,49 @@ async fn two_installations_of_one_gateway_end_with_one() {
 
 /// A manifest that names no gateway: whoever installs it says which one is meant.
 #[tokio::test(flavor = "multi_thread")]
-async fn where_nobody_can_tell_which_gateway_is_meant_it_is_asked() {
-    let bench = bench().await;
-    let palette = palette_client::Client::builder(bench.testbed.palette_url())
-        .api_key(bench.testbed.palette_api_key())
+async fn ambiguous_gateway_registration_fails_until_the_gateway_is_renamed() {
+    let fixture = start_palette().await;
+    let palette = palette_client::Client::builder(fixture.testbed.palette_url())
+        .api_key(fixture.testbed.palette_api_key())
         .build()
         .unwrap();
     let code = palette.gateways().pairing_code().await.unwrap();
     palette.gateways().manifest(&code).await.unwrap();
-    bench.testbed.clock().sleep(Duration::from_secs(120)).await;
+    fixture
+        .testbed
+        .clock()
+        .sleep(Duration::from_secs(120))
+        .await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
     std::fs::write(&file, "kind: Namespace\n").unwrap();
     let (document, positions, _) = read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
-    let install = || bench.driver.install_gateway(&document, &positions, &file);
+    let install = || fixture.driver.install_gateway(&document, &positions, &file);
     let error = install().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::StateConflict, "{error}");
     let all = palette.gateways().list().await.unwrap();
-    let meant = all.iter().find(|it| it.spec.cloud_account_uid.is_empty());
-    let meant = &meant.unwrap().metadata.uid;
-    assert!(error.to_string().contains(meant), "{error}");
-    palette.gateway(meant).rename("edge").await.unwrap();
-    assert_eq!(install().await.unwrap().uid, *meant);
+    let intended = all.iter().find(|it| it.spec.cloud_account_uid.is_empty());
+    let intended = &intended.unwrap().metadata.uid;
+    assert!(error.to_string().contains(intended), "{error}");
+    palette.gateway(intended).rename("edge").await.unwrap();
+    assert_eq!(install().await.unwrap().uid, *intended);
 }
 
 /// Through [`Driver::apply_gateway`](lifecycle_driver::Driver::apply_gateway) a gateway keeps its nodes unless somebody has approved it.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_nodes_of_a_gateway_are_replaced_with_an_approval() {
-    let bench = bench().await;
+async fn gateway_node_replacement_requires_approval() {
+    let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
     let apply = |min_cpu: &str, options: ApplyOptions| {
         let text = SMALL.replace("NAME", "edge").replace("min_cpu: 4", min_cpu);
         let (document, positions, _) = read_checked_gateway(&text).unwrap();
-        bench
+        fixture
             .driver
             .apply_gateway(&document, &positions, &file, &options)
     };
     apply("min_cpu: 4", ApplyOptions::new()).await.unwrap();
-    let sent = changes(&bench.testbed);
+    let sent = write_summaries(&fixture.testbed);
     let error = apply("min_cpu: 8", ApplyOptions::new()).await.unwrap_err();
     assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
     assert_eq!(
@@ -466,7 +482,7 @@ async fn the_nodes_of_a_gateway_are_replaced_with_an_approval() {
             .len(),
         1
     );
-    assert_eq!(changes(&bench.testbed), sent);
+    assert_eq!(write_summaries(&fixture.testbed), sent);
     let approved = ApplyOptions::new().approve_repave(true);
     let changed = apply("min_cpu: 8", approved).await.unwrap().changes;
     assert!(changed[0].replaces_nodes(), "{changed:?}");
@@ -474,9 +490,9 @@ async fn the_nodes_of_a_gateway_are_replaced_with_an_approval() {
 
 /// The keys are those that its document names, whatever else the program has.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_gets_the_keys_that_its_document_names() {
-    let bench = bench().await;
-    let (palette, testbed) = (bench.testbed.palette(), &bench.testbed);
+async fn installation_uses_the_api_keys_named_in_the_document() {
+    let fixture = start_palette().await;
+    let (palette, testbed) = (fixture.testbed.palette(), &fixture.testbed);
     let mut rules = palette.rules();
     rules.shows_keys = true;
     palette.set_rules(rules);
@@ -499,7 +515,7 @@ async fn a_gateway_gets_the_keys_that_its_document_names() {
         (document, positions)
     };
     let url = testbed.palette_url();
-    let (own, sent) = ("{env: PALETTE_API_KEY}", changes(testbed));
+    let (own, sent) = ("{env: PALETTE_API_KEY}", write_summaries(testbed));
     for ((document, positions), place) in [
         (read(&url, own, &file("missing")), "/maas/api_key"),
         (read(&url, own, &file("empty")), "/maas/api_key"),
@@ -513,28 +529,34 @@ async fn a_gateway_gets_the_keys_that_its_document_names() {
             "/palette/url",
         ),
     ] {
-        let found = bench.driver.preflight_gateway(&document, &positions).await;
+        let found = fixture
+            .driver
+            .preflight_gateway(&document, &positions)
+            .await;
         let mut errors = found.problems().filter(|problem| problem.is_error());
         let is_named = errors.any(|problem| problem.path == place);
         assert!(is_named, "{place}: {found}");
-        let preview = bench.driver.preview_gateway(&document, &positions).await;
+        let preview = fixture.driver.preview_gateway(&document, &positions).await;
         assert!(!preview.unwrap().feasible);
-        let install = bench
+        let install = fixture
             .driver
             .install_gateway(&document, &positions, path("m.yaml"));
         install.await.unwrap_err();
     }
-    assert_eq!(changes(testbed), sent);
+    assert_eq!(write_summaries(testbed), sent);
 
-    let whose = async |palette: &str| {
+    let key_summary = async |palette: &str| {
         let (document, positions) = read(&url, palette, &file("maas"));
-        let found = bench.driver.preflight_gateway(&document, &positions).await;
+        let found = fixture
+            .driver
+            .preflight_gateway(&document, &positions)
+            .await;
         found.check(CheckName::PaletteKey).unwrap().summary.clone()
     };
-    assert_ne!(whose(own).await, whose(&file("viewer")).await);
+    assert_ne!(key_summary(own).await, key_summary(&file("viewer")).await);
 
     let (document, positions) = read(&url, &file("palette"), &file("maas"));
-    let install = bench
+    let install = fixture
         .driver
         .install_gateway(&document, &positions, path("m.yaml"));
     let uid = install.await.unwrap().account_uid;

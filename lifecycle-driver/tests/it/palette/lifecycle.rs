@@ -10,17 +10,17 @@ use sdk_transport::ErrorKind;
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::document;
-use crate::support::events::told;
+use crate::support::documents::example_cluster;
+use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
-use crate::support::palette::{Bench, bench, driver};
-use crate::support::requests::changes;
-use crate::support::scaled_time::maas;
+use crate::support::palette::{PaletteFixture, driver_with_keys, start_palette};
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::maas_client;
 
 const CLUSTERS: &str = "/v1/spectroclusters/maas";
 const ACCOUNTS: &str = "/v1/cloudaccounts/maas";
 
-fn unanswered(path: &str) -> Fault {
+fn lost_response_fault(path: &str) -> Fault {
     let kind = FaultKind::Status {
         status: 504,
         retry_after: None,
@@ -29,16 +29,16 @@ fn unanswered(path: &str) -> Fault {
     Fault::new("POST", path, kind).deed_done().times(1)
 }
 
-async fn created(bench: &Bench) {
-    crate::support::palette::created(bench, &document().0).await;
+async fn create_example_cluster(fixture: &PaletteFixture) {
+    crate::support::palette::create_cluster(fixture, &example_cluster().0).await;
 }
 
 /// Create, preview, roll, compare, early force delete, delete: and everything that was sent is what Palette offers for it.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_whole_life_leaves_nothing_over() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let (cluster, events) = told(bench.driver.create(&document, &positions)).await;
+async fn create_upgrade_and_delete_leave_no_resources() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let (cluster, events) = run_with_events(fixture.driver.create(&document, &positions)).await;
     let cluster = cluster.unwrap();
     assert!(cluster.look.is_running_and_healthy());
     assert_eq!(
@@ -98,7 +98,7 @@ async fn a_whole_life_leaves_nothing_over() {
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = Some("1.33.4".parse().unwrap());
-    let preview = bench.driver.preview_update(&next).await.unwrap();
+    let preview = fixture.driver.preview_update(&next).await.unwrap();
     assert_eq!(preview.plan.planner, Planner::ClusterApi);
     assert!(preview.needs_approval, "{preview}");
     assert!(preview.plan.feasible && !preview.plan.alternatives.is_empty());
@@ -110,12 +110,12 @@ async fn a_whole_life_leaves_nothing_over() {
         preview.changes[0]
     );
     assert_eq!(
-        changes(&bench.testbed),
+        write_summaries(&fixture.testbed),
         [format!("POST {ACCOUNTS}"), format!("POST {CLUSTERS}")]
     );
 
-    let (updated, events) = told(
-        bench
+    let (updated, events) = run_with_events(
+        fixture
             .driver
             .update(&next, &UpdateOptions::new().approve_repave(true)),
     )
@@ -134,7 +134,7 @@ async fn a_whole_life_leaves_nothing_over() {
         "Expand First never goes below the size"
     );
     assert_eq!(observed.min_available, updated.plan.min_available);
-    let again = bench
+    let again = fixture
         .driver
         .update(&next, &UpdateOptions::new())
         .await
@@ -142,14 +142,14 @@ async fn a_whole_life_leaves_nothing_over() {
     assert_eq!(again.changes, [], "the cluster is as the document says");
 
     // Time stands still until the first look is over, or everything might be given back before we ask.
-    let clock = bench.testbed.clock();
+    let clock = fixture.testbed.clock();
     clock.pause();
-    let mut operation = bench.driver.delete("edge-lab");
+    let mut operation = fixture.driver.delete("edge-lab");
     let mut refusal = None;
     while let Some(event) = operation.next().await {
         match &event.kind {
             EventKind::State { state, .. } if state == "Deleting" && refusal.is_none() => {
-                refusal = bench.driver.force_delete("edge-lab", "test").await.err();
+                refusal = fixture.driver.force_delete("edge-lab", "test").await.err();
             }
             EventKind::Progress { .. } => clock.resume(),
             _ => {}
@@ -168,13 +168,13 @@ async fn a_whole_life_leaves_nothing_over() {
     assert_eq!(gone.leftovers, []);
     assert_eq!(gone.machines.len(), 5);
     assert!(
-        bench.testbed.leftovers().is_empty(),
+        fixture.testbed.leftovers().is_empty(),
         "{:?}",
-        bench.testbed.leftovers()
+        fixture.testbed.leftovers()
     );
 
     // The engine's own actions never reach Palette, and a refused request is not sent.
-    let sent = changes(&bench.testbed);
+    let sent = write_summaries(&fixture.testbed);
     let expected = ["POST", "POST", "PATCH", "PATCH", "DELETE", "DELETE"];
     let methods: Vec<&str> = sent
         .iter()
@@ -189,17 +189,17 @@ async fn a_whole_life_leaves_nothing_over() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_creation_whose_answer_got_lost_is_found_by_name_and_not_repeated() {
-    let bench = bench().await;
-    let _fault = inject_fault(&bench.testbed, unanswered(CLUSTERS));
-    let _fault = inject_fault(&bench.testbed, unanswered(ACCOUNTS));
-    let (document, positions) = document();
-    let uid = bench.driver.submit(&document, &positions).await.unwrap();
+async fn creation_with_a_lost_response_is_found_by_name_and_not_repeated() {
+    let fixture = start_palette().await;
+    let _fault = inject_fault(&fixture.testbed, lost_response_fault(CLUSTERS));
+    let _fault = inject_fault(&fixture.testbed, lost_response_fault(ACCOUNTS));
+    let (document, positions) = example_cluster();
+    let uid = fixture.driver.submit(&document, &positions).await.unwrap();
     assert_eq!(
-        changes(&bench.testbed),
+        write_summaries(&fixture.testbed),
         [format!("POST {ACCOUNTS}"), format!("POST {CLUSTERS}")]
     );
-    let left: Vec<String> = bench
+    let left: Vec<String> = fixture
         .testbed
         .leftovers()
         .into_iter()
@@ -209,14 +209,14 @@ async fn a_creation_whose_answer_got_lost_is_found_by_name_and_not_repeated() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_creation_of_which_nothing_is_found_is_named_as_unknown() {
-    let bench = bench().await;
+async fn creation_that_cannot_be_confirmed_fails_with_outcome_unknown() {
+    let fixture = start_palette().await;
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new("POST", CLUSTERS, FaultKind::ResetAfterHeaders).times(1),
     );
-    let (document, positions) = document();
-    let mut operation = bench.driver.submit(&document, &positions);
+    let (document, positions) = example_cluster();
+    let mut operation = fixture.driver.submit(&document, &positions);
     while operation.next().await.is_some() {}
     let created = operation.created();
     let error = operation.finish().await.unwrap_err();
@@ -229,7 +229,7 @@ async fn a_creation_of_which_nothing_is_found_is_named_as_unknown() {
     );
     assert!(text.contains("DELETE /v1/cloudaccounts/maas/"), "{text}");
     assert_eq!(
-        bench
+        fixture
             .driver
             .read_back(&created)
             .await
@@ -242,19 +242,19 @@ async fn a_creation_of_which_nothing_is_found_is_named_as_unknown() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_refused_creation_names_what_was_made_before_it() {
-    let bench = bench().await;
+async fn rejected_creation_lists_the_resources_already_created() {
+    let fixture = start_palette().await;
     let refuse = FaultKind::Status {
         status: 400,
         retry_after: None,
         body: Some(r#"{"code":"InvalidMachinePool","message":"no","ref":"r"}"#.into()),
     };
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new("POST", CLUSTERS, refuse).times(1),
     );
-    let (document, positions) = document();
-    let mut operation = bench.driver.create(&document, &positions);
+    let (document, positions) = example_cluster();
+    let mut operation = fixture.driver.create(&document, &positions);
     while operation.next().await.is_some() {}
     let created = operation.created();
     let error = operation.finish().await.unwrap_err();
@@ -276,29 +276,29 @@ async fn a_refused_creation_names_what_was_made_before_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_sent_when_the_preflight_finds_something() {
-    let bench = bench().await;
-    bench
+async fn failed_preflight_prevents_all_writes() {
+    let fixture = start_palette().await;
+    fixture
         .testbed
         .palette()
         .set_gateway_state(GatewayState::Stopped);
-    let (document, positions) = document();
-    let (result, _) = told(bench.driver.create(&document, &positions)).await;
+    let (document, positions) = example_cluster();
+    let (result, _) = run_with_events(fixture.driver.create(&document, &positions)).await;
     let error = result.unwrap_err();
     assert_eq!(
         (error.kind(), error.code()),
         (ErrorKind::Refused, "E_PCG_UNHEALTHY")
     );
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_name_that_is_taken_is_refused_and_an_account_is_used_again() {
-    let bench = bench().await;
-    let (mut document, positions) = document();
+async fn duplicate_name_is_rejected_and_cloud_account_is_reused() {
+    let fixture = start_palette().await;
+    let (mut document, positions) = example_cluster();
     document.control_plane.size = 1;
-    bench.driver.submit(&document, &positions).await.unwrap();
-    let error = bench
+    fixture.driver.submit(&document, &positions).await.unwrap();
+    let error = fixture
         .driver
         .submit(&document, &positions)
         .await
@@ -306,12 +306,12 @@ async fn a_name_that_is_taken_is_refused_and_an_account_is_used_again() {
     assert_eq!(error.code(), "E_NAME_TAKEN");
     document.name = "edge-two".into();
     document.workers[0].size = 1;
-    let (result, events) = told(bench.driver.submit(&document, &positions)).await;
+    let (result, events) = run_with_events(fixture.driver.submit(&document, &positions)).await;
     result.unwrap();
     assert!(events.iter().any(
         |event| matches!(event, EventKind::Reused { resource } if resource.name == "maas-lab")
     ));
-    let accounts = changes(&bench.testbed)
+    let accounts = write_summaries(&fixture.testbed)
         .iter()
         .filter(|call| call.ends_with(ACCOUNTS))
         .count();
@@ -319,84 +319,88 @@ async fn a_name_that_is_taken_is_refused_and_an_account_is_used_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn clusters_that_are_created_at_once_share_the_new_account() {
-    let bench = bench().await;
-    let (mut one, positions) = document();
+async fn concurrent_creations_share_the_new_cloud_account() {
+    let fixture = start_palette().await;
+    let (mut one, positions) = example_cluster();
     one.control_plane.size = 1;
     let mut two = one.clone();
     two.name = "edge-two".into();
     let (one, two) = futures_util::join!(
-        bench.driver.submit(&one, &positions).finish(),
-        bench.driver.submit(&two, &positions).finish()
+        fixture.driver.submit(&one, &positions).finish(),
+        fixture.driver.submit(&two, &positions).finish()
     );
     assert_ne!(one.unwrap(), two.unwrap());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn watching_survives_passing_failures() {
-    let bench = bench().await;
+async fn creation_survives_transient_polling_errors() {
+    let fixture = start_palette().await;
     let busy = FaultKind::Status {
         status: 503,
         retry_after: None,
         body: None,
     };
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new("GET", "/MAAS/api/2.0/machines/", busy)
             .after(3)
             .times(2),
     );
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new("GET", "/v1/events/*", FaultKind::ResetAfterHeaders)
             .after(2)
             .times(2),
     );
-    created(&bench).await;
+    create_example_cluster(&fixture).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_that_is_not_provisioned_is_aborted_and_not_deleted() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    bench.driver.submit(&document, &positions).await.unwrap();
-    let error = bench.driver.delete("edge-lab").await.unwrap_err();
+async fn provisioning_cluster_can_be_aborted_but_not_deleted() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    fixture.driver.submit(&document, &positions).await.unwrap();
+    let error = fixture.driver.delete("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), "E_DELETE_NOT_PROVISIONED");
-    let error = bench.driver.force_delete("edge-lab", "").await.unwrap_err();
+    let error = fixture
+        .driver
+        .force_delete("edge-lab", "")
+        .await
+        .unwrap_err();
     assert_eq!(error.code(), "E_FORCE_NOT_DELETING");
-    let gone = bench.driver.abort("edge-lab").await.unwrap();
+    let gone = fixture.driver.abort("edge-lab").await.unwrap();
     assert_eq!(gone.leftovers, []);
     assert!(
-        bench.testbed.leftovers().is_empty(),
+        fixture.testbed.leftovers().is_empty(),
         "{:?}",
-        bench.testbed.leftovers()
+        fixture.testbed.leftovers()
     );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_deletion_that_is_stuck_is_forced_after_fifteen_minutes_and_its_machines_are_named() {
-    let bench = bench().await;
-    created(&bench).await;
-    let error = bench.driver.abort("edge-lab").await.unwrap_err();
+async fn force_delete_after_fifteen_minutes_lists_unreleased_machines() {
+    let fixture = start_palette().await;
+    create_example_cluster(&fixture).await;
+    let error = fixture.driver.abort("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), "E_ABORT_ALREADY_PROVISIONED");
     // Without a gateway nothing is given back.
-    bench
+    fixture
         .testbed
         .palette()
         .set_gateway_state(GatewayState::Stopped);
-    let mut operation = bench.driver.delete("edge-lab");
+    let mut operation = fixture.driver.delete("edge-lab");
     while let Some(event) = operation.next().await {
         if matches!(&event.kind, EventKind::State { state, .. } if state == "Deleting") {
             break;
         }
     }
     drop(operation);
-    bench
+    fixture
         .testbed
         .clock()
         .advance(Duration::from_secs(16 * 60))
         .await;
-    let gone = bench
+    let gone = fixture
         .driver
         .force_delete("edge-lab", "the gateway is gone")
         .await
@@ -415,10 +419,10 @@ async fn a_deletion_that_is_stuck_is_forced_after_fifteen_minutes_and_its_machin
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_that_a_stranger_holds_by_now_is_not_listed_as_left_over() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let cluster = bench.driver.create(&document, &positions).await.unwrap();
+async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let cluster = fixture.driver.create(&document, &positions).await.unwrap();
     let machines: Vec<(String, String)> = cluster
         .created
         .resources()
@@ -426,7 +430,7 @@ async fn a_machine_that_a_stranger_holds_by_now_is_not_listed_as_left_over() {
         .filter(|resource| resource.kind == ResourceKind::Machine)
         .map(|resource| (resource.name.clone(), resource.uid.clone().unwrap()))
         .collect();
-    let exists = bench.driver.read_back(&cluster.created).await.unwrap();
+    let exists = fixture.driver.read_back(&cluster.created).await.unwrap();
     let listed = |exists: &Created| -> Vec<String> {
         let resources = exists.resources().iter();
         resources
@@ -437,81 +441,82 @@ async fn a_machine_that_a_stranger_holds_by_now_is_not_listed_as_left_over() {
     assert_eq!(listed(&exists).len(), 5, "{exists}");
 
     // While the cluster stands, another one of the same MAAS user holds one of its machines.
-    let region = bench.testbed.region();
+    let region = fixture.testbed.region();
     region
         .annotate(&machines[0].1, [("palette-cluster", "another")])
         .unwrap();
-    let exists = bench.driver.read_back(&cluster.created).await.unwrap();
+    let exists = fixture.driver.read_back(&cluster.created).await.unwrap();
     let names = listed(&exists);
     assert!(!names.contains(&machines[0].0), "{exists}");
     assert!(names.contains(&machines[4].0), "{exists}");
 
     // When it is gone, its machines are taken again: by another user, by another cluster of the same user.
-    bench.driver.delete("edge-lab").await.unwrap();
+    fixture.driver.delete("edge-lab").await.unwrap();
     region.allocate(&machines[1].1, "user1", "").unwrap();
     region.allocate(&machines[2].1, "admin", "").unwrap();
     region
         .annotate(&machines[2].1, [("palette-cluster", "another")])
         .unwrap();
-    let exists = bench.driver.read_back(&cluster.created).await.unwrap();
+    let exists = fixture.driver.read_back(&cluster.created).await.unwrap();
     assert!(exists.is_empty(), "{exists}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_update_waits_for_nobody_who_has_not_asked_for_it() {
-    let bench = bench().await;
-    let error = bench
+async fn update_of_a_missing_or_provisioning_cluster_is_rejected() {
+    let fixture = start_palette().await;
+    let error = fixture
         .driver
-        .preview_update(&document().0)
+        .preview_update(&example_cluster().0)
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
-    let (document, positions) = document();
-    bench.driver.submit(&document, &positions).await.unwrap();
+    let (document, positions) = example_cluster();
+    fixture.driver.submit(&document, &positions).await.unwrap();
     let mut next = document.clone();
     next.workers[0].size = 1;
-    let error = bench.driver.preview_update(&next).await.unwrap_err();
+    let error = fixture.driver.preview_update(&next).await.unwrap_err();
     assert_eq!(error.code(), "E_UPDATE_WHILE_PROVISIONING");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_is_resized_in_place() {
-    let bench = bench().await;
-    created(&bench).await;
-    let (mut document, _) = document();
+async fn pool_is_resized_in_place() {
+    let fixture = start_palette().await;
+    create_example_cluster(&fixture).await;
+    let (mut document, _) = example_cluster();
     document.workers[0].size = 3;
     document.workers[0]
         .labels
         .insert("lab.test/more".into(), "yes".into());
-    let updated = bench
+    let updated = fixture
         .driver
         .update(&document, &UpdateOptions::new())
         .await
         .unwrap();
     assert_eq!(updated.look.pool("workers").count(), 3);
-    let calls = changes(&bench.testbed);
+    let calls = write_summaries(&fixture.testbed);
     assert!(
         calls.last().unwrap().ends_with("/machinePools/workers"),
         "{calls:?}"
     );
     document.domain = "example.com".into();
-    let error = bench.driver.preview_update(&document).await.unwrap_err();
+    let error = fixture.driver.preview_update(&document).await.unwrap_err();
     assert_eq!(error.code(), "E_UNSUPPORTED");
 }
 
 /// Whoever left an operation takes it up again with the same call.
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_left_is_waited_for_by_the_next_call() {
-    let bench = bench().await;
-    let (mut document, positions) = document();
-    bench.driver.submit(&document, &positions).await.unwrap();
-    let (resumed, events) = told(bench.driver.update(&document, &UpdateOptions::new())).await;
+async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
+    let fixture = start_palette().await;
+    let (mut document, positions) = example_cluster();
+    fixture.driver.submit(&document, &positions).await.unwrap();
+    let (resumed, events) =
+        run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
     let resumed = resumed.unwrap();
     assert!(resumed.look.is_running_and_healthy() && resumed.changes.is_empty());
     assert!(events.len() > 10, "the rest of the creation is told");
 
     document.workers[0].size = 3;
-    let mut update = bench.driver.update(&document, &UpdateOptions::new());
+    let mut update = fixture.driver.update(&document, &UpdateOptions::new());
     while !matches!(&update.next().await.unwrap().kind, EventKind::Node { state, .. } if state != "Running")
     {
     }
@@ -527,14 +532,14 @@ async fn what_was_left_is_waited_for_by_the_next_call() {
         left.to_string().contains("`update` with the same document"),
         "{left}"
     );
-    let resumed = bench
+    let resumed = fixture
         .driver
         .update(&document, &UpdateOptions::new())
         .await
         .unwrap();
-    assert_eq!(count_ready(&resumed.look, "workers"), 3);
+    assert_eq!(count_ready_nodes(&resumed.look, "workers"), 3);
 
-    let mut deletion = bench.driver.delete("edge-lab");
+    let mut deletion = fixture.driver.delete("edge-lab");
     while !matches!(&deletion.next().await.unwrap().kind, EventKind::State { state, .. } if state == "Deleting")
     {
     }
@@ -544,69 +549,78 @@ async fn what_was_left_is_waited_for_by_the_next_call() {
         left.contains("cloud account maas-lab") && left.contains("goes on deleting"),
         "{left}"
     );
-    bench
+    fixture
         .testbed
         .clock()
         .advance(Duration::from_secs(3600))
         .await;
-    let gone = bench.driver.delete("edge-lab").await.unwrap();
+    let gone = fixture.driver.delete("edge-lab").await.unwrap();
     assert_eq!((gone.uid, gone.leftovers), (None, Vec::new()));
     assert!(
-        bench.testbed.leftovers().is_empty(),
+        fixture.testbed.leftovers().is_empty(),
         "{:?}",
-        bench.testbed.leftovers()
+        fixture.testbed.leftovers()
     );
-    let error = bench.driver.delete("edge-lab").await.unwrap_err();
+    let error = fixture.driver.delete("edge-lab").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
-fn count_ready(look: &lifecycle_driver::Look, pool: &str) -> usize {
+fn count_ready_nodes(look: &lifecycle_driver::Look, pool: &str) -> usize {
     look.pool(pool).filter(|node| node.ready).count()
 }
 
 /// What an event announces can still be prevented.
 #[tokio::test(flavor = "multi_thread")]
-async fn an_operation_that_is_left_at_an_announcement_has_not_done_it() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let mut creation = bench.driver.create(&document, &positions);
+async fn operation_dropped_at_a_step_event_does_not_execute_the_step() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let mut creation = fixture.driver.create(&document, &positions);
     while !matches!(&creation.next().await.unwrap().kind, EventKind::Step { message } if message.starts_with("creating the cluster"))
     {
     }
     let left = creation.left();
     drop(creation);
-    assert_eq!(changes(&bench.testbed), [format!("POST {ACCOUNTS}")]);
+    assert_eq!(
+        write_summaries(&fixture.testbed),
+        [format!("POST {ACCOUNTS}")]
+    );
     assert_eq!((left.created.resources().len(), left.goes_on), (1, None));
-    assert_eq!(bench.driver.delete("edge-lab").await.unwrap().leftovers, []);
-    assert!(bench.testbed.leftovers().is_empty());
+    assert_eq!(
+        fixture.driver.delete("edge-lab").await.unwrap().leftovers,
+        []
+    );
+    assert!(fixture.testbed.leftovers().is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_update_that_can_never_end_is_refused_before_anything_is_changed() {
-    let bench = bench().await;
-    created(&bench).await;
-    let before = changes(&bench.testbed).len();
-    let (mut document, _) = document();
+async fn update_without_a_spare_machine_is_rejected_before_any_write() {
+    let fixture = start_palette().await;
+    create_example_cluster(&fixture).await;
+    let before = write_summaries(&fixture.testbed).len();
+    let (mut document, _) = example_cluster();
     // The only spare machine joins the pool, so that none is left to roll with.
     document.workers[0].size = 3;
     document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     document.kubernetes_version = None;
-    let refused = bench.driver.update(&document, &UpdateOptions::new()).await;
+    let refused = fixture
+        .driver
+        .update(&document, &UpdateOptions::new())
+        .await;
     let error = refused.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
     assert!(error.to_string().contains("despite_blockers"), "{error}");
-    assert_eq!(changes(&bench.testbed).len(), before);
+    assert_eq!(write_summaries(&fixture.testbed).len(), before);
 }
 
 /// With the engine in the place of Palette's own planner: a server that an operator has taken out of service is neither switched on nor
 /// replaced while all others are, and has its turn once it is given back.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_engine_rolls_a_cluster_around_a_server_in_repair() {
-    let bench = bench().await;
-    bench.testbed.palette().set_planner(Planner::Engine);
-    let (mut document, positions) = document();
-    let created = bench.driver.create(&document, &positions).await.unwrap();
-    let region = bench.testbed.region();
+async fn engine_rollout_defers_a_machine_in_maintenance() {
+    let fixture = start_palette().await;
+    fixture.testbed.palette().set_planner(Planner::Engine);
+    let (mut document, positions) = example_cluster();
+    let created = fixture.driver.create(&document, &positions).await.unwrap();
+    let region = fixture.testbed.region();
     // A machine comes back as another node: it is the nodes' own names that tell.
     let nodes = || {
         let machines = region.machines().into_iter();
@@ -615,7 +629,7 @@ async fn the_engine_rolls_a_cluster_around_a_server_in_repair() {
     let old: Vec<String> = nodes().collect();
     let name = &created.look.pool("workers").next().unwrap().name;
     let in_repair = region.machine_named(name).unwrap().system_id;
-    let tags = maas(&bench.testbed, bench.testbed.maas_api_key()).tags();
+    let tags = maas_client(&fixture.testbed, fixture.testbed.maas_api_key()).tags();
     tags.create("maintenance", &CreateTag::new()).await.unwrap();
     let tagged = UpdateTagNodes::new().add([in_repair.as_str()]);
     tags.update_nodes("maintenance", &tagged).await.unwrap();
@@ -624,7 +638,7 @@ async fn the_engine_rolls_a_cluster_around_a_server_in_repair() {
     document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     document.kubernetes_version = None;
     let approved = UpdateOptions::new().approve_repave(true);
-    let clock = bench.testbed.clock();
+    let clock = fixture.testbed.clock();
     let repair = async {
         clock.sleep(Duration::from_secs(3 * 3600)).await;
         let machine = region.machine_named(name).unwrap();
@@ -634,7 +648,7 @@ async fn the_engine_rolls_a_cluster_around_a_server_in_repair() {
         region.set_power(&in_repair, true).unwrap();
         (machine, others_left)
     };
-    let update = bench.driver.update(&document, &approved);
+    let update = fixture.driver.update(&document, &approved);
     let (updated, (machine, left)) = tokio::join!(update, repair);
     assert_eq!(
         (machine.status.as_str(), machine.power_state.as_str()),
@@ -647,35 +661,44 @@ async fn the_engine_rolls_a_cluster_around_a_server_in_repair() {
         old.len()
     );
     assert!(look.is_running_and_healthy());
-    assert_eq!(bench.driver.delete("edge-lab").await.unwrap().leftovers, []);
+    assert_eq!(
+        fixture.driver.delete("edge-lab").await.unwrap().leftovers,
+        []
+    );
 }
 
 /// The last cluster that uses an account takes it along, whichever it was made for.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shared_account_goes_with_the_last_cluster() {
-    let bench = bench().await;
-    let (mut document, positions) = document();
+async fn shared_cloud_account_is_deleted_with_the_last_cluster() {
+    let fixture = start_palette().await;
+    let (mut document, positions) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    bench.driver.create(&document, &positions).await.unwrap();
+    fixture.driver.create(&document, &positions).await.unwrap();
     document.name = "edge-two".into();
-    bench.driver.create(&document, &positions).await.unwrap();
-    assert_eq!(bench.driver.delete("edge-lab").await.unwrap().leftovers, []);
-    assert_eq!(bench.driver.delete("edge-two").await.unwrap().leftovers, []);
+    fixture.driver.create(&document, &positions).await.unwrap();
+    assert_eq!(
+        fixture.driver.delete("edge-lab").await.unwrap().leftovers,
+        []
+    );
+    assert_eq!(
+        fixture.driver.delete("edge-two").await.unwrap().leftovers,
+        []
+    );
     assert!(
-        bench.testbed.leftovers().is_empty(),
+        fixture.testbed.leftovers().is_empty(),
         "{:?}",
-        bench.testbed.leftovers()
+        fixture.testbed.leftovers()
     );
 }
 
 /// Palette is asked what the key is; one that may not ask is refused by Palette itself.
 #[tokio::test(flavor = "multi_thread")]
-async fn only_administrators_force_a_deletion() {
-    let bench = bench().await;
-    let bed = &bench.testbed;
-    let (document, positions) = document();
-    bench.driver.submit(&document, &positions).await.unwrap();
+async fn force_delete_requires_an_admin_role() {
+    let fixture = start_palette().await;
+    let bed = &fixture.testbed;
+    let (document, positions) = example_cluster();
+    fixture.driver.submit(&document, &positions).await.unwrap();
     let client = |key: &str| {
         let builder = palette_client::Client::builder(bed.palette_url()).api_key(key);
         builder.build().unwrap()
@@ -689,7 +712,7 @@ async fn only_administrators_force_a_deletion() {
     let mut editor = editor.filter(|user| user["role"] == "Project Editor");
     let key = editor.next().unwrap()["api_key"].as_str().unwrap();
     let force = async || {
-        let driver = driver(bed, bed.maas_api_key(), key);
+        let driver = driver_with_keys(bed, bed.maas_api_key(), key);
         driver.force_delete("edge-lab", "").await.unwrap_err()
     };
     assert_eq!(force().await.code(), "E_FORCE_NOT_DELETING");
@@ -707,14 +730,14 @@ async fn only_administrators_force_a_deletion() {
 
 /// What a job does that is started again whenever it failed.
 #[tokio::test(flavor = "multi_thread")]
-async fn one_call_creates_changes_and_goes_on() {
-    let bench = bench().await;
-    let (document, positions) = document();
+async fn apply_creates_resumes_and_updates_a_cluster() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
     let written = (&document, &positions);
     let options = ApplyOptions::new();
 
     // The first run ends under way, the second one goes on with another document.
-    let mut first = bench.driver.apply(written, &options);
+    let mut first = fixture.driver.apply(written, &options);
     while let Some(event) = first.next().await {
         if matches!(event.kind, EventKind::Created { .. }) && first.created().resources().len() > 1
         {
@@ -724,24 +747,24 @@ async fn one_call_creates_changes_and_goes_on() {
     drop(first);
     let mut larger = document.clone();
     larger.workers[0].size += 1;
-    let second = bench.driver.apply(&larger, &options).await.unwrap();
+    let second = fixture.driver.apply(&larger, &options).await.unwrap();
     assert!(!second.is_new);
     assert_eq!(second.changes.len(), 1, "{second}");
-    let third = bench.driver.apply(&larger, &options).await.unwrap();
+    let third = fixture.driver.apply(&larger, &options).await.unwrap();
     assert_eq!(third.changes, [], "{third}");
 
     // Who replaces nodes has to say so, and can say so later.
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = None;
-    let refusal = bench.driver.apply(&next, &options).await.unwrap_err();
+    let refusal = fixture.driver.apply(&next, &options).await.unwrap_err();
     assert_eq!(refusal.code(), "APPROVAL_NEEDED");
     let approved = options.clone().approve_repave(true);
-    let fourth = bench.driver.apply(&next, &approved).await.unwrap();
+    let fourth = fixture.driver.apply(&next, &approved).await.unwrap();
     assert!(fourth.look.is_running_and_healthy());
 
-    let deletion = bench.driver.delete(&next.name);
+    let deletion = fixture.driver.delete(&next.name);
     deletion.await.unwrap();
-    let anew = bench.driver.apply(written, &options).await.unwrap();
+    let anew = fixture.driver.apply(written, &options).await.unwrap();
     assert!(anew.is_new && anew.look.is_running_and_healthy());
 }

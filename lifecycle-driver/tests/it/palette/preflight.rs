@@ -5,12 +5,12 @@ use lifecycle_driver::{CheckName, CheckOutcome, Preflight, Problem};
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::{changed, document};
+use crate::support::documents::{EXAMPLE, example_cluster, example_cluster_with};
 use crate::support::faults::inject_fault;
-use crate::support::palette::{bench, driver};
-use crate::support::requests::changes;
+use crate::support::palette::{driver_with_keys, start_palette};
+use crate::support::requests::write_summaries;
 
-fn only(preflight: &Preflight) -> &Problem {
+fn only_error(preflight: &Preflight) -> &Problem {
     let errors: Vec<&Problem> = preflight
         .problems()
         .filter(|problem| problem.is_error())
@@ -19,18 +19,17 @@ fn only(preflight: &Preflight) -> &Problem {
     errors[0]
 }
 
-fn line_of(needle: &str) -> u32 {
-    let before = &crate::support::documents::EXAMPLE
-        [..crate::support::documents::EXAMPLE.find(needle).unwrap()];
+fn example_line_number(needle: &str) -> u32 {
+    let before = &EXAMPLE[..EXAMPLE.find(needle).unwrap()];
     u32::try_from(before.lines().count()).unwrap()
         + u32::from(before.ends_with('\n') || before.is_empty())
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_example_passes_and_nothing_is_changed() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let preflight = bench.driver.preflight(&document, &positions).await;
+async fn example_cluster_passes_without_writes() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let preflight = fixture.driver.preflight(&document, &positions).await;
     assert!(preflight.ok && preflight.is_ok(), "{preflight}");
     for check in &preflight.checks {
         assert_eq!(check.outcome, CheckOutcome::Passed, "{preflight}");
@@ -48,14 +47,14 @@ async fn the_example_passes_and_nothing_is_changed() {
         (6, 7),
         "5 nodes and the endpoint; one more while a pool is rolled"
     );
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }
 
 /// Everything that is wrong is said at once, with its line.
 #[tokio::test(flavor = "multi_thread")]
 async fn findings_have_a_code_a_path_and_a_line() {
-    let bench = bench().await;
-    for (from, to, code, path, says) in [
+    let fixture = start_palette().await;
+    for (from, to, code, path, expected) in [
         (
             "gateway: maas-gateway",
             "gateway: maas-gatewai",
@@ -134,45 +133,45 @@ async fn findings_have_a_code_a_path_and_a_line() {
             "1, 3, 5",
         ),
     ] {
-        let (document, positions) = changed(from, to);
-        let preflight = bench.driver.preflight(&document, &positions).await;
+        let (document, positions) = example_cluster_with(from, to);
+        let preflight = fixture.driver.preflight(&document, &positions).await;
         let found = preflight
             .problems()
             .find(|problem| problem.code == code && problem.path == path)
             .unwrap_or_else(|| panic!("no {code} at {path}:\n{preflight}"));
         assert!(found.is_error());
         assert!(
-            format!("{} {}", found.message, found.hint).contains(says),
+            format!("{} {}", found.message, found.hint).contains(expected),
             "{found}"
         );
         assert_eq!(
             found.position.map(|Position { line, .. }| line),
-            Some(line_of(from)),
+            Some(example_line_number(from)),
             "{found}"
         );
     }
-    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn too_few_machines_are_counted_per_pool_and_zone() {
-    let bench = bench().await;
-    let (document, positions) = changed(
+async fn capacity_is_counted_per_pool_and_zone() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster_with(
         "availability_zones: [default, zone-a]",
         "availability_zones: [zone-b]",
     );
-    let preflight = bench.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.preflight(&document, &positions).await;
     assert!(
         preflight.ok,
         "pool-a has 2 fitting machines in zone-b:\n{preflight}"
     );
-    let (mut document, positions) = changed(
+    let (mut document, positions) = example_cluster_with(
         "availability_zones: [default, zone-a]",
         "availability_zones: [zone-b]",
     );
     document.workers[0].size = 7;
-    let preflight = bench.driver.preflight(&document, &positions).await;
-    let problem = only(&preflight);
+    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let problem = only_error(&preflight);
     assert_eq!(
         (problem.code.as_str(), problem.path.as_str()),
         ("E_CAPACITY", "/workers/0/size")
@@ -181,17 +180,19 @@ async fn too_few_machines_are_counted_per_pool_and_zone() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unknown_zones_and_resource_pools_are_named() {
-    let bench = bench().await;
-    let (document, positions) = changed("[default, zone-a, zone-b]", "[default, zone-c]");
-    let preflight = bench.driver.preflight(&document, &positions).await;
+async fn unknown_zones_and_resource_pools_are_reported() {
+    let fixture = start_palette().await;
+    let (document, positions) =
+        example_cluster_with("[default, zone-a, zone-b]", "[default, zone-c]");
+    let preflight = fixture.driver.preflight(&document, &positions).await;
     let problem = preflight
         .problems()
         .find(|problem| problem.code == "E_AZ_UNKNOWN")
         .unwrap();
     assert_eq!(problem.path, "/control_plane/machines/availability_zones/1");
-    let (document, positions) = changed("resource_pool: pool-a", "resource_pool: pool-x");
-    let preflight = bench.driver.preflight(&document, &positions).await;
+    let (document, positions) =
+        example_cluster_with("resource_pool: pool-a", "resource_pool: pool-x");
+    let preflight = fixture.driver.preflight(&document, &positions).await;
     assert!(
         preflight
             .problems()
@@ -201,19 +202,19 @@ async fn unknown_zones_and_resource_pools_are_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_that_does_not_run_is_said_with_its_line() {
-    let bench = bench().await;
-    bench
+async fn stopped_gateway_is_reported_with_its_line() {
+    let fixture = start_palette().await;
+    fixture
         .testbed
         .palette()
         .set_gateway_state(GatewayState::Stopped);
-    let (document, positions) = document();
-    let preflight = bench.driver.preflight(&document, &positions).await;
-    let problem = only(&preflight);
+    let (document, positions) = example_cluster();
+    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let problem = only_error(&preflight);
     assert_eq!(problem.code, "E_PCG_UNHEALTHY");
     assert_eq!(
         problem.position.unwrap().line,
-        line_of("  gateway: maas-gateway")
+        example_line_number("  gateway: maas-gateway")
     );
     assert_eq!(
         preflight.check(CheckName::CloudAccount).unwrap().outcome,
@@ -222,16 +223,16 @@ async fn a_gateway_that_does_not_run_is_said_with_its_line() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_wrong_key_fails_its_check_and_is_not_repeated() {
-    let bench = bench().await;
-    let (document, positions) = document();
-    let wrong_maas = driver(
-        &bench.testbed,
+async fn wrong_api_key_fails_only_its_own_checks_and_is_not_printed() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
+    let wrong_maas = driver_with_keys(
+        &fixture.testbed,
         "abcdefghij:klmnopqrst:wrongsecretwrongsecret",
-        &bench.testbed.palette_api_key(),
+        &fixture.testbed.palette_api_key(),
     );
     let preflight = wrong_maas.preflight(&document, &positions).await;
-    let problem = only(&preflight);
+    let problem = only_error(&preflight);
     assert_eq!(problem.code, "UNAUTHORIZED");
     assert!(!preflight.to_string().contains("wrongsecret"));
     assert_eq!(
@@ -244,13 +245,13 @@ async fn a_wrong_key_fails_its_check_and_is_not_repeated() {
         "the other server is asked all the same"
     );
 
-    let wrong_palette = driver(
-        &bench.testbed,
-        bench.testbed.maas_api_key(),
+    let wrong_palette = driver_with_keys(
+        &fixture.testbed,
+        fixture.testbed.maas_api_key(),
         "wrong-key-wrong-key-wrong-key",
     );
     let preflight = wrong_palette.preflight(&document, &positions).await;
-    assert_eq!(only(&preflight).code, "UNAUTHORIZED");
+    assert_eq!(only_error(&preflight).code, "UNAUTHORIZED");
     assert_eq!(
         preflight.check(CheckName::Machines).unwrap().outcome,
         CheckOutcome::Passed
@@ -258,26 +259,26 @@ async fn a_wrong_key_fails_its_check_and_is_not_repeated() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_slow_maas_is_waited_for() {
-    let bench = bench().await;
+async fn slow_maas_response_does_not_fail_preflight() {
+    let fixture = start_palette().await;
     let _fault = inject_fault(
-        &bench.testbed,
+        &fixture.testbed,
         Fault::new(
             "GET",
             "/MAAS/api/2.0/machines/",
             FaultKind::Delay { ms: 1500 },
         ),
     );
-    let (document, positions) = document();
-    let preflight = bench.driver.preflight(&document, &positions).await;
+    let (document, positions) = example_cluster();
+    let preflight = fixture.driver.preflight(&document, &positions).await;
     assert!(preflight.ok, "{preflight}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_image_that_is_not_the_profiles_is_a_warning() {
-    let bench = bench().await;
-    let (document, positions) = changed("image: ubuntu/jammy", "image: ubuntu/noble");
-    let preflight = bench.driver.preflight(&document, &positions).await;
+async fn image_that_differs_from_the_profile_is_a_warning() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster_with("image: ubuntu/jammy", "image: ubuntu/noble");
+    let preflight = fixture.driver.preflight(&document, &positions).await;
     let found = preflight
         .check(CheckName::ClusterProfile)
         .and_then(|check| check.problems.first())

@@ -8,43 +8,46 @@ use palette_client::{
 use sdk_transport::{ErrorKind, WaitOptions};
 use testbed::Testbed;
 
-use crate::support::documents::document;
-use crate::support::palette::{Bench, bench};
-use crate::support::requests::changes;
-use crate::support::scaled_time::{clock, maas};
+use crate::support::documents::example_cluster;
+use crate::support::palette::{PaletteFixture, start_palette};
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::{maas_client, scaled_clock};
 
 /// A client for the tenant, as one is that names no project.
-fn tenant(testbed: &Testbed) -> palette_client::Client {
+fn tenant_client(testbed: &Testbed) -> palette_client::Client {
     palette_client::Client::builder(testbed.palette_url())
         .api_key(testbed.palette_api_key())
         .no_rate_limits()
-        .clock(clock(testbed))
+        .clock(scaled_clock(testbed))
         .build()
         .unwrap()
 }
 
-fn driver(testbed: &Testbed, project: Option<&str>) -> Driver {
-    let palette = tenant(testbed);
+fn driver_for_project(testbed: &Testbed, project: Option<&str>) -> Driver {
+    let palette = tenant_client(testbed);
     let palette = match project {
         Some(project) => palette.project(project),
         None => palette,
     };
-    Driver::new(maas(testbed, testbed.maas_api_key()), palette)
+    Driver::new(maas_client(testbed, testbed.maas_api_key()), palette)
         .account_credentials(testbed.maas_url(), testbed.maas_api_key())
         .watch(WatchOptions::new().interval(std::time::Duration::from_secs(20)))
 }
 
-async fn second_project(testbed: &Testbed) {
-    let projects = tenant(testbed).projects();
+async fn create_second_project(testbed: &Testbed) {
+    let projects = tenant_client(testbed).projects();
     let options = ProjectOptions::default().name("Edge");
     projects.create(&options).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_name_the_only_project_is_taken_and_the_cluster_found_again() {
-    let Bench { testbed, .. } = bench().await;
-    let (document, _) = document();
-    let (nameless, named) = (driver(&testbed, None), driver(&testbed, Some("Default")));
+async fn only_project_is_used_by_default() {
+    let PaletteFixture { testbed, .. } = start_palette().await;
+    let (document, _) = example_cluster();
+    let (nameless, named) = (
+        driver_for_project(&testbed, None),
+        driver_for_project(&testbed, Some("Default")),
+    );
     let preview = nameless.preview(&document).await.unwrap();
     assert_eq!(preview.project.as_deref(), Some("Default"), "{preview}");
     assert!(preview.to_string().contains("in the project Default"));
@@ -61,7 +64,7 @@ async fn without_a_name_the_only_project_is_taken_and_the_cluster_found_again() 
     let again = named.apply(&document, &ApplyOptions::new()).await.unwrap();
     assert_eq!((created.uid, again.is_new), (again.uid, false));
     // Those who know the name alone find it, too.
-    second_project(&testbed).await;
+    create_second_project(&testbed).await;
     for driver in [&nameless, &named] {
         assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 5);
         driver.kubeconfig("edge-lab").await.unwrap();
@@ -69,19 +72,21 @@ async fn without_a_name_the_only_project_is_taken_and_the_cluster_found_again() 
         let place = driver.place_of("edge-lab").await.unwrap();
         assert_eq!(place.as_deref(), Some("in the project Default"));
     }
-    let elsewhere = driver(&testbed, Some("Edge")).status("edge-lab").await;
+    let elsewhere = driver_for_project(&testbed, Some("Edge"))
+        .status("edge-lab")
+        .await;
     assert_eq!(elsewhere.unwrap_err().kind(), ErrorKind::NotFound);
     let deleted = nameless.delete("edge-lab").await.unwrap();
     assert_eq!(deleted.leftovers, []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_several_projects_one_has_to_be_named_before_anything_is_created() {
-    let Bench { testbed, .. } = bench().await;
-    second_project(&testbed).await;
-    let (document, positions) = document();
-    let nameless = driver(&testbed, None);
-    let sent = changes(&testbed);
+async fn creation_requires_a_project_if_there_are_several() {
+    let PaletteFixture { testbed, .. } = start_palette().await;
+    create_second_project(&testbed).await;
+    let (document, positions) = example_cluster();
+    let nameless = driver_for_project(&testbed, None);
+    let sent = write_summaries(&testbed);
     let errors = [
         nameless.create(&document, &positions).await.unwrap_err(),
         nameless
@@ -99,16 +104,18 @@ async fn of_several_projects_one_has_to_be_named_before_anything_is_created() {
         !preview.feasible && preview.blockers[0].code == "SCOPE",
         "{preview}"
     );
-    assert_eq!(changes(&testbed), sent);
-    let preview = driver(&testbed, Some("Default")).preview(&document).await;
+    assert_eq!(write_summaries(&testbed), sent);
+    let preview = driver_for_project(&testbed, Some("Default"))
+        .preview(&document)
+        .await;
     assert!(preview.unwrap().feasible);
 }
 
 /// Earlier releases created clusters there if no project was named.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_outside_all_projects_is_the_one_that_is_meant() {
-    let Bench { testbed, .. } = bench().await;
-    let palette = tenant(&testbed);
+async fn tenant_scoped_cluster_is_found_from_any_project() {
+    let PaletteFixture { testbed, .. } = start_palette().await;
+    let palette = tenant_client(&testbed);
     let gateways = palette.gateways();
     let gateway = gateways.find(testbed.palette().gateway_name()).await;
     let credentials = MaasCredentials::new(testbed.maas_url(), testbed.maas_api_key());
@@ -131,9 +138,9 @@ async fn a_cluster_outside_all_projects_is_the_one_that_is_meant() {
     let wait = WaitOptions::default();
     cluster.wait_running_and_healthy(&wait).await.unwrap();
 
-    let (document, positions) = document();
+    let (document, positions) = example_cluster();
     for project in [None, Some("Default")] {
-        let driver = driver(&testbed, project);
+        let driver = driver_for_project(&testbed, project);
         let preview = driver.preview(&document).await.unwrap();
         assert!(!preview.is_new, "{preview}");
         assert!(
@@ -144,23 +151,23 @@ async fn a_cluster_outside_all_projects_is_the_one_that_is_meant() {
         assert_eq!(error.code(), "E_NAME_TAKEN", "{error}");
         assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 1);
     }
-    let named = driver(&testbed, Some("Default"));
+    let named = driver_for_project(&testbed, Some("Default"));
     assert_eq!(named.delete("edge-lab").await.unwrap().uid, Some(uid));
 }
 
 /// A key whose user works in one project, and not for the tenant.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_user_of_one_project_needs_not_name_it() {
-    let Bench { testbed, .. } = bench().await;
+async fn project_scoped_user_does_not_need_to_name_the_project() {
+    let PaletteFixture { testbed, .. } = start_palette().await;
     let mut users = testbed.palette_users().into_iter();
     let user = users.find(|user| user.role == "Project Admin").unwrap();
     let palette = palette_client::Client::builder(testbed.palette_url())
         .api_key(user.api_key)
-        .clock(clock(&testbed))
+        .clock(scaled_clock(&testbed))
         .build()
         .unwrap();
-    let driver = Driver::new(maas(&testbed, testbed.maas_api_key()), palette)
+    let driver = Driver::new(maas_client(&testbed, testbed.maas_api_key()), palette)
         .account_credentials(testbed.maas_url(), testbed.maas_api_key());
-    let preview = driver.preview(&document().0).await.unwrap();
+    let preview = driver.preview(&example_cluster().0).await.unwrap();
     assert_eq!(preview.project.as_deref(), Some("Default"), "{preview}");
 }

@@ -7,32 +7,34 @@ use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, UpdateOptions};
 use serde_json::json;
 use testbed::Testbed;
 
-use crate::support::documents::document;
-use crate::support::events::told;
-use crate::support::palette::{Bench, bench, bench_of, created, driver};
-use crate::support::requests::changes;
+use crate::support::documents::example_cluster;
+use crate::support::events::run_with_events;
+use crate::support::palette::{
+    PaletteFixture, create_cluster, driver_with_keys, start_palette, start_palette_with,
+};
+use crate::support::requests::write_summaries;
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
 
 /// One node in each pool.
-fn small() -> ClusterDocument {
-    let (mut small, _) = document();
+fn small_cluster() -> ClusterDocument {
+    let (mut small, _) = example_cluster();
     small.control_plane.size = 1;
     small.workers[0].size = 1;
     small
 }
 
-async fn nodes(bench: &Bench) -> BTreeSet<String> {
-    let look = bench.driver.status("edge-lab").await.unwrap();
+async fn node_uids(fixture: &PaletteFixture) -> BTreeSet<String> {
+    let look = fixture.driver.status("edge-lab").await.unwrap();
     look.nodes.into_iter().map(|node| node.uid).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_node_is_replaced_without_an_approval() {
-    let bench = bench().await;
-    let document = small();
-    let applied = bench.driver.apply(&document, &ApplyOptions::new()).await;
+async fn node_replacement_requires_approval() {
+    let fixture = start_palette().await;
+    let document = small_cluster();
+    let applied = fixture.driver.apply(&document, &ApplyOptions::new()).await;
     let names: Vec<String> = applied
         .unwrap()
         .look
@@ -40,7 +42,7 @@ async fn no_node_is_replaced_without_an_approval() {
         .into_iter()
         .map(|it| it.name)
         .collect();
-    let (before, sent) = (nodes(&bench).await, changes(&bench.testbed));
+    let (before, sent) = (node_uids(&fixture).await, write_summaries(&fixture.testbed));
 
     let mut with_key = document.clone();
     with_key.ssh_keys.push(KEY.to_owned());
@@ -50,14 +52,14 @@ async fn no_node_is_replaced_without_an_approval() {
     upgraded.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     upgraded.kubernetes_version = None;
     for (wanted, replaced) in [(&with_key, 2), (&larger, 1), (&upgraded, 2)] {
-        let preview = bench.driver.preview(wanted).await.unwrap();
+        let preview = fixture.driver.preview(wanted).await.unwrap();
         assert!(preview.needs_approval, "{preview}");
         // Palette asks about the profile at most: nobody would ever approve the rest.
         for options in [
             ApplyOptions::new(),
             ApplyOptions::new().wait_for_approval(true),
         ] {
-            let error = bench.driver.apply(wanted, &options).await.unwrap_err();
+            let error = fixture.driver.apply(wanted, &options).await.unwrap_err();
             assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
             let named = &error.details().unwrap()["replaces"];
             assert_eq!(*named, json!(preview.replaces), "{error}");
@@ -69,58 +71,62 @@ async fn no_node_is_replaced_without_an_approval() {
             assert!(error.to_string().contains("`approve_repave`"), "{error}");
         }
     }
-    assert_eq!(changes(&bench.testbed), sent);
-    assert_eq!(nodes(&bench).await, before);
+    assert_eq!(write_summaries(&fixture.testbed), sent);
+    assert_eq!(node_uids(&fixture).await, before);
 
     // An update goes on, and says which nodes go before it sends anything.
-    let (updated, events) = told(bench.driver.update(&with_key, &UpdateOptions::new())).await;
+    let (updated, events) =
+        run_with_events(fixture.driver.update(&with_key, &UpdateOptions::new())).await;
     updated.unwrap();
-    let said = |text: &str| {
+    let position = |text: &str| {
         let is_said = |event: &EventKind| event.to_string().contains(text);
         events.iter().position(is_said).expect(text)
     };
-    assert!(said("2 nodes of edge-lab are replaced: ") < said("changing SSH keys"));
-    assert!(nodes(&bench).await.is_disjoint(&before));
+    assert!(position("2 nodes of edge-lab are replaced: ") < position("changing SSH keys"));
+    assert!(node_uids(&fixture).await.is_disjoint(&before));
     let approved = ApplyOptions::new().approve_repave(true);
-    let before = nodes(&bench).await;
-    bench.driver.apply(&document, &approved).await.unwrap();
-    assert!(nodes(&bench).await.is_disjoint(&before));
+    let before = node_uids(&fixture).await;
+    fixture.driver.apply(&document, &approved).await.unwrap();
+    assert!(node_uids(&fixture).await.is_disjoint(&before));
 
     // An approval counts once: the same change needs another one later.
-    let updated = bench.driver.update(&with_key, &UpdateOptions::new()).await;
+    let updated = fixture
+        .driver
+        .update(&with_key, &UpdateOptions::new())
+        .await;
     updated.unwrap();
-    let preview = bench.driver.preview(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert!(preview.needs_approval, "{preview}");
 }
 
 /// After each event of an approved change with several steps, a call that took over from there would need no second approval.
 #[tokio::test(flavor = "multi_thread")]
-async fn what_an_approved_run_has_left_needs_no_second_approval() {
+async fn interrupted_approved_update_needs_no_second_approval() {
     // Where machines are scarce, whoever goes on in the middle finds none to spare.
-    let bench = bench_of(Testbed::builder().healthy(true).machines(60)).await;
-    let mut document = small();
+    let fixture = start_palette_with(Testbed::builder().healthy(true).machines(60)).await;
+    let mut document = small_cluster();
     document.workers[0].machines = document.control_plane.machines.clone();
     let mut canary = document.workers[0].clone();
     canary.name = "canary".to_owned();
     document.workers.push(canary);
     document.update_order = vec!["canary".to_owned(), "workers".to_owned()];
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
 
     let mut wanted = document.clone();
     wanted.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     wanted.kubernetes_version = None;
     wanted.ssh_keys.push(KEY.to_owned());
     wanted.workers[0].machines.min_cpu = 2;
-    let sent = changes(&bench.testbed).len();
+    let sent = write_summaries(&fixture.testbed).len();
     let approved = ApplyOptions::new().approve_repave(true);
     // Another program: what waits here while nobody polls it would keep its calls waiting.
-    let key = bench.testbed.maas_api_key().to_owned();
-    let other = driver(&bench.testbed, &key, &bench.testbed.palette_api_key());
-    let mut apply = bench.driver.apply(&wanted, &approved);
+    let key = fixture.testbed.maas_api_key().to_owned();
+    let other = driver_with_keys(&fixture.testbed, &key, &fixture.testbed.palette_api_key());
+    let mut apply = fixture.driver.apply(&wanted, &approved);
     let (mut before_it, mut after_it) = (0, 0);
     while after_it < 25 && apply.next().await.is_some() {
         // Until something is sent, nothing is approved.
-        let is_begun = changes(&bench.testbed).len() > sent;
+        let is_begun = write_summaries(&fixture.testbed).len() > sent;
         let preview = other.preview(&wanted).await.unwrap();
         assert_eq!(preview.needs_approval, !is_begun, "{preview}");
         *(if is_begun {

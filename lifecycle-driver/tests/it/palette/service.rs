@@ -7,26 +7,26 @@ use lifecycle_driver::pools::ServiceOptions;
 use lifecycle_driver::{ApplyOptions, Look};
 use serde_json::Value;
 
-use crate::support::documents::document;
-use crate::support::events::told;
-use crate::support::palette::{Bench, bench};
-use crate::support::requests::{check_power, powers_off};
+use crate::support::documents::example_cluster;
+use crate::support::events::run_with_events;
+use crate::support::palette::{PaletteFixture, start_palette};
+use crate::support::requests::{assert_no_power_cuts, shut_down_hook};
 
 /// Palette replaces a server that is away for ten minutes: at this speed two seconds, so that a busy computer does not lose one.
 const SPEED: f64 = 300.0;
 
-fn uids(look: &Look) -> BTreeSet<String> {
+fn node_uids(look: &Look) -> BTreeSet<String> {
     look.nodes.iter().map(|node| node.uid.clone()).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn workers_of_palette_are_restarted_and_never_tested() {
-    let Bench { testbed, driver } = bench().await;
-    let (document, _) = document();
+async fn palette_workers_can_be_restarted_but_not_hardware_tested() {
+    let PaletteFixture { testbed, driver } = start_palette().await;
+    let (document, _) = example_cluster();
     let name = &document.name;
     let applied = driver.apply(&document, &ApplyOptions::new()).await.unwrap();
 
-    let workers = driver.workers(name).shut_down(powers_off(&testbed));
+    let workers = driver.workers(name).shut_down(shut_down_hook(&testbed));
     testbed.clock().set_speed(SPEED).unwrap();
     let mut nodes: Vec<&str> = Vec::new();
     for node in &applied.look.nodes {
@@ -47,7 +47,7 @@ async fn workers_of_palette_are_restarted_and_never_tested() {
     let preview = preview.unwrap().to_string();
     let limit = "W_REPLACED: Palette replaces a server whose node is not ready for 10m";
     assert!(preview.contains(limit), "{preview}");
-    let (serviced, events) = told(workers.service(&ServiceOptions::new())).await;
+    let (serviced, events) = run_with_events(workers.service(&ServiceOptions::new())).await;
     let mut machines = serviced
         .unwrap_or_else(|error| panic!("{error}: {events:#?}"))
         .machines;
@@ -57,11 +57,11 @@ async fn workers_of_palette_are_restarted_and_never_tested() {
     let mut lines = kubeconfig.expose().lines();
     let server = lines.find_map(|line| line.trim().strip_prefix("server: "));
     sdk_transport::install_crypto_provider();
-    let seen = reqwest::get(format!("{}/api/v1/nodes", server.unwrap())).await;
-    let seen: Value = seen.unwrap().json().await.unwrap();
-    let seen = seen["items"].as_array().unwrap();
-    assert_eq!(seen.len(), applied.look.nodes.len());
-    assert!(!seen.iter().any(|it| it["spec"]["unschedulable"] == true));
+    let listed = reqwest::get(format!("{}/api/v1/nodes", server.unwrap())).await;
+    let listed: Value = listed.unwrap().json().await.unwrap();
+    let listed = listed["items"].as_array().unwrap();
+    assert_eq!(listed.len(), applied.look.nodes.len());
+    assert!(!listed.iter().any(|it| it["spec"]["unschedulable"] == true));
     // The autoscaler left each one alone while it was away, and only then.
     let disabled = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
     let requests = testbed.history().requests();
@@ -69,24 +69,24 @@ async fn workers_of_palette_are_restarted_and_never_tested() {
     let set = requests.iter().filter(|it| it.body.contains(&is_set));
     assert_eq!(set.count(), nodes.len());
     let annotated = |node: &Value| node["metadata"]["annotations"].get(disabled).is_some();
-    assert!(!seen.iter().any(annotated));
+    assert!(!listed.iter().any(annotated));
     let look = driver.status(name).await.unwrap();
-    assert_eq!(uids(&look), uids(&applied.look));
-    check_power(&testbed);
+    assert_eq!(node_uids(&look), node_uids(&applied.look));
+    assert_no_power_cuts(&testbed);
 }
 
 /// Palette would take one server after the other for a failed one, if they take longer to start than it allows.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_further_server_leaves_once_palette_has_replaced_one() {
-    let Bench { testbed, driver } = bench().await;
-    let (document, _) = document();
+async fn service_stops_after_palette_replaces_a_slow_machine() {
+    let PaletteFixture { testbed, driver } = start_palette().await;
+    let (document, _) = example_cluster();
     let name = &document.name;
     driver.apply(&document, &ApplyOptions::new()).await.unwrap();
     let region = testbed.region();
     for machine in region.machines() {
         region.slow_start(&machine.hostname, Duration::from_secs(1800));
     }
-    let workers = driver.workers(name).shut_down(powers_off(&testbed));
+    let workers = driver.workers(name).shut_down(shut_down_hook(&testbed));
     let restart = ServiceOptions::new();
     let preview = workers.preview_service(&restart).await.unwrap();
     let [first, second] = &*preview.machines else {
@@ -95,12 +95,12 @@ async fn no_further_server_leaves_once_palette_has_replaced_one() {
     let starts = |name: &str| region.machine_named(name).unwrap().starts;
     let before = starts(second);
     testbed.clock().set_speed(SPEED).unwrap();
-    let (outcome, events) = told(workers.service(&restart)).await;
+    let (outcome, events) = run_with_events(workers.service(&restart)).await;
     let error = outcome.unwrap_err();
     assert_eq!(error.code(), "E_NOT_SERVICED", "{error}: {events:#?}");
     let error = error.to_string();
-    for said in [first, "not ready for 10m", "`health_check_configuration`"] {
-        assert!(error.contains(said), "{error}");
+    for expected in [first, "not ready for 10m", "`health_check_configuration`"] {
+        assert!(error.contains(expected), "{error}");
     }
     assert_eq!(starts(second), before, "{events:#?}");
 
@@ -122,9 +122,9 @@ async fn no_further_server_leaves_once_palette_has_replaced_one() {
     let preview = workers.preview_service(&restart).await.unwrap();
     let preview = preview.to_string();
     assert!(preview.contains("not ready for 2h"), "{preview}");
-    let (serviced, events) = told(workers.service(&restart)).await;
+    let (serviced, events) = run_with_events(workers.service(&restart)).await;
     assert_eq!(serviced.unwrap().machines.len(), 2, "{events:#?}");
     let look = driver.status(name).await.unwrap();
-    assert_eq!(uids(&look), uids(&applied.look));
-    check_power(&testbed);
+    assert_eq!(node_uids(&look), node_uids(&applied.look));
+    assert_no_power_cuts(&testbed);
 }

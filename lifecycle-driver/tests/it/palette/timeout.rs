@@ -8,18 +8,18 @@ use sdk_transport::ErrorKind;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::document;
-use crate::support::events::told;
+use crate::support::documents::example_cluster;
+use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
-use crate::support::simulated_time::{builder, driver, watch};
+use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
 
 /// The cluster is created within the limit, and its agent then never takes a change.
 #[tokio::test]
-async fn a_silent_agent_has_only_the_time_that_is_left() {
-    let testbed = builder().start().await.unwrap();
+async fn wait_for_an_unresponsive_agent_uses_only_the_remaining_timeout() {
+    let testbed = testbed_builder().start().await.unwrap();
     let limit = Duration::from_secs(1800);
-    let driver = driver(&testbed).watch(watch().timeout(limit));
-    let (mut cluster, positions) = document();
+    let driver = palette_driver(&testbed).watch(watch_options().timeout(limit));
+    let (mut cluster, positions) = example_cluster();
     cluster.control_plane.size = 1;
     cluster.workers[0].size = 1;
     driver.submit(&cluster, &positions).await.unwrap();
@@ -37,7 +37,7 @@ async fn a_silent_agent_has_only_the_time_that_is_left() {
         values: "pack:\n  namespace: kube-system\nmanifests: {}\n".to_owned(),
     });
     let began = testbed.clock().now();
-    let (applied, events) = told(driver.apply(&cluster, &ApplyOptions::new())).await;
+    let (applied, events) = run_with_events(driver.apply(&cluster, &ApplyOptions::new())).await;
     let error = applied.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
     assert!(

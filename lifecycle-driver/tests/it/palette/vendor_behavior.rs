@@ -14,54 +14,54 @@ use serde_json::json;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::document;
-use crate::support::events::told;
+use crate::support::documents::example_cluster;
+use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
-use crate::support::palette::{Bench, bench, created};
-use crate::support::requests::changes;
-use crate::support::scaled_time::maas;
+use crate::support::palette::{PaletteFixture, create_cluster, start_palette};
+use crate::support::requests::write_summaries;
+use crate::support::scaled_time::maas_client;
 
-fn upgraded(document: &ClusterDocument) -> ClusterDocument {
+fn with_newer_profile(document: &ClusterDocument) -> ClusterDocument {
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = None;
     next
 }
 
-fn palette(bench: &Bench) -> palette_client::Client {
-    palette_client::Client::builder(bench.testbed.palette_url())
-        .api_key(bench.testbed.palette_api_key())
-        .project(bench.testbed.palette().project_name())
+fn external_client(fixture: &PaletteFixture) -> palette_client::Client {
+    palette_client::Client::builder(fixture.testbed.palette_url())
+        .api_key(fixture.testbed.palette_api_key())
+        .project(fixture.testbed.palette().project_name())
         .build()
         .unwrap()
 }
 
 /// The nodes of a pool, by Palette's ids.
-fn nodes(look: &lifecycle_driver::Look, pool: &str) -> BTreeSet<String> {
+fn pool_node_uids(look: &lifecycle_driver::Look, pool: &str) -> BTreeSet<String> {
     look.pool(pool).map(|node| node.uid.clone()).collect()
 }
 
 /// The last parts of the paths that changes were sent to.
-fn sent(bench: &Bench, after: usize) -> Vec<String> {
-    let calls = changes(&bench.testbed).into_iter().skip(after);
+fn written_endpoints(fixture: &PaletteFixture, after: usize) -> Vec<String> {
+    let calls = write_summaries(&fixture.testbed).into_iter().skip(after);
     let end = |call: String| call.rsplit('/').next().unwrap().to_owned();
     calls.map(end).collect()
 }
 
 /// Palette keeps the records of deleted clusters, and lists virtual clusters beside those on machines.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_deleted_or_virtual_cluster_of_the_same_name_is_not_meant() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    created(&bench, &document).await;
-    bench.driver.delete("edge-lab").await.unwrap();
-    let inside = bench.testbed.palette().add_virtual_cluster("edge-lab");
-    let refusal = bench.driver.preview_update(&document).await.unwrap_err();
+    create_cluster(&fixture, &document).await;
+    fixture.driver.delete("edge-lab").await.unwrap();
+    let inside = fixture.testbed.palette().add_virtual_cluster("edge-lab");
+    let refusal = fixture.driver.preview_update(&document).await.unwrap_err();
     assert_eq!(refusal.kind(), ErrorKind::NotFound, "{refusal}");
 
-    let clusters = palette(&bench).clusters();
+    let clusters = external_client(&fixture).clusters();
     let names = |nested| ClusterFilter::new().name("edge-lab").nested(nested);
     let found = clusters.list(&names(true)).collect_all().await.unwrap();
     let found = found.complete().unwrap();
@@ -72,21 +72,21 @@ async fn a_deleted_or_virtual_cluster_of_the_same_name_is_not_meant() {
 
 /// A pool that skips updates keeps its nodes if it says so before the new profile comes, and catches up when it no longer skips them.
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_that_skip_updates_keep_their_version_until_they_no_longer_do() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
-    let mut next = upgraded(&document);
+async fn pool_with_skip_update_keeps_its_nodes_until_the_flag_is_cleared() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
+    let mut next = with_newer_profile(&document);
     next.workers[0].skip_update = true;
-    let preview = bench.driver.preview(&next).await.unwrap();
+    let preview = fixture.driver.preview(&next).await.unwrap();
     assert_eq!(preview.replaces.len(), 3, "the control plane's: {preview}");
     assert!(preview.feasible && preview.needs_approval, "{preview}");
 
-    let before = changes(&bench.testbed).len();
+    let before = write_summaries(&fixture.testbed).len();
     let approved = UpdateOptions::new().approve_repave(true);
-    let updated = bench.driver.update(&next, &approved).await.unwrap();
+    let updated = fixture.driver.update(&next, &approved).await.unwrap();
     assert_eq!(
-        sent(&bench, before),
+        written_endpoints(&fixture, before),
         ["workers", "profiles", "approve"],
         "the pool first"
     );
@@ -96,27 +96,30 @@ async fn pools_that_skip_updates_keep_their_version_until_they_no_longer_do() {
 
     let mut later = next.clone();
     later.workers[0].skip_update = false;
-    let preview = bench.driver.preview(&later).await.unwrap();
+    let preview = fixture.driver.preview(&later).await.unwrap();
     assert_eq!(preview.replaces.len(), 2, "the workers: {preview}");
     assert!(preview.changes[0].replaces_nodes(), "{preview}");
-    let old = nodes(&updated.look, "workers");
-    let caught_up = bench.driver.update(&later, &approved).await.unwrap();
-    assert!(nodes(&caught_up.look, "workers").is_disjoint(&old));
+    let old = pool_node_uids(&updated.look, "workers");
+    let caught_up = fixture.driver.update(&later, &approved).await.unwrap();
+    assert!(pool_node_uids(&caught_up.look, "workers").is_disjoint(&old));
 
     // With nothing to catch up on, the nodes stay and nobody waits for them.
-    let back = bench.driver.update(&next, &approved).await.unwrap();
-    let again = bench.driver.update(&later, &approved).await.unwrap();
-    assert_eq!(nodes(&again.look, "workers"), nodes(&back.look, "workers"));
+    let back = fixture.driver.update(&next, &approved).await.unwrap();
+    let again = fixture.driver.update(&later, &approved).await.unwrap();
+    assert_eq!(
+        pool_node_uids(&again.look, "workers"),
+        pool_node_uids(&back.look, "workers")
+    );
 }
 
 /// Each node is replaced once, although three of the changes replace nodes: they are sent before the cluster's agent hears of the first.
 #[tokio::test(flavor = "multi_thread")]
-async fn changes_are_sent_in_one_order() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
-    let before = changes(&bench.testbed).len();
-    let mut next = upgraded(&document);
+async fn combined_changes_are_sent_in_a_fixed_order_and_repave_once() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
+    let before = write_summaries(&fixture.testbed).len();
+    let mut next = with_newer_profile(&document);
     next.tags = vec!["env:lab".into()];
     next.ssh_keys.push("ssh-rsa BBBBB second@lab.test".into());
     next.workers[0]
@@ -124,9 +127,9 @@ async fn changes_are_sent_in_one_order() {
         .insert("lab.test/more".into(), "yes".into());
     next.features.backup_policy = None;
     let approved = UpdateOptions::new().approve_repave(true);
-    let clock = bench.testbed.clock();
+    let clock = fixture.testbed.clock();
     clock.pause();
-    let mut update = bench.driver.update(&next, &approved);
+    let mut update = fixture.driver.update(&next, &approved);
     while let Some(event) = update.next().await {
         if matches!(&event.kind, EventKind::Step { message } if message.contains("as described")) {
             clock.resume();
@@ -142,7 +145,7 @@ async fn changes_are_sent_in_one_order() {
         "clusterConfig",
         "workers",
     ];
-    assert_eq!(sent(&bench, before), expected);
+    assert_eq!(written_endpoints(&fixture, before), expected);
     let new_nodes = &updated.comparison.observed.new_nodes;
     assert_eq!(new_nodes["edge-lab/workers"], 2, "{new_nodes:?}");
     assert_eq!(new_nodes["edge-lab/control-plane"], 3, "{new_nodes:?}");
@@ -150,28 +153,28 @@ async fn changes_are_sent_in_one_order() {
 
 /// A change that somebody had downloaded only is applied if the document wants it, and mentioned if not.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_profile_that_was_downloaded_for_later_is_not_forgotten() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn deferred_profile_update_is_reported_or_applied() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    created(&bench, &document).await;
-    let next = upgraded(&document);
-    let later = bench.driver.profile_options(&document, &next).await;
+    create_cluster(&fixture, &document).await;
+    let next = with_newer_profile(&document);
+    let later = fixture.driver.profile_options(&document, &next).await;
     let later = later.unwrap().apply(ApplyAction::Later);
-    let palette = palette(&bench);
+    let palette = external_client(&fixture);
     let found = palette.clusters().find("edge-lab").await.unwrap();
     let cluster = palette.cluster(found.metadata.uid);
     cluster.update_profiles(&later).await.unwrap();
 
-    let preview = bench.driver.preview(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert_eq!(preview.changes, [], "{preview}");
     let text = preview.to_string();
     assert!(text.contains("apply_changes()"), "{text}");
     let approved = UpdateOptions::new().approve_repave(true);
-    let updated = bench.driver.update(&next, &approved).await.unwrap();
+    let updated = fixture.driver.update(&next, &approved).await.unwrap();
     assert_eq!(updated.comparison.observed.new_nodes["edge-lab/workers"], 1);
-    let preview = bench.driver.preview(&next).await.unwrap();
+    let preview = fixture.driver.preview(&next).await.unwrap();
     assert!(
         !preview.to_string().contains("apply_changes()"),
         "{preview}"
@@ -180,42 +183,42 @@ async fn a_profile_that_was_downloaded_for_later_is_not_forgotten() {
 
 /// As the vendor's provider does it: until then Palette shows nothing of the change.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_change_of_the_profile_waits_for_the_clusters_agent() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn profile_update_waits_for_the_cluster_agent() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     let trouble = FaultKind::Trouble {
         trouble: Trouble::SilentAgent,
         seconds: Some(300),
     };
     let fault = Fault::new("PATCH", "/v1/spectroclusters/*/profiles", trouble);
-    let _fault = inject_fault(&bench.testbed, fault.times(1));
+    let _fault = inject_fault(&fixture.testbed, fault.times(1));
     let profile = document.cluster_profile.as_mut().unwrap();
     profile.packs.push(PackOverride {
         name: "cni-calico".to_owned(),
         tag: None,
         values: "pack:\n  namespace: kube-system\nmanifests: {}\n".to_owned(),
     });
-    let update = bench.driver.update(&document, &UpdateOptions::new());
-    let (updated, events) = told(update).await;
+    let update = fixture.driver.update(&document, &UpdateOptions::new());
+    let (updated, events) = run_with_events(update).await;
     let took_s = updated.unwrap().comparison.observed.duration_s;
-    let is_told = |event: &EventKind| matches!(event, EventKind::Step { message } if message.contains("agent"));
+    let is_reported = |event: &EventKind| matches!(event, EventKind::Step { message } if message.contains("agent"));
     assert!(
-        events.iter().any(is_told) && took_s >= 300,
+        events.iter().any(is_reported) && took_s >= 300,
         "{took_s}: {events:#?}"
     );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_sent_while_a_change_waits_for_an_approval() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
-    let mut next = upgraded(&document);
+async fn pending_repave_approval_blocks_further_writes() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
+    let mut next = with_newer_profile(&document);
     // An update that waits for an approval leaves its change with Palette.
-    let mut update = bench.driver.update(&next, &UpdateOptions::new());
+    let mut update = fixture.driver.update(&next, &UpdateOptions::new());
     while let Some(event) = update.next().await {
         if matches!(event.kind, EventKind::RepavePending { .. }) {
             break;
@@ -223,33 +226,33 @@ async fn nothing_is_sent_while_a_change_waits_for_an_approval() {
     }
     drop(update);
     let unapproved = ApplyOptions::new();
-    let before = changes(&bench.testbed).len();
+    let before = write_summaries(&fixture.testbed).len();
     next.workers[0]
         .labels
         .insert("lab.test/more".into(), "yes".into());
-    let refusal = bench.driver.apply(&next, &unapproved).await.unwrap_err();
+    let refusal = fixture.driver.apply(&next, &unapproved).await.unwrap_err();
     assert_eq!(refusal.code(), "APPROVAL_NEEDED");
-    assert_eq!(sent(&bench, before), Vec::<String>::new());
+    assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     let approved = unapproved.approve_repave(true);
-    bench.driver.apply(&next, &approved).await.unwrap();
+    fixture.driver.apply(&next, &approved).await.unwrap();
     // The first and the last say on the cluster what is approved.
     let expected = ["metadata", "approve", "workers", "metadata"];
-    assert_eq!(sent(&bench, before), expected);
+    assert_eq!(written_endpoints(&fixture, before), expected);
 }
 
 /// An update waits for as long as it takes until somebody approves it, but not for a cluster that is on its way out.
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_waits_for_an_approval_hears_that_the_cluster_goes() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &document).await;
-    let mut next = upgraded(&document);
+async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &document).await;
+    let mut next = with_newer_profile(&document);
     next.workers[0].size = 1;
-    let mut update = bench.driver.update(&next, &UpdateOptions::new());
+    let mut update = fixture.driver.update(&next, &UpdateOptions::new());
     while let Some(event) = update.next().await {
         if matches!(&event.kind, EventKind::Step { message } if message.contains("somebody approves"))
         {
-            let palette = palette(&bench);
+            let palette = external_client(&fixture);
             let uid = palette
                 .clusters()
                 .find("edge-lab")
@@ -266,7 +269,7 @@ async fn whoever_waits_for_an_approval_hears_that_the_cluster_goes() {
 }
 
 /// How many nodes of a pool are new; and that, but for the time, all went as planned.
-fn new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
+fn count_new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
     let mut differences = updated.comparison.differences.iter();
     let is_as_planned = differences.all(|it| it.figure == Figure::Duration);
     assert!(is_as_planned, "{:?}", updated.comparison);
@@ -277,9 +280,9 @@ fn new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
 
 /// By the values of the packs alone: what they say is known before anything is sent.
 #[tokio::test(flavor = "multi_thread")]
-async fn values_of_the_kubernetes_pack_replace_the_nodes_that_they_are_for() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn kubernetes_pack_values_replace_only_the_affected_pools() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
     let with = |text: &str| {
         format!(
@@ -293,73 +296,74 @@ async fn values_of_the_kubernetes_pack_replace_the_nodes_that_they_are_for() {
         with("  kubeletExtraArgs:\n    read-only-port: \"0\"\n"),
     ];
     profile.packs[0].values.clone_from(&texts[0]);
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     let approved = UpdateOptions::new().approve_repave(true);
     for (values, control_plane, workers) in
         [(&texts[0], 0, 0), (&texts[1], 3, 0), (&texts[2], 3, 2)]
     {
         let packs = &mut document.cluster_profile.as_mut().unwrap().packs;
         packs[0].values.clone_from(values);
-        let preview = bench.driver.preview(&document).await.unwrap();
+        let preview = fixture.driver.preview(&document).await.unwrap();
         assert_eq!(preview.replaces.len(), control_plane + workers, "{preview}");
-        let updated = bench.driver.update(&document, &approved).await.unwrap();
-        let replaced = ["control-plane", "workers"].map(|pool| new_nodes(&updated, pool) as usize);
+        let updated = fixture.driver.update(&document, &approved).await.unwrap();
+        let replaced =
+            ["control-plane", "workers"].map(|pool| count_new_nodes(&updated, pool) as usize);
         assert_eq!(replaced, [control_plane, workers], "{updated}");
     }
 }
 
 /// A variable that stands in the values of the Kubernetes pack replaces nodes, another one does not.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_variable_in_the_kubernetes_pack_replaces_nodes() {
-    let bench = bench().await;
+async fn variable_used_in_the_kubernetes_pack_replaces_nodes() {
+    let fixture = start_palette().await;
     let names = ["region", "motto"].map(|name| VariableOptions::new().name(name));
-    for (_, uid) in bench.testbed.palette().profile_versions() {
-        let profile = palette(&bench).tenant().cluster_profile(uid);
+    for (_, uid) in fixture.testbed.palette().profile_versions() {
+        let profile = external_client(&fixture).tenant().cluster_profile(uid);
         let variables = VariablesOptions::new().variables(names.clone());
         profile.update_variables(&variables).await.unwrap();
     }
-    let (mut document, _) = document();
+    let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
     let values = profile.packs[0].values.trim_end().to_owned();
     profile.packs[0].values = format!("{values}\nregion: \"{{{{.spectro.var.region}}}}\"\n");
     for name in ["region", "motto"] {
         profile.variables.insert(name.into(), "west".into());
     }
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     for (name, replaced) in [("motto", 0), ("region", 5)] {
         let profile = document.cluster_profile.as_mut().unwrap();
         profile.variables.insert(name.into(), "east".into());
-        let preview = bench.driver.preview(&document).await.unwrap();
+        let preview = fixture.driver.preview(&document).await.unwrap();
         assert_eq!(preview.replaces.len(), replaced, "{name}: {preview}");
         let approved = UpdateOptions::new().approve_repave(true);
-        let updated = bench.driver.update(&document, &approved).await.unwrap();
-        let new = new_nodes(&updated, "control-plane") + new_nodes(&updated, "workers");
+        let updated = fixture.driver.update(&document, &approved).await.unwrap();
+        let new = count_new_nodes(&updated, "control-plane") + count_new_nodes(&updated, "workers");
         assert_eq!(new as usize, replaced, "{name}: {updated}");
-        assert_eq!(bench.driver.preview(&document).await.unwrap().changes, []);
+        assert_eq!(fixture.driver.preview(&document).await.unwrap().changes, []);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_is_told_to_go_back_to_an_older_kubernetes() {
-    let bench = bench().await;
-    let (document, _) = document();
-    created(&bench, &upgraded(&document)).await;
+async fn downgrade_is_rejected_and_hints_never_suggest_an_older_version() {
+    let fixture = start_palette().await;
+    let (document, _) = example_cluster();
+    create_cluster(&fixture, &with_newer_profile(&document)).await;
     // The document of before the upgrade, with and without the version that it named.
     let mut unnamed = document.clone();
     unnamed.kubernetes_version = None;
     for old in [document.clone(), unnamed] {
-        let before = changes(&bench.testbed).len();
-        let refusal = bench.driver.apply(&old, &ApplyOptions::new()).await;
+        let before = write_summaries(&fixture.testbed).len();
+        let refusal = fixture.driver.apply(&old, &ApplyOptions::new()).await;
         let refusal = refusal.unwrap_err();
         assert_eq!(refusal.code(), "E_DOWNGRADE", "{refusal}");
         let hint = refusal.hint().unwrap();
         assert!(hint.contains("1.33.4 or a later one"), "{hint}");
-        assert_eq!(sent(&bench, before), Vec::<String>::new());
+        assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     }
     // The version by itself, with the old profile: its own version is no way out.
     let mut half = document;
     half.kubernetes_version = Some("1.33.4".parse().unwrap());
-    let preview = bench.driver.preview(&half).await.unwrap();
+    let preview = fixture.driver.preview(&half).await.unwrap();
     let text = preview.to_string();
     assert!(
         !preview.feasible && !text.contains("write \"1.32"),
@@ -369,44 +373,45 @@ async fn nobody_is_told_to_go_back_to_an_older_kubernetes() {
 
 /// Workers go first, then the control plane.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_deletion_says_how_long_it_takes() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn deletion_reports_a_decreasing_time_estimate() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     // It takes a minute or two: on a busy machine it would be over before the first poll.
-    bench.testbed.clock().set_speed(100.0).unwrap();
-    let mut deletion = bench.driver.delete("edge-lab");
-    let mut told = Vec::new();
+    fixture.testbed.clock().set_speed(100.0).unwrap();
+    let mut deletion = fixture.driver.delete("edge-lab");
+    let mut estimates = Vec::new();
     while let Some(event) = deletion.next().await {
-        told.extend(event.left_s);
+        estimates.extend(event.left_s);
     }
     deletion.finish().await.unwrap();
     assert!(
-        told.first()
+        estimates
+            .first()
             .is_some_and(|left_s| (60..=120).contains(left_s)),
-        "{told:?}"
+        "{estimates:?}"
     );
-    assert!(told.is_sorted_by(|a, b| a >= b), "{told:?}");
+    assert!(estimates.is_sorted_by(|a, b| a >= b), "{estimates:?}");
 }
 
 /// A cluster whose machines take a day to be erased leaves none of them over; but the name of its API server.
 #[tokio::test(flavor = "multi_thread")]
-async fn machines_that_are_erased_come_back_and_the_dns_name_stays() {
-    let bench = bench().await;
-    let (mut document, positions) = document();
+async fn deletion_waits_for_disk_erasure_and_reports_the_leftover_dns_name() {
+    let fixture = start_palette().await;
+    let (mut document, positions) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    bench.driver.create(&document, &positions).await.unwrap();
-    let maas = maas(&bench.testbed, bench.testbed.maas_api_key());
+    fixture.driver.create(&document, &positions).await.unwrap();
+    let maas = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
     let settings = maas.configuration();
     settings
         .set("enable_disk_erasing_on_release", json!(true))
         .await
         .unwrap();
     // As the provider does it when it creates a cluster.
-    let palette = palette(&bench);
+    let palette = external_client(&fixture);
     let uid = palette
         .clusters()
         .find("edge-lab")
@@ -422,7 +427,7 @@ async fn machines_that_are_erased_come_back_and_the_dns_name_stays() {
         .await
         .unwrap();
 
-    let mut deletion = bench.driver.delete("edge-lab");
+    let mut deletion = fixture.driver.delete("edge-lab");
     let mut is_erased = false;
     while let Some(event) = deletion.next().await {
         is_erased |= matches!(&event.kind, EventKind::Machine { to, .. } if to == "Disk erasing");
@@ -447,11 +452,11 @@ async fn machines_that_are_erased_come_back_and_the_dns_name_stays() {
 
 /// Palette asks MAAS for CPU, memory, zone, resource pool and tags, and for a long time only for one tag.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_preflight_names_what_does_not_choose_machines() {
-    let bench = bench().await;
-    let (document, positions) = document();
+async fn preflight_warns_about_constraints_that_palette_ignores() {
+    let fixture = start_palette().await;
+    let (document, positions) = example_cluster();
     let warned = async |document: &ClusterDocument| -> Vec<String> {
-        let preflight = bench.driver.preflight(document, &positions).await;
+        let preflight = fixture.driver.preflight(document, &positions).await;
         let machines = preflight.check(CheckName::Machines).unwrap();
         let warnings = machines
             .problems
@@ -481,24 +486,24 @@ async fn the_preflight_names_what_does_not_choose_machines() {
 
 /// No machine is chosen by it, but the next comparison finds it as the document has it.
 #[tokio::test(flavor = "multi_thread")]
-async fn palette_keeps_the_least_size_of_a_disk() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn min_disk_gb_round_trips_through_palette() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
     document.workers[0].machines.min_disk_gb = 90;
-    created(&bench, &document).await;
-    let palette = palette(&bench);
+    create_cluster(&fixture, &document).await;
+    let palette = external_client(&fixture);
     let found = palette.clusters().find("edge-lab").await.unwrap();
     let cluster = palette.cluster(found.metadata.uid).get().await.unwrap();
     let config = palette.cloud_config(cluster.cloud_config_uid().unwrap());
     let workers = config.node_pool("workers").get().await.unwrap();
     assert_eq!(workers.instance_type.min_disk_gib, Some(83));
-    assert_eq!(bench.driver.preview(&document).await.unwrap().changes, []);
+    assert_eq!(fixture.driver.preview(&document).await.unwrap().changes, []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_takes_machines_of_60_gib() {
+async fn gateway_disk_size_is_sent_as_60_gib() {
     let text = "\
 schema_version: 1
 name: edge-gateway
@@ -512,15 +517,15 @@ network: {pod_cidr: 10.245.0.0/16}
         warnings[0].to_string().contains("min_disk_gb: 65"),
         "{warnings:?}"
     );
-    let bench = bench().await;
+    let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let install = || {
-        bench
+        fixture
             .driver
             .install_gateway(&gateway, &positions, folder.path().join("gateway.yaml"))
     };
     let installed = install().await.unwrap();
-    let palette = palette(&bench).tenant();
+    let palette = external_client(&fixture).tenant();
     let cluster = palette.cluster(installed.cluster_uid).get().await.unwrap();
     let config = palette.cloud_config(cluster.cloud_config_uid().unwrap());
     let pools = config.node_pools().await.unwrap();
@@ -530,43 +535,43 @@ network: {pod_cidr: 10.245.0.0/16}
 
 /// Other machines and another pool come together with another Kubernetes: no node is made twice, as the preview says.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_mixed_change_goes_as_previewed() {
-    let bench = bench().await;
-    let (mut document, _) = document();
+async fn upgrade_with_pool_changes_runs_as_previewed() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    created(&bench, &document).await;
-    let mut next = upgraded(&document);
+    create_cluster(&fixture, &document).await;
+    let mut next = with_newer_profile(&document);
     let mut batch = next.workers[0].clone();
     batch.name = "batch".into();
     next.workers.push(batch);
     next.workers[0].machines.min_cpu = 4;
     let approved = UpdateOptions::new().approve_repave(true);
-    let updated = bench.driver.update(&next, &approved).await.unwrap();
+    let updated = fixture.driver.update(&next, &approved).await.unwrap();
     assert_eq!(updated.comparison.differences, [], "{updated:?}");
 }
 
 /// The vendor's provider has the disks of released machines erased since its pull request 390, which takes hours.
 #[tokio::test(flavor = "multi_thread")]
-async fn an_update_does_not_wait_until_disks_are_erased() {
-    let bench = bench().await;
-    let palette = bench.testbed.palette();
+async fn update_does_not_wait_for_disk_erasure() {
+    let fixture = start_palette().await;
+    let palette = fixture.testbed.palette();
     let mut rules = palette.rules();
     rules.erases_disks = true;
     palette.set_rules(rules);
-    let (mut document, _) = document();
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    created(&bench, &document).await;
+    create_cluster(&fixture, &document).await;
     document.workers[0].machines.min_cpu = 4;
     let approved = UpdateOptions::new().approve_repave(true);
-    let updated = bench.driver.update(&document, &approved).await.unwrap();
+    let updated = fixture.driver.update(&document, &approved).await.unwrap();
     assert_eq!(updated.comparison.differences, [], "{updated:?}");
     let text = updated.to_string();
     assert!(text.contains("MAAS is still erasing the disks"), "{text}");
 
     let name = &document.name;
-    let mut deletion = bench.driver.delete(name);
+    let mut deletion = fixture.driver.delete(name);
     let mut seen_ms = None;
     while let Some(event) = deletion.next().await {
         if event.to_string().contains("Disk erasing") {

@@ -6,33 +6,38 @@ use lifecycle_driver::{EventKind, WatchOptions};
 use maas_client::MachineFilter;
 use sdk_transport::ErrorKind;
 
-use crate::support::events::told;
-use crate::support::pools::{driver_with, held, pools, region};
+use crate::support::events::run_with_events;
+use crate::support::pools::{
+    allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
+};
 
-fn same_machines(size: u32, text: &str) -> PoolsFile {
-    let mut file = pools(size, text);
+fn same_machine_pool(size: u32, text: &str) -> PoolsFile {
+    let mut file = storage_pool(size, text);
     file.document.pools[0].same_machine = true;
     file
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_leaves_and_another_takes_its_place() {
-    for document in [pools as fn(u32, &str) -> PoolsFile, same_machines] {
-        let (testbed, driver, client) = region().await;
+async fn removed_machine_is_replaced_and_excluded_until_readmitted() {
+    for document in [
+        storage_pool as fn(u32, &str) -> PoolsFile,
+        same_machine_pool,
+    ] {
+        let (testbed, driver, client) = start_region().await;
         let file = document(2, "a: 1");
         driver.apply(&file).await.unwrap();
-        let before = held(&client).await;
+        let before = allocated_hostnames(&client).await;
         let leaves = before.first().unwrap();
         driver.remove("lab", leaves).await.unwrap();
-        assert_eq!(held(&client).await, before, "apply does it");
+        assert_eq!(allocated_hostnames(&client).await, before, "apply does it");
         let preview = driver.preview(&file).await.unwrap();
         assert_eq!(preview.releases, [&**leaves], "{preview}");
         driver.apply(&file).await.unwrap();
-        let after = held(&client).await;
+        let after = allocated_hostnames(&client).await;
         assert!(after.len() == 2 && !after.contains(leaves), "{after:?}");
         // Another program knows it, too.
         driver.apply(&document(3, "a: 1")).await.unwrap();
-        assert!(!held(&client).await.contains(leaves));
+        assert!(!allocated_hostnames(&client).await.contains(leaves));
         let error = driver.remove("lab", leaves).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::NotFound);
         assert!(error.hint().unwrap().contains(after.first().unwrap()));
@@ -50,13 +55,13 @@ async fn a_machine_leaves_and_another_takes_its_place() {
         let preview = driver.preview(&file).await.unwrap();
         assert!(preview.plan.duration_p50_s > 6 * 86_400, "{preview}");
         let error = driver.apply(&file).await.unwrap_err().to_string();
-        let why = "1 is excluded (an operator has removed it)";
-        assert!(error.contains(why), "{error}");
+        let reason = "1 is excluded (an operator has removed it)";
+        assert!(error.contains(reason), "{error}");
         let error = driver.readmit("other", leaves).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::NotFound);
         driver.readmit("lab", leaves).await.unwrap();
         driver.apply(&file).await.unwrap();
-        assert!(held(&client).await.contains(leaves));
+        assert!(allocated_hostnames(&client).await.contains(leaves));
         let left_alone = MachineSet::Tag("maintenance".to_owned());
         driver.end_maintenance(&left_alone).await.unwrap();
         driver.delete("lab").await.unwrap();
@@ -65,32 +70,32 @@ async fn a_machine_leaves_and_another_takes_its_place() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_in_maintenance_is_left_alone() {
-    let (testbed, driver, client) = region().await;
-    let pools = |size: u32, text: &str| {
-        let mut file = pools(size, text);
+async fn machine_in_maintenance_is_neither_replaced_nor_allocated() {
+    let (testbed, driver, client) = start_region().await;
+    let storage_pool = |size: u32, text: &str| {
+        let mut file = storage_pool(size, text);
         file.document.pools[0].max_parallel = 2;
         file
     };
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let first = held(&client).await;
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let first = allocated_hostnames(&client).await;
     let machine = first.first().unwrap().clone();
     let set = MachineSet::Machine(machine.clone());
     assert_eq!(driver.begin_maintenance(&set).await.unwrap(), [&*machine]);
     let found = testbed.region().machine_named(&machine).unwrap();
     testbed.region().set_power(&found.system_id, false).unwrap();
-    driver.apply(&pools(3, "a: 2")).await.unwrap();
+    driver.apply(&storage_pool(3, "a: 2")).await.unwrap();
     let of_machine = MachineFilter::new().hostname([machine.clone()]);
     let user_data = || async {
         let found = client.machines().list(&of_machine).await.unwrap();
         found[0].workload_annotations["palette-maas.revision"].clone()
     };
     let old = user_data().await;
-    assert!(held(&client).await.contains(&machine));
+    assert!(allocated_hostnames(&client).await.contains(&machine));
 
     assert_eq!(driver.end_maintenance(&set).await.unwrap(), [&*machine]);
-    driver.apply(&pools(3, "a: 2")).await.unwrap();
-    assert!(!held(&client).await.contains(&machine) || user_data().await != old);
+    driver.apply(&storage_pool(3, "a: 2")).await.unwrap();
+    assert!(!allocated_hostnames(&client).await.contains(&machine) || user_data().await != old);
     driver.delete("lab").await.unwrap();
 
     // What nobody uses is not taken.
@@ -100,27 +105,27 @@ async fn a_machine_in_maintenance_is_left_alone() {
         let set = MachineSet::Machine(machine.clone());
         driver.begin_maintenance(&set).await.unwrap();
     }
-    driver.apply(&pools(1, "a: 1")).await.unwrap();
-    assert!(held(&client).await.is_disjoint(&first));
+    driver.apply(&storage_pool(1, "a: 1")).await.unwrap();
+    assert!(allocated_hostnames(&client).await.is_disjoint(&first));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_changes_pools_that_are_paused() {
-    let (testbed, driver, client) = region().await;
+async fn pause_blocks_new_and_running_applies() {
+    let (testbed, driver, client) = start_region().await;
     // Before there are machines, and while there are.
     for size in [1, 2] {
         driver.pause("lab").await.unwrap();
         testbed.history().clear();
-        let error = driver.apply(&pools(size, "a: 1")).await.unwrap_err();
+        let error = driver.apply(&storage_pool(size, "a: 1")).await.unwrap_err();
         assert_eq!(error.code(), "E_PAUSED", "{error}");
         let requests = testbed.history().requests();
         assert!(requests.iter().all(|it| it.method == "GET"), "{requests:?}");
         driver.resume("lab").await.unwrap();
-        driver.apply(&pools(size, "a: 1")).await.unwrap();
-        assert_eq!(held(&client).await.len(), size as usize);
+        driver.apply(&storage_pool(size, "a: 1")).await.unwrap();
+        assert_eq!(allocated_hostnames(&client).await.len(), size as usize);
     }
     // One that is at work stops.
-    let mut operation = driver.apply(&pools(2, "a: 2"));
+    let mut operation = driver.apply(&storage_pool(2, "a: 2"));
     while operation.next().await.unwrap().to_string().contains('▸') {}
     driver.pause("lab").await.unwrap();
     let error = operation.finish().await.unwrap_err();
@@ -130,18 +135,18 @@ async fn nobody_changes_pools_that_are_paused() {
 
 /// An administrator may release machines of others, but MAAS takes notes from their owner alone.
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_of_another_user_are_neither_paused_nor_changed() {
-    let (testbed, admin, _) = region().await;
-    let (owner, client) = driver_with(&testbed, testbed.maas_user_api_key());
-    owner.apply(&pools(2, "a: 1")).await.unwrap();
-    let before = held(&client).await;
+async fn pools_of_another_user_cannot_be_paused_or_changed() {
+    let (testbed, admin, _) = start_region().await;
+    let (owner, client) = driver_and_client_with_key(&testbed, testbed.maas_user_api_key());
+    owner.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let before = allocated_hostnames(&client).await;
     testbed.history().clear();
     for refused in [
         admin.pause("lab").await,
         admin.resume("lab").await,
         admin.remove("lab", before.first().unwrap()).await,
         admin.readmit("lab", before.first().unwrap()).await,
-        admin.apply(&pools(3, "a: 2")).await.map(drop),
+        admin.apply(&storage_pool(3, "a: 2")).await.map(drop),
         admin.delete("lab").await.map(drop),
     ] {
         let error = refused.unwrap_err();
@@ -152,46 +157,53 @@ async fn pools_of_another_user_are_neither_paused_nor_changed() {
             "{error}"
         );
     }
-    let preview = admin.preview(&pools(3, "a: 2")).await.unwrap();
+    let preview = admin.preview(&storage_pool(3, "a: 2")).await.unwrap();
     assert!(
         !preview.feasible && preview.to_string().contains("user1"),
         "{preview}"
     );
     let requests = testbed.history().requests();
     assert!(requests.iter().all(|it| it.method == "GET"), "{requests:?}");
-    owner.apply(&pools(3, "a: 1")).await.unwrap();
+    owner.apply(&storage_pool(3, "a: 1")).await.unwrap();
     owner.delete("lab").await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_locked_machine_is_named_and_stops_nothing_else() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let name = held(&client).await.first().unwrap().clone();
+async fn locked_machine_is_reported_and_does_not_block_the_rollout() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let name = allocated_hostnames(&client).await.first().unwrap().clone();
     let id = testbed.region().machine_named(&name).unwrap().system_id;
     let machine = client.machine(&id);
     machine.lock(None).await.unwrap();
 
     driver.pause("lab").await.unwrap();
     assert_eq!(
-        driver.apply(&pools(4, "a: 1")).await.unwrap_err().code(),
+        driver
+            .apply(&storage_pool(4, "a: 1"))
+            .await
+            .unwrap_err()
+            .code(),
         "E_PAUSED"
     );
     driver.resume("lab").await.unwrap();
 
     // A rollout and a smaller size leave it as it is, and say so.
     for (size, text) in [(3, "a: 2"), (1, "a: 2")] {
-        let file = pools(size, text);
+        let file = storage_pool(size, text);
         let preview = driver.preview(&file).await.unwrap();
         assert!(preview.feasible, "{preview}");
         assert!(!preview.releases.contains(&name), "{preview}");
-        let (applied, events) = told(driver.apply(&file)).await;
+        let (applied, events) = run_with_events(driver.apply(&file)).await;
         let applied = applied.unwrap().to_string();
-        let said = events.iter().map(ToString::to_string).collect::<Vec<_>>();
-        for said in [preview.to_string(), applied, said.join("\n")] {
-            assert!(said.contains(&name) && said.contains("locked"), "{said}");
+        let output = events.iter().map(ToString::to_string).collect::<Vec<_>>();
+        for output in [preview.to_string(), applied, output.join("\n")] {
+            assert!(
+                output.contains(&name) && output.contains("locked"),
+                "{output}"
+            );
         }
-        let now = held(&client).await;
+        let now = allocated_hostnames(&client).await;
         assert!(now.len() == size as usize && now.contains(&name), "{now:?}");
     }
 
@@ -217,57 +229,65 @@ async fn a_locked_machine_is_named_and_stops_nothing_else() {
     assert!(error.message().contains("the pause goes on"), "{error}");
     machine.unlock(None).await.unwrap();
     driver.resume("lab").await.unwrap();
-    driver.apply(&pools(1, "a: 2")).await.unwrap();
+    driver.apply(&storage_pool(1, "a: 2")).await.unwrap();
     driver.delete("lab").await.unwrap();
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_programs_at_once_do_no_harm() {
-    let (testbed, driver, client) = region().await;
+async fn concurrent_applies_of_one_document_converge() {
+    let (testbed, driver, client) = start_region().await;
     let other = driver
         .clone()
         .watch(WatchOptions::new().interval(std::time::Duration::from_secs(37)));
     for text in ["a: 1", "a: 2"] {
-        let file = pools(3, text);
-        let (one, two) = tokio::join!(told(driver.apply(&file)), told(other.apply(&file)));
+        let file = storage_pool(3, text);
+        let (one, two) = tokio::join!(
+            run_with_events(driver.apply(&file)),
+            run_with_events(other.apply(&file))
+        );
         one.0.unwrap();
         two.0.unwrap();
         let seen = |kind: &EventKind| kind.to_string().contains("works on lab, too");
         assert!(one.1.iter().chain(&two.1).any(seen));
-        assert_eq!(held(&client).await.len(), 3);
+        assert_eq!(allocated_hostnames(&client).await.len(), 3);
     }
     driver.delete("lab").await.unwrap();
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_documents_of_one_name_are_noticed() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let before = held(&client).await;
-    let mut other = pools(1, "a: 1");
+async fn conflicting_documents_with_one_name_are_detected() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let before = allocated_hostnames(&client).await;
+    let mut other = storage_pool(1, "a: 1");
     other.document.pools[0].name = "compute".to_owned();
     let error = driver.apply(&other).await.unwrap_err();
     assert_eq!(error.code(), "E_NOT_MENTIONED", "{error}");
     assert!(error.hint().unwrap().contains("size: 0"));
-    assert_eq!(held(&client).await, before);
+    assert_eq!(allocated_hostnames(&client).await, before);
     // Whoever means it writes so.
     let mut both = other.clone();
-    both.document.pools.extend(pools(0, "a: 1").document.pools);
+    both.document
+        .pools
+        .extend(storage_pool(0, "a: 1").document.pools);
     driver.apply(&both).await.unwrap();
-    assert!(held(&client).await.is_disjoint(&before) || held(&client).await.len() == 1);
+    assert!(
+        allocated_hostnames(&client).await.is_disjoint(&before)
+            || allocated_hostnames(&client).await.len() == 1
+    );
     driver.apply(&other).await.unwrap();
     driver.delete("lab").await.unwrap();
 
     // The program that began first gives way.
-    let mut first = driver.apply(&pools(3, "a: 1"));
+    let mut first = driver.apply(&storage_pool(3, "a: 1"));
     while let Some(event) = first.next().await {
         if event.to_string().contains("deploying") {
             break;
         }
     }
-    let (text_1, text_2) = (pools(3, "a: 1"), pools(3, "a: 2"));
+    let (text_1, text_2) = (storage_pool(3, "a: 1"), storage_pool(3, "a: 2"));
     let (first, second) = tokio::join!(first.finish(), driver.apply(&text_2));
     assert_eq!(first.unwrap_err().code(), "E_OTHER_DOCUMENT");
     second.unwrap();
@@ -276,15 +296,15 @@ async fn two_documents_of_one_name_are_noticed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_next_program_knows_which_machine_has_failed() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(1, "a: 1")).await.unwrap();
+async fn failed_machine_is_remembered_across_runs() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(1, "a: 1")).await.unwrap();
     for machine in testbed.region().machines() {
         testbed
             .region()
             .fail_next_deploy(&machine.hostname, "a broken disk");
     }
-    let mut operation = driver.apply(&pools(2, "a: 1"));
+    let mut operation = driver.apply(&storage_pool(2, "a: 1"));
     let mut failed = None;
     while let Some(event) = operation.next().await {
         let text = event.to_string();
@@ -299,7 +319,7 @@ async fn the_next_program_knows_which_machine_has_failed() {
     }
     drop(operation);
     let failed = failed.unwrap();
-    let mut next = driver.apply(&pools(2, "a: 1"));
+    let mut next = driver.apply(&storage_pool(2, "a: 1"));
     while let Some(event) = next.next().await {
         let text = event.to_string();
         assert!(!text.contains(&format!("taking {failed}")), "{text}");
@@ -309,27 +329,28 @@ async fn the_next_program_knows_which_machine_has_failed() {
     }
     drop(next);
     let failed = testbed.region().machine_named(&failed).unwrap().system_id;
-    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let ours = client.machines().list(&ours).await.unwrap();
-    let notes = ours.iter().map(|machine| &machine.workload_annotations);
-    let mut notes = notes.filter_map(|notes| notes.get("palette-maas.memory"));
-    assert!(notes.any(|note| note.contains(&failed)));
+    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let members = client.machines().list(&members).await.unwrap();
+    let annotations = members.iter().map(|machine| &machine.workload_annotations);
+    let mut annotations =
+        annotations.filter_map(|annotations| annotations.get("palette-maas.memory"));
+    assert!(annotations.any(|note| note.contains(&failed)));
 }
 
 /// Somebody works on a machine in rescue mode: nobody waits for a day until that ends by itself.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_in_rescue_mode_waits_for_a_person() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+async fn machine_in_rescue_mode_is_reported_instead_of_awaited() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let machine = driver.status("lab").await.unwrap().nodes[0].clone();
     let handle = client.machine(&machine.uid);
     handle.rescue_mode().await.unwrap();
     let began = testbed.clock().now();
-    let ended = driver.apply(&pools(2, "a: 2")).await;
-    let said = ended.map_or_else(|error| error.to_string(), |done| format!("{done:?}"));
+    let ended = driver.apply(&storage_pool(2, "a: 2")).await;
+    let output = ended.map_or_else(|error| error.to_string(), |done| format!("{done:?}"));
     assert!(
-        said.contains(&machine.name) && said.contains("maintenance"),
-        "{said}"
+        output.contains(&machine.name) && output.contains("maintenance"),
+        "{output}"
     );
     let passed = testbed.clock().now().duration_since(began);
     assert!(passed.as_hours() < 12, "{passed}");
@@ -339,15 +360,15 @@ async fn a_machine_in_rescue_mode_waits_for_a_person() {
 
 /// For programs without the document: the size is noted in MAAS, and holds until the document says another one.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_is_scaled_without_its_document() {
-    let (_testbed, driver, client) = region().await;
+async fn scale_overrides_the_size_without_the_document() {
+    let (_testbed, driver, client) = start_region().await;
     let bounded = |size: u32| {
-        let mut file = pools(size, "a: 1");
+        let mut file = storage_pool(size, "a: 1");
         let pool = &mut file.document.pools[0];
         (pool.min_size, pool.max_size) = (Some(1), Some(4));
         file
     };
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let error = driver.scale("lab", None, 3).await.unwrap_err();
     assert!(error.hint().unwrap().contains("write both"), "{error}");
 
@@ -363,19 +384,19 @@ async fn a_pool_is_scaled_without_its_document() {
         file
     }] {
         driver.apply(&file).await.unwrap();
-        assert_eq!(held(&client).await.len(), 3);
+        assert_eq!(allocated_hostnames(&client).await.len(), 3);
     }
     driver.apply(&bounded(4)).await.unwrap();
-    assert_eq!(held(&client).await.len(), 4);
+    assert_eq!(allocated_hostnames(&client).await.len(), 4);
     let described = driver.describe("lab").await.unwrap();
     assert_eq!(described.pools[0].bounds(), Some((1, 4)));
     let error = driver.scale("lab", Some("other"), 1).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
     driver.scale("lab", Some(&pool), 1).await.unwrap();
-    let mut keeping = driver.keep(bounded(4));
+    let mut watch = driver.keep(bounded(4));
     let mut until = async |machines: usize| {
-        while held(&client).await.len() != machines {
-            keeping.next().await.unwrap();
+        while allocated_hostnames(&client).await.len() != machines {
+            watch.next().await.unwrap();
         }
     };
     until(1).await;

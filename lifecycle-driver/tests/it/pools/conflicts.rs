@@ -11,19 +11,19 @@ use sdk_transport::{Clock, Error};
 use testbed::{Fault, FaultKind, SeenRequest, Testbed};
 
 use crate::support::faults::inject_fault;
-use crate::support::pools::{driver_of, held, pools, region};
+use crate::support::pools::{allocated_hostnames, driver_and_client, start_region, storage_pool};
 
-fn with_image(size: u32, image: &str) -> PoolsFile {
-    let mut file = pools(size, "a: 1");
+fn pool_with_image(size: u32, image: &str) -> PoolsFile {
+    let mut file = storage_pool(size, "a: 1");
     file.document.pools[0].image = format!("ubuntu/{image}");
     file
 }
 
 /// Reads events until one of them says this. The operation has not done it yet.
-async fn until<T>(operation: &mut Operation<T>, words: &str) -> Option<String> {
+async fn find_event<T>(operation: &mut Operation<T>, needle: &str) -> Option<String> {
     while let Some(event) = operation.next().await {
         let event = event.to_string();
-        if event.contains(words) {
+        if event.contains(needle) {
             return Some(event);
         }
     }
@@ -32,19 +32,19 @@ async fn until<T>(operation: &mut Operation<T>, words: &str) -> Option<String> {
 
 /// What is announced is not done any more if somebody else has taken the machine since.
 #[tokio::test(flavor = "multi_thread")]
-async fn machines_of_others_are_left_alone_however_late_an_event_is_read() {
+async fn machine_reallocated_after_a_step_event_is_not_touched() {
     for act in ["taking", "deploying", "is next to go", "giving"] {
-        let (testbed, driver, client) = region().await;
+        let (testbed, driver, client) = start_region().await;
         if act == "is next to go" || act == "giving" {
-            driver.apply(&with_image(2, "jammy")).await.unwrap();
+            driver.apply(&pool_with_image(2, "jammy")).await.unwrap();
         }
         let _fault = (act == "taking").then(|| {
             let lost = Fault::new("POST", "*/machines/", FaultKind::Refuse);
             let lost = lost.op("allocate").deed_done().after(1).times(1);
             inject_fault(&testbed, lost)
         });
-        let mut rollout = driver.apply(&with_image(2, "noble"));
-        let event = until(&mut rollout, act).await.unwrap();
+        let mut rollout = driver.apply(&pool_with_image(2, "noble"));
+        let event = find_event(&mut rollout, act).await.unwrap();
         let machines = testbed.region().machines();
         let machine = machines.iter().find(|it| event.contains(&it.hostname));
         let id = machine.unwrap().system_id.clone();
@@ -61,23 +61,26 @@ async fn machines_of_others_are_left_alone_however_late_an_event_is_read() {
             .system_id([id.clone()])
             .agent_name("somebody");
         client.machines().allocate(&options).await.unwrap();
-        let notes = BTreeMap::from([("whose".to_owned(), "somebody's".to_owned())]);
+        let annotations = BTreeMap::from([("whose".to_owned(), "somebody's".to_owned())]);
         let machine = client.machine(&id);
-        machine.set_workload_annotations(&notes).await.unwrap();
+        machine
+            .set_workload_annotations(&annotations)
+            .await
+            .unwrap();
         rollout.finish().await.unwrap();
         let now = testbed.region().machine(&id).unwrap();
         assert_eq!(now.status, "Allocated", "{act}");
         assert_eq!(now.agent_name, "somebody", "{act}");
-        assert_eq!(now.annotations, notes, "{act}");
-        assert_eq!(held(&client).await.len(), 2);
+        assert_eq!(now.annotations, annotations, "{act}");
+        assert_eq!(allocated_hostnames(&client).await.len(), 2);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_in_use_whose_notes_are_lost_stays() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let before = held(&client).await;
+async fn lost_annotations_are_restored_without_replacing_the_machine() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let before = allocated_hostnames(&client).await;
     let machine = testbed.region().machine_named(before.first().unwrap());
     let id = machine.unwrap().system_id;
     let handle = client.machine(&id);
@@ -88,14 +91,14 @@ async fn a_machine_in_use_whose_notes_are_lost_stays() {
     let all = everything.into_keys().map(|key| (key, String::new()));
     for lost in [only_whose, all.collect()] {
         handle.set_workload_annotations(&lost).await.unwrap();
-        let preview = driver.preview(&pools(2, "a: 1")).await.unwrap();
+        let preview = driver.preview(&storage_pool(2, "a: 1")).await.unwrap();
         assert!(preview.releases.is_empty(), "{preview}");
-        driver.apply(&pools(2, "a: 1")).await.unwrap();
-        assert_eq!(held(&client).await, before);
+        driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+        assert_eq!(allocated_hostnames(&client).await, before);
         // The comment of its deployment says what it is.
-        let notes = handle.get().await.unwrap().workload_annotations;
-        assert_eq!(notes["palette-maas.node"], node);
-        assert_eq!(notes["palette-maas.revision"], revision);
+        let annotations = handle.get().await.unwrap().workload_annotations;
+        assert_eq!(annotations["palette-maas.node"], node);
+        assert_eq!(annotations["palette-maas.revision"], revision);
     }
     driver.delete("lab").await.unwrap();
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
@@ -103,57 +106,57 @@ async fn a_machine_in_use_whose_notes_are_lost_stays() {
 
 /// MAAS forgets the agent name of a machine that is marked as broken, and keeps its system and its user.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_that_was_mended_is_still_one_of_the_pool() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+async fn machine_marked_broken_and_fixed_stays_in_its_pool() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let node = driver.status("lab").await.unwrap().nodes[0].clone();
     let machine = client.machine(&node.uid);
     machine.mark_broken(Some("fan")).await.unwrap();
     machine.mark_fixed(None).await.unwrap();
-    assert!(!held(&client).await.contains(&node.name));
+    assert!(!allocated_hostnames(&client).await.contains(&node.name));
     let shown = driver.status("lab").await.unwrap().nodes;
     assert!(shown.iter().any(|it| it.uid == node.uid), "{shown:?}");
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     assert_eq!(driver.status("lab").await.unwrap().nodes.len(), 2);
     driver.delete("lab").await.unwrap();
     let status = machine.get().await.unwrap().status_name;
     assert_eq!(status, "Ready");
 }
 
-async fn images(client: &Client) -> BTreeSet<String> {
-    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let machines = client.machines().list(&ours).await.unwrap();
+async fn deployed_series(client: &Client) -> BTreeSet<String> {
+    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&members).await.unwrap();
     machines.iter().map(|it| it.distro_series.clone()).collect()
 }
 
 /// Whoever began first gives way, and what it has installed is not taken for new.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_document_that_was_applied_last_is_carried_out() {
+async fn last_applied_document_wins() {
     for pause in [0, 20, 45, 90] {
-        let (testbed, first, client) = region().await;
-        let (second, _) = driver_of(&testbed);
-        let old = tokio::spawn(async move { first.apply(&with_image(3, "jammy")).await });
+        let (testbed, first, client) = start_region().await;
+        let (second, _) = driver_and_client(&testbed);
+        let old = tokio::spawn(async move { first.apply(&pool_with_image(3, "jammy")).await });
         testbed.clock().sleep(Duration::from_secs(pause)).await;
         let new = tokio::spawn(async move {
-            let applied = second.apply(&with_image(3, "noble")).await;
+            let applied = second.apply(&pool_with_image(3, "noble")).await;
             (second, applied.map(drop))
         });
         let (old, new) = (old.await.unwrap(), new.await.unwrap());
         let (second, _) = new;
-        second.apply(&with_image(3, "noble")).await.unwrap();
-        let images = images(&client).await;
+        second.apply(&pool_with_image(3, "noble")).await.unwrap();
+        let images = deployed_series(&client).await;
         assert_eq!(images, BTreeSet::from(["noble".to_owned()]), "{old:?}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_documents_that_differ_in_size_come_to_rest() {
-    let (testbed, first, client) = region().await;
-    let (second, _) = driver_of(&testbed);
+async fn watches_with_different_sizes_do_not_oscillate() {
+    let (testbed, first, client) = start_region().await;
+    let (second, _) = driver_and_client(&testbed);
     let clock = testbed.clock();
     let watch = |driver: PoolDriver, size: u32| {
         tokio::spawn(async move {
-            let mut watch = driver.keep(pools(size, "a: 1"));
+            let mut watch = driver.keep(storage_pool(size, "a: 1"));
             while watch.next().await.is_some() {}
         })
     };
@@ -166,11 +169,15 @@ async fn two_documents_that_differ_in_size_come_to_rest() {
     let requests = testbed.history().requests();
     let installed = requests.iter().filter(|it| it.query == "op=deploy");
     assert!(installed.count() <= 6);
-    assert_eq!(held(&client).await.len(), 4, "the second one goes on");
+    assert_eq!(
+        allocated_hostnames(&client).await.len(),
+        4,
+        "the second one goes on"
+    );
 }
 
 /// A driver on a host whose clock is wrong.
-fn elsewhere(testbed: &Testbed, minutes: i64) -> PoolDriver {
+fn driver_with_clock_skew(testbed: &Testbed, minutes: i64) -> PoolDriver {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     let wrong = jiff::SignedDuration::from_mins(minutes);
     let clock = Clock::new(
@@ -189,20 +196,20 @@ fn elsewhere(testbed: &Testbed, minutes: i64) -> PoolDriver {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_host_with_a_wrong_clock_does_no_harm() {
+async fn clock_skew_between_controllers_causes_no_extra_deployments() {
     for minutes in [-300, -20, 60] {
         let testbed = Testbed::builder().speed(1000.0).healthy(true);
         let testbed = testbed.start().await.unwrap();
-        let (driver, client) = driver_of(&testbed);
+        let (driver, client) = driver_and_client(&testbed);
         for image in ["jammy", "noble"] {
             // A new program does not know yet that its clock is wrong.
-            let other = elsewhere(&testbed, minutes);
-            let file = with_image(3, image);
+            let other = driver_with_clock_skew(&testbed, minutes);
+            let file = pool_with_image(3, image);
             let (here, there) = tokio::join!(driver.apply(&file), other.apply(&file));
             here.unwrap();
             there.unwrap();
         }
-        assert_eq!(held(&client).await.len(), 3);
+        assert_eq!(allocated_hostnames(&client).await.len(), 3);
         let requests = testbed.history().requests();
         let is_done = |op: &str, it: &&SeenRequest| it.query == op && it.status == Some(200);
         let installed = requests.iter().filter(|it| is_done("op=deploy", it));
@@ -212,12 +219,12 @@ async fn a_host_with_a_wrong_clock_does_no_harm() {
 
 /// Each node has a name of its own, and only the program that prepares a machine to go gives it back.
 #[tokio::test(flavor = "multi_thread")]
-async fn programs_with_one_document_share_the_work() {
+async fn concurrent_controller_does_not_release_a_machine_during_anothers_hook() {
     // A program has to show now and then that it is alive.
     let testbed = Testbed::builder().speed(500.0).start().await.unwrap();
-    let (driver, client) = driver_of(&testbed);
-    let (other, _) = driver_of(&testbed);
-    let file = pools(4, "a: 1");
+    let (driver, client) = driver_and_client(&testbed);
+    let (other, _) = driver_and_client(&testbed);
+    let file = storage_pool(4, "a: 1");
     let (here, there) = tokio::join!(driver.apply(&file), other.apply(&file));
     here.unwrap();
     there.unwrap();
@@ -247,7 +254,7 @@ async fn programs_with_one_document_share_the_work() {
             Ok::<(), Error>(())
         }
     });
-    let file = pools(2, "a: 1");
+    let file = storage_pool(2, "a: 1");
     let slow = slow.apply(&file);
     let late = async {
         testbed.clock().sleep(Duration::from_secs(300)).await;
@@ -257,20 +264,20 @@ async fn programs_with_one_document_share_the_work() {
     slow.unwrap();
     late.unwrap();
     assert!(!prepared.lock().unwrap().is_empty());
-    assert_eq!(held(&client).await.len(), 2);
+    assert_eq!(allocated_hostnames(&client).await.len(), 2);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn apply_ends_when_somebody_gives_all_machines_back() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let (other, _) = driver_of(&testbed);
-    let mut rollout = driver.apply(&pools(3, "a: 2"));
-    until(&mut rollout, "giving").await.unwrap();
+async fn apply_fails_when_the_pools_are_deleted_concurrently() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let (other, _) = driver_and_client(&testbed);
+    let mut rollout = driver.apply(&storage_pool(3, "a: 2"));
+    find_event(&mut rollout, "giving").await.unwrap();
     let (deleted, rollout) = tokio::join!(other.delete("lab"), rollout.finish());
     let error = rollout.unwrap_err();
     assert_eq!(error.code(), "E_OTHER_DOCUMENT", "{error}");
     deleted.unwrap();
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
 }

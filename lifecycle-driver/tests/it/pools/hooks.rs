@@ -10,16 +10,16 @@ use maas_client::UpdateSubnet;
 use sdk_transport::Error;
 use tokio::net::TcpListener;
 
-use crate::support::events::told;
-use crate::support::pools::{held, pools, region};
+use crate::support::events::run_with_events;
+use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
 
-type Names = Arc<Mutex<BTreeSet<String>>>;
+type SharedHostnames = Arc<Mutex<BTreeSet<String>>>;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_load_balancer_follows_the_machines() {
-    let (_testbed, driver, client) = region().await;
-    let balanced = Names::default();
-    let refused = Names::default();
+async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
+    let (_testbed, driver, client) = start_region().await;
+    let balanced = SharedHostnames::default();
+    let refused = SharedHostnames::default();
     let least = Arc::new(AtomicUsize::new(usize::MAX));
     let fewest = least.clone();
     let (joins, leaves, refuses) = (balanced.clone(), balanced.clone(), refused.clone());
@@ -44,18 +44,18 @@ async fn a_load_balancer_follows_the_machines() {
                 may_go.then_some(()).ok_or_else(busy)
             }
         });
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let first = held(&client).await;
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let first = allocated_hostnames(&client).await;
     assert_eq!(*balanced.lock().unwrap(), first);
 
-    let (applied, events) = told(driver.apply(&pools(3, "a: 2"))).await;
+    let (applied, events) = run_with_events(driver.apply(&storage_pool(3, "a: 2"))).await;
     applied.unwrap();
     assert_eq!(least.load(Ordering::Relaxed), 2, "one at a time");
-    let second = held(&client).await;
+    let second = allocated_hostnames(&client).await;
     assert_eq!(*balanced.lock().unwrap(), second);
     let text: Vec<String> = events.iter().map(ToString::to_string).collect();
     let refused = refused.lock().unwrap().pop_first().unwrap();
-    let place = |words: &str| text.iter().position(|line| line.contains(words));
+    let place = |needle: &str| text.iter().position(|line| line.contains(needle));
     let warned =
         place("it is rebuilding; it is called again in").unwrap_or_else(|| panic!("{text:#?}"));
     let gone = place(&format!("giving {refused} back")).unwrap();
@@ -69,8 +69,8 @@ async fn a_load_balancer_follows_the_machines() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_counts_when_its_port_answers() {
-    let (_testbed, driver, client) = region().await;
+async fn machine_is_ready_once_its_port_accepts_connections() {
+    let (_testbed, driver, client) = start_region().await;
     // The addresses of simulated machines belong to nobody; these are this machine's own.
     for (number, subnet) in client.subnets().list().await.unwrap().iter().enumerate() {
         let own = UpdateSubnet::new()
@@ -80,7 +80,7 @@ async fn a_machine_counts_when_its_port_answers() {
     }
     let free = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let port = free.local_addr().unwrap().port();
-    let mut file = pools(1, "a: 1");
+    let mut file = storage_pool(1, "a: 1");
     file.document.pools[0].ready = ReadyCheck {
         port: Some(port.into()),
         within_s: 600_000,
@@ -108,39 +108,39 @@ async fn a_machine_counts_when_its_port_answers() {
 
     // It runs on and does not answer: that is said, and nothing is taken away.
     drop(listener);
-    let before = held(&client).await;
+    let before = allocated_hostnames(&client).await;
     file.document.pools[0].ready.within_s = 60;
     let error = driver.apply(&file).await.unwrap_err();
     assert!(error.to_string().contains("does not answer"), "{error}");
-    assert_eq!(held(&client).await, before);
+    assert_eq!(allocated_hostnames(&client).await, before);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_that_is_no_longer_ready_is_replaced_if_the_document_says_so() {
-    let (_testbed, driver, client) = region().await;
-    let dead = Names::default();
+async fn unready_machine_is_replaced_after_replace_after_s() {
+    let (_testbed, driver, client) = start_region().await;
+    let dead = SharedHostnames::default();
     let known = dead.clone();
     let driver = driver.is_ready(move |machine: NodeSeen| {
         let is_ready = !known.lock().unwrap().contains(&machine.name);
         async move { Ok(is_ready) }
     });
-    let mut file = pools(3, "a: 1");
+    let mut file = storage_pool(3, "a: 1");
     file.document.pools[0].ready.replace_after_s = Some(1200);
     driver.apply(&file).await.unwrap();
-    let before = held(&client).await;
+    let before = allocated_hostnames(&client).await;
 
     // All at once: that is no fault of the machines.
     dead.lock().unwrap().extend(before.clone());
     let error = driver.apply(&file).await.unwrap_err();
     assert!(error.to_string().contains("is_ready says no"), "{error}");
-    assert_eq!(held(&client).await, before);
+    assert_eq!(allocated_hostnames(&client).await, before);
 
     let broken = before.first().unwrap().clone();
     *dead.lock().unwrap() = BTreeSet::from([broken.clone()]);
-    let (applied, events) = told(driver.apply(&file)).await;
+    let (applied, events) = run_with_events(driver.apply(&file)).await;
     let applied = applied.unwrap();
     assert!(applied.duration_s >= 1200, "{}", applied.duration_s);
-    let after = held(&client).await;
+    let after = allocated_hostnames(&client).await;
     assert_eq!(after.len(), 3);
     assert!(!after.contains(&broken), "{events:#?}");
     assert_eq!(before.intersection(&after).count(), 2, "{events:#?}");

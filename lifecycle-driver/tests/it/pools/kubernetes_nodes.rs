@@ -13,26 +13,28 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::told;
-use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::events::run_with_events;
+use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::faults::inject_fault;
-use crate::support::pools::{driver_with, held, pools, region};
+use crate::support::pools::{
+    allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
+};
 
-struct Bench {
+struct WorkersFixture {
     testbed: Testbed,
     driver: PoolDriver,
     client: Client,
-    kubernetes: Kubernetes,
+    kubernetes: FakeKubernetes,
     folder: TempDir,
 }
 
-async fn bench() -> Bench {
-    let (testbed, driver, client) = region().await;
-    let kubernetes = Kubernetes::start().await;
-    kubernetes.follow(&testbed);
+async fn start_workers_fixture() -> WorkersFixture {
+    let (testbed, driver, client) = start_region().await;
+    let kubernetes = FakeKubernetes::start().await;
+    kubernetes.sync_with_deployments(&testbed);
     let folder = tempfile::tempdir().unwrap();
     kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
-    Bench {
+    WorkersFixture {
         testbed,
         driver,
         client,
@@ -41,10 +43,10 @@ async fn bench() -> Bench {
     }
 }
 
-impl Bench {
+impl WorkersFixture {
     /// Each server is installed anew itself, one at a time.
-    fn workers(&self, size: u32, text: &str) -> PoolsFile {
-        let mut file = pools(size, text);
+    fn workers_document(&self, size: u32, text: &str) -> PoolsFile {
+        let mut file = storage_pool(size, text);
         file.document.kubernetes = Some(KubernetesWorkers {
             kubeconfig: "workers.kubeconfig".to_owned(),
             context: None,
@@ -59,51 +61,58 @@ impl Bench {
     }
 
     /// All machines are nodes that take pods, and nothing else is.
-    async fn check_nodes(&self) {
+    async fn assert_nodes_match_machines(&self) {
         let nodes = self.kubernetes.state().nodes.clone();
         let cordoned = |node: &&Value| node["spec"]["unschedulable"] == true;
         let cordoned: Vec<&Value> = nodes.values().filter(cordoned).collect();
         assert!(cordoned.is_empty(), "{cordoned:#?}");
         let nodes: BTreeSet<String> = nodes.into_keys().collect();
-        assert_eq!(nodes, held(&self.client).await);
+        assert_eq!(nodes, allocated_hostnames(&self.client).await);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn workers_are_drained_before_they_are_installed_anew() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(3, "a: 1")).await.unwrap();
-    let first = held(&bench.client).await;
-    bench.check_nodes().await;
+async fn workers_are_drained_before_redeployment() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(3, "a: 1"))
+        .await
+        .unwrap();
+    let first = allocated_hostnames(&fixture.client).await;
+    fixture.assert_nodes_match_machines().await;
     for _ in 0..3 {
-        bench.kubernetes.state().serve();
+        fixture.kubernetes.state().add_web_pod();
     }
-    bench.kubernetes.state().least = 3;
+    fixture.kubernetes.state().min_available = 3;
 
-    let mut rollout = bench.driver.apply(&bench.workers(3, "a: 2"));
+    let mut rollout = fixture.driver.apply(&fixture.workers_document(3, "a: 2"));
     let mut blocked = Vec::new();
     while let Some(event) = rollout.next().await {
         let text = event.to_string();
         assert!(!text.contains("provisioning"), "it was complete once");
         if text.contains("not drained yet: the disruption budget shop/web keeps shop/web-") {
             blocked.push(text);
-            let (kubernetes, clock) = (bench.kubernetes.clone(), bench.testbed.clock());
+            let (kubernetes, clock) = (fixture.kubernetes.clone(), fixture.testbed.clock());
             tokio::spawn(async move {
                 clock.sleep(Duration::from_secs(1800)).await;
                 assert_eq!(kubernetes.state().evicted, 0);
-                kubernetes.state().least = 2;
+                kubernetes.state().min_available = 2;
             });
         } else {
-            let state = bench.kubernetes.state();
-            assert!(state.serving() >= state.least, "{text}");
+            let state = fixture.kubernetes.state();
+            assert!(
+                state.count_running_web_pods() >= state.min_available,
+                "{text}"
+            );
         }
     }
     rollout.finish().await.unwrap();
     assert_eq!(blocked.len(), 1, "{blocked:?}");
-    assert_eq!(held(&bench.client).await, first);
-    bench.check_nodes().await;
+    assert_eq!(allocated_hostnames(&fixture.client).await, first);
+    fixture.assert_nodes_match_machines().await;
     {
-        let state = bench.kubernetes.state();
+        let state = fixture.kubernetes.state();
         assert!(state.lost.is_empty(), "{:?}", state.lost);
         assert!(
             state.evicted >= 3 && state.deleted == 0,
@@ -113,34 +122,42 @@ async fn workers_are_drained_before_they_are_installed_anew() {
     }
 
     // Fewer machines: their nodes go, too.
-    bench.driver.apply(&bench.workers(1, "a: 2")).await.unwrap();
-    bench.check_nodes().await;
-    assert_eq!(bench.kubernetes.state().serving(), 3);
-    bench.kubernetes.state().least = 0;
-    bench.driver.apply(&bench.workers(0, "a: 2")).await.unwrap();
-    assert!(held(&bench.client).await.is_empty());
-    bench.check_nodes().await;
-    assert!(bench.kubernetes.state().lost.is_empty());
+    fixture
+        .driver
+        .apply(&fixture.workers_document(1, "a: 2"))
+        .await
+        .unwrap();
+    fixture.assert_nodes_match_machines().await;
+    assert_eq!(fixture.kubernetes.state().count_running_web_pods(), 3);
+    fixture.kubernetes.state().min_available = 0;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(0, "a: 2"))
+        .await
+        .unwrap();
+    assert!(allocated_hostnames(&fixture.client).await.is_empty());
+    fixture.assert_nodes_match_machines().await;
+    assert!(fixture.kubernetes.state().lost.is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nodes_are_drained_before_the_machines_of_a_document_are_given_back() {
-    let bench = bench().await;
-    let workers = bench.workers(2, "a: 1");
-    bench.driver.apply(&workers).await.unwrap();
-    let machines = held(&bench.client).await;
-    bench.kubernetes.state().serve();
-    bench.kubernetes.state().least = 1;
+async fn nodes_are_drained_before_deletion_releases_their_machines() {
+    let fixture = start_workers_fixture().await;
+    let workers = fixture.workers_document(2, "a: 1");
+    fixture.driver.apply(&workers).await.unwrap();
+    let machines = allocated_hostnames(&fixture.client).await;
+    fixture.kubernetes.state().add_web_pod();
+    fixture.kubernetes.state().min_available = 1;
 
     // Nowhere is room for the only pod, so it keeps its node.
-    let mut deletion = bench.driver.give_back(&workers);
+    let mut deletion = fixture.driver.give_back(&workers);
     while let Some(event) = deletion.next().await {
         if event
             .to_string()
             .contains("the disruption budget shop/web keeps")
         {
-            assert_eq!(bench.kubernetes.state().serving(), 1);
-            bench.kubernetes.state().least = 0;
+            assert_eq!(fixture.kubernetes.state().count_running_web_pods(), 1);
+            fixture.kubernetes.state().min_available = 0;
         }
     }
     let released = deletion.finish().await.unwrap();
@@ -148,9 +165,9 @@ async fn nodes_are_drained_before_the_machines_of_a_document_are_given_back() {
         released.machines.into_iter().collect::<BTreeSet<_>>(),
         machines
     );
-    assert!(held(&bench.client).await.is_empty());
-    bench.check_nodes().await;
-    let state = bench.kubernetes.state();
+    assert!(allocated_hostnames(&fixture.client).await.is_empty());
+    fixture.assert_nodes_match_machines().await;
+    let state = fixture.kubernetes.state();
     assert!(
         state.lost.is_empty() && state.evicted > 0,
         "{:?}",
@@ -159,18 +176,22 @@ async fn nodes_are_drained_before_the_machines_of_a_document_are_given_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_that_does_not_answer_for_an_hour_is_waited_for() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(2, "a: 1")).await.unwrap();
-    bench.kubernetes.state().serve();
-    let mut watch = bench.driver.keep(bench.workers(2, "a: 2"));
+async fn watch_survives_an_api_server_outage() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(2, "a: 1"))
+        .await
+        .unwrap();
+    fixture.kubernetes.state().add_web_pod();
+    let mut watch = fixture.driver.keep(fixture.workers_document(2, "a: 2"));
     let mut events = Vec::new();
     while let Some(event) = watch.next().await {
         events.push(event.to_string());
         let text = events.last().unwrap();
         if text.contains("cordoning") && !events.iter().any(|it| it.contains("tried again")) {
-            bench.kubernetes.state().is_down = true;
-            let (kubernetes, clock) = (bench.kubernetes.clone(), bench.testbed.clock());
+            fixture.kubernetes.state().is_down = true;
+            let (kubernetes, clock) = (fixture.kubernetes.clone(), fixture.testbed.clock());
             tokio::spawn(async move {
                 clock.sleep(Duration::from_secs(3600)).await;
                 kubernetes.state().is_down = false;
@@ -182,50 +203,59 @@ async fn a_cluster_that_does_not_answer_for_an_hour_is_waited_for() {
     drop(watch);
     let failures = events.iter().filter(|it| it.contains("tried again"));
     assert!(failures.count() > 0, "{events:#?}");
-    bench.check_nodes().await;
-    assert!(bench.kubernetes.state().lost.is_empty());
+    fixture.assert_nodes_match_machines().await;
+    assert!(fixture.kubernetes.state().lost.is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_program_that_is_stopped_anywhere_leaves_no_node_cordoned() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(2, "a: 1")).await.unwrap();
+async fn interrupted_apply_leaves_no_node_cordoned() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(2, "a: 1"))
+        .await
+        .unwrap();
     for _ in 0..2 {
-        bench.kubernetes.state().serve();
+        fixture.kubernetes.state().add_web_pod();
     }
-    bench.kubernetes.state().least = 1;
+    fixture.kubernetes.state().min_available = 1;
     // Each run ends one event later than the one before, and begins from nothing.
     for events in 1.. {
         let text = if events % 3 == 0 { "a: 1" } else { "a: 2" };
-        let mut operation = bench.driver.apply(&bench.workers(2, text));
-        let mut seen = 0;
-        while seen < events && operation.next().await.is_some() {
-            seen += 1;
+        let mut operation = fixture.driver.apply(&fixture.workers_document(2, text));
+        let mut count = 0;
+        while count < events && operation.next().await.is_some() {
+            count += 1;
         }
-        if seen < events {
+        if count < events {
             operation.finish().await.unwrap();
             break;
         }
     }
-    bench.check_nodes().await;
-    let state = bench.kubernetes.state();
+    fixture.assert_nodes_match_machines().await;
+    let state = fixture.kubernetes.state();
     assert!(state.lost.is_empty(), "{:?}", state.lost);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_drain_that_is_taken_back_uncordons() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(2, "a: 1")).await.unwrap();
-    bench.kubernetes.state().serve();
-    bench.kubernetes.state().least = 1;
-    let mut rollout = bench.driver.apply(&bench.workers(2, "a: 2"));
+async fn reverted_rollout_uncordons_the_draining_node() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(2, "a: 1"))
+        .await
+        .unwrap();
+    fixture.kubernetes.state().add_web_pod();
+    fixture.kubernetes.state().min_available = 1;
+    let mut rollout = fixture.driver.apply(&fixture.workers_document(2, "a: 2"));
     while let Some(event) = rollout.next().await {
         if event.to_string().contains("not drained yet") {
             break;
         }
     }
     drop(rollout);
-    let (applied, events) = told(bench.driver.apply(&bench.workers(2, "a: 1"))).await;
+    let (applied, events) =
+        run_with_events(fixture.driver.apply(&fixture.workers_document(2, "a: 1"))).await;
     applied.unwrap();
     assert!(
         events
@@ -233,83 +263,90 @@ async fn a_drain_that_is_taken_back_uncordons() {
             .any(|it| it.to_string().contains("uncordoning")),
         "{events:?}"
     );
-    bench.check_nodes().await;
-    assert_eq!(bench.kubernetes.state().evicted, 0);
+    fixture.assert_nodes_match_machines().await;
+    assert_eq!(fixture.kubernetes.state().evicted, 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_deadline_of_a_drain_overrules_a_budget_only_if_asked_to() {
-    let bench = bench().await;
+async fn drain_deadline_overrides_a_disruption_budget_only_with_force() {
+    let fixture = start_workers_fixture().await;
     let workers = |text: &str, on_drain_deadline| {
-        let mut file = bench.workers(2, text);
+        let mut file = fixture.workers_document(2, text);
         let pool = &mut file.document.pools[0];
         (pool.drain_deadline_s, pool.on_drain_deadline) = (60, on_drain_deadline);
         file
     };
     let waits = workers("a: 1", OnDrainDeadline::Wait);
-    bench.driver.apply(&waits).await.unwrap();
-    bench.kubernetes.state().serve();
-    bench.kubernetes.state().least = 1;
+    fixture.driver.apply(&waits).await.unwrap();
+    fixture.kubernetes.state().add_web_pod();
+    fixture.kubernetes.state().min_available = 1;
     let waits = workers("a: 2", OnDrainDeadline::Wait);
-    let mut rollout = bench.driver.apply(&waits);
+    let mut rollout = fixture.driver.apply(&waits);
     while rollout.next().await.is_some() {}
     let error = rollout.finish().await;
     let error = error.unwrap_err().to_string();
-    let names = held(&bench.client).await;
-    let is_told = |name: &String| {
+    let names = allocated_hostnames(&fixture.client).await;
+    let is_reported = |name: &String| {
         error.contains(&format!(
             "the drain of {name} is held up by pdb shop/web: shop/web-"
         ))
     };
-    assert!(names.iter().any(is_told), "{error}");
-    assert_eq!(bench.kubernetes.state().deleted, 0);
+    assert!(names.iter().any(is_reported), "{error}");
+    assert_eq!(fixture.kubernetes.state().deleted, 0);
 
     let forces = workers("a: 2", OnDrainDeadline::Force);
-    bench.driver.apply(&forces).await.unwrap();
-    bench.check_nodes().await;
-    assert!(bench.kubernetes.state().deleted > 0);
-    assert!(bench.kubernetes.state().lost.is_empty());
+    fixture.driver.apply(&forces).await.unwrap();
+    fixture.assert_nodes_match_machines().await;
+    assert!(fixture.kubernetes.state().deleted > 0);
+    assert!(fixture.kubernetes.state().lost.is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_node_that_a_person_cordoned_is_left_alone() {
-    let bench = bench().await;
+async fn manually_cordoned_node_is_skipped() {
+    let fixture = start_workers_fixture().await;
     let workers = |text: &str| {
-        let mut file = bench.workers(2, text);
+        let mut file = fixture.workers_document(2, text);
         // One may be missing, and the other one is replaced.
         file.document.pools[0].max_parallel = 2;
         file
     };
-    bench.driver.apply(&workers("a: 1")).await.unwrap();
-    let name = held(&bench.client).await.pop_first().unwrap();
+    fixture.driver.apply(&workers("a: 1")).await.unwrap();
+    let name = allocated_hostnames(&fixture.client)
+        .await
+        .pop_first()
+        .unwrap();
     let cordon = |it: bool| {
-        bench.kubernetes.state().nodes.get_mut(&name).unwrap()["spec"]["unschedulable"] = it.into();
+        fixture.kubernetes.state().nodes.get_mut(&name).unwrap()["spec"]["unschedulable"] =
+            it.into();
     };
     cordon(true);
-    let (applied, events) = told(bench.driver.apply(&workers("a: 2"))).await;
+    let (applied, events) = run_with_events(fixture.driver.apply(&workers("a: 2"))).await;
     applied.unwrap();
     let events: Vec<String> = events.iter().map(ToString::to_string).collect();
-    let is_told = |words: &str| events.iter().any(|event| event.contains(words));
-    assert!(is_told(&format!("{name} is left alone")), "{events:#?}");
-    assert!(!is_told(&format!("giving {name} back")), "{events:#?}");
+    let is_reported = |needle: &str| events.iter().any(|event| event.contains(needle));
+    assert!(is_reported(&format!("{name} is left alone")), "{events:#?}");
+    assert!(!is_reported(&format!("giving {name} back")), "{events:#?}");
     cordon(false);
-    let preview = bench.driver.preview(&workers("a: 2")).await;
+    let preview = fixture.driver.preview(&workers("a: 2")).await;
     assert_eq!(preview.unwrap().releases, [name]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_that_cannot_be_used_is_refused_before_a_machine_is_taken() {
-    let bench = bench().await;
-    let refused = async |file: &PoolsFile, words: &[&str]| {
-        let error = bench.driver.apply(file).await.unwrap_err();
+async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
+    let fixture = start_workers_fixture().await;
+    let refused = async |file: &PoolsFile, needle: &[&str]| {
+        let error = fixture.driver.apply(file).await.unwrap_err();
         let text = format!("{error:?} {error}");
-        for word in words {
+        for word in needle {
             assert!(text.contains(word), "{word}: {text}");
         }
-        assert!(held(&bench.client).await.is_empty(), "{text}");
+        assert!(
+            allocated_hostnames(&fixture.client).await.is_empty(),
+            "{text}"
+        );
         error
     };
-    let file = bench.workers(1, "a: 1");
+    let file = fixture.workers_document(1, "a: 1");
     let naming = |kubeconfig: &str, context: Option<&str>| {
         let mut file = file.clone();
         file.document.kubernetes = Some(KubernetesWorkers {
@@ -326,72 +363,79 @@ async fn a_cluster_that_cannot_be_used_is_refused_before_a_machine_is_taken() {
     let other = naming("workers.kubeconfig", Some("other"));
     refused(&other, &["has no context other", "it has lab"]).await;
 
-    let known = std::fs::read_to_string(bench.folder.path().join("workers.kubeconfig")).unwrap();
+    let known = std::fs::read_to_string(fixture.folder.path().join("workers.kubeconfig")).unwrap();
     let changed = |from: &str, to: &str| {
         assert!(known.contains(from));
-        std::fs::write(bench.folder.path().join("changed"), known.replace(from, to)).unwrap();
+        std::fs::write(
+            fixture.folder.path().join("changed"),
+            known.replace(from, to),
+        )
+        .unwrap();
         naming("changed", None)
     };
     let program = changed("user: pools", "user: somebody");
     refused(&program, &["cannot run", "log-in", "service account"]).await;
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
-    let nobody = listener.local_addr().unwrap().to_string();
+    let closed_address = listener.local_addr().unwrap().to_string();
     drop(listener);
     let server = known.split("server: http://").nth(1).unwrap();
     let server = server.lines().next().unwrap();
-    let error = refused(&changed(server, &nobody), &["cannot connect to"]).await;
+    let error = refused(&changed(server, &closed_address), &["cannot connect to"]).await;
     assert_eq!(error.kind(), ErrorKind::Connect);
 
-    bench.kubernetes.write_admin_conf(bench.folder.path()).await;
+    fixture
+        .kubernetes
+        .write_admin_conf(fixture.folder.path())
+        .await;
     let admin = naming("admin.conf", None);
-    assert!(bench.driver.preview(&admin).await.unwrap().feasible);
+    assert!(fixture.driver.preview(&admin).await.unwrap().feasible);
     if cfg!(unix) {
         let program = naming("program.conf", None);
-        assert!(bench.driver.preview(&program).await.unwrap().feasible);
+        assert!(fixture.driver.preview(&program).await.unwrap().feasible);
     }
-    bench.kubernetes.state().is_expired = true;
+    fixture.kubernetes.state().is_expired = true;
     refused(&file, &["have expired or were withdrawn"]).await;
-    bench.kubernetes.state().is_expired = false;
+    fixture.kubernetes.state().is_expired = false;
     let forbidden = ["delete nodes", "create pods/eviction", "delete pods"];
-    bench.kubernetes.state().forbidden = forbidden.map(str::to_owned).into();
-    let words = [
+    fixture.kubernetes.state().forbidden = forbidden.map(str::to_owned).into();
+    let needle = [
         "may not delete nodes, create pods/eviction",
         "kubectl auth can-i",
     ];
-    refused(&file, &words).await;
-    bench.kubernetes.state().forbidden.clear();
+    refused(&file, &needle).await;
+    fixture.kubernetes.state().forbidden.clear();
 
     // A machine that joins as a control plane ends it.
     let label = "node-role.kubernetes.io/control-plane";
-    bench.driver.apply(&file).await.unwrap();
-    for node in bench.kubernetes.state().nodes.values_mut() {
+    fixture.driver.apply(&file).await.unwrap();
+    for node in fixture.kubernetes.state().nodes.values_mut() {
         node["metadata"]["labels"][label] = "".into();
     }
-    let error = bench
+    let error = fixture
         .driver
-        .apply(&bench.workers(1, "a: 2"))
+        .apply(&fixture.workers_document(1, "a: 2"))
         .await
         .unwrap_err();
     assert!(
         error.to_string().contains("runs a control plane"),
         "{error}"
     );
-    assert_eq!(held(&bench.client).await.len(), 1);
+    assert_eq!(allocated_hostnames(&fixture.client).await.len(), 1);
 }
 
 /// The stand-in means by nodes, pods and evictions what Kubernetes does.
 #[tokio::test(flavor = "multi_thread")]
-async fn kubectl_drains_the_same_node() {
-    let kubernetes = Kubernetes::start().await;
+async fn kubectl_can_drain_a_node_of_the_fake_cluster() {
+    let kubernetes = FakeKubernetes::start().await;
     let folder = tempfile::tempdir().unwrap();
     kubernetes.write_admin_conf(folder.path()).await;
     let file = folder.path().join("admin.conf");
     {
         let mut state = kubernetes.state();
-        state.join("node-1", "abc001");
-        state.serve();
-        state.join("node-2", "abc002");
-        state.least = 1;
+        state.register_node("node-1", "abc001");
+        state.add_web_pod();
+        state.register_node("node-2", "abc002");
+        state.min_available = 1;
     }
     let run = async |arguments: &str| {
         let mut command = Command::new("kubectl");
@@ -414,12 +458,12 @@ async fn kubectl_drains_the_same_node() {
         text.contains("would violate the pod's disruption budget"),
         "{text}"
     );
-    kubernetes.state().least = 0;
+    kubernetes.state().min_available = 0;
     let text = run(drain).await.unwrap();
     assert!(text.contains("node/node-1 drained"), "{text}");
     {
         let state = kubernetes.state();
-        assert_eq!((state.evicted, state.serving()), (1, 1));
+        assert_eq!((state.evicted, state.count_running_web_pods()), (1, 1));
     }
     let text = run("uncordon node-1").await.unwrap();
     assert!(text.contains("node/node-1 uncordoned"), "{text}");
@@ -427,13 +471,17 @@ async fn kubectl_drains_the_same_node() {
 
 /// A kubeconfig's current context is whatever somebody has chosen last.
 #[tokio::test(flavor = "multi_thread")]
-async fn another_cluster_than_the_one_that_machines_have_joined_is_left_alone() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(2, "a: 1")).await.unwrap();
-    bench.kubernetes.state().serve();
-    let first = held(&bench.client).await;
-    let nodes = bench.kubernetes.state().nodes.clone();
-    let config = bench.folder.path().join("workers.kubeconfig");
+async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(2, "a: 1"))
+        .await
+        .unwrap();
+    fixture.kubernetes.state().add_web_pod();
+    let first = allocated_hostnames(&fixture.client).await;
+    let nodes = fixture.kubernetes.state().nodes.clone();
+    let config = fixture.folder.path().join("workers.kubeconfig");
     // It has nodes of the same names on other servers, or of other names.
     let by_provider_id = |node: &mut Value| {
         node["spec"]["providerID"] = "maas:///default/zz0000".into();
@@ -455,8 +503,8 @@ async fn another_cluster_than_the_one_that_machines_have_joined_is_left_alone() 
         ("its addresses are 172.31.9.1", by_address),
         ("has no node for any machine of lab", by_name),
     ];
-    for (why, change) in cases {
-        let other = Kubernetes::start().await;
+    for (reason, change) in cases {
+        let other = FakeKubernetes::start().await;
         for (name, node) in &nodes {
             let mut node = node.clone();
             change(&mut node);
@@ -464,52 +512,68 @@ async fn another_cluster_than_the_one_that_machines_have_joined_is_left_alone() 
         }
         other.write_kubeconfig(&config);
         let before = other.state().nodes.clone();
-        let smaller = bench.workers(1, "a: 1");
-        let preview = bench.driver.preview(&smaller).await.unwrap();
+        let smaller = fixture.workers_document(1, "a: 1");
+        let preview = fixture.driver.preview(&smaller).await.unwrap();
         assert!(
-            !preview.feasible && preview.to_string().contains(why),
+            !preview.feasible && preview.to_string().contains(reason),
             "{preview}"
         );
         for refused in [
-            bench.driver.apply(&smaller).await.unwrap_err(),
-            bench.driver.give_back(&smaller).await.unwrap_err(),
+            fixture.driver.apply(&smaller).await.unwrap_err(),
+            fixture.driver.give_back(&smaller).await.unwrap_err(),
         ] {
             assert_eq!(refused.code(), "E_OTHER_CLUSTER", "{refused}");
-            assert!(refused.message().contains(why), "{refused}");
+            assert!(refused.message().contains(reason), "{refused}");
         }
         assert_eq!(other.state().nodes, before);
-        assert_eq!(held(&bench.client).await, first);
+        assert_eq!(allocated_hostnames(&fixture.client).await, first);
     }
     // Without a provider id of MAAS a common address tells.
-    for (name, node) in &mut bench.kubernetes.state().nodes {
-        let machine = bench.testbed.region().machine_named(name).unwrap();
+    for (name, node) in &mut fixture.kubernetes.state().nodes {
+        let machine = fixture.testbed.region().machine_named(name).unwrap();
         let address = serde_json::json!({"type": "InternalIP", "address": machine.ip_addresses[0]});
         node["status"]["addresses"] = serde_json::json!([address]);
         node["spec"]["providerID"] = "".into();
     }
-    bench.kubernetes.write_kubeconfig(&config);
-    bench.driver.apply(&bench.workers(1, "a: 1")).await.unwrap();
-    assert_eq!(held(&bench.client).await.len(), 1);
-    assert!(bench.kubernetes.state().lost.is_empty());
+    fixture.kubernetes.write_kubeconfig(&config);
+    fixture
+        .driver
+        .apply(&fixture.workers_document(1, "a: 1"))
+        .await
+        .unwrap();
+    assert_eq!(allocated_hostnames(&fixture.client).await.len(), 1);
+    assert!(fixture.kubernetes.state().lost.is_empty());
 }
 
 /// `kubectl drain` waits for the pods that it finds, and Cluster API for what the label of a pod says.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_drain_waits_for_the_pods_that_are_meant() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(1, "a: 1")).await.unwrap();
-    let node = held(&bench.client).await.first().unwrap().clone();
+async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(1, "a: 1"))
+        .await
+        .unwrap();
+    let node = allocated_hostnames(&fixture.client)
+        .await
+        .first()
+        .unwrap()
+        .clone();
     let (guarded, report, daemon) = {
-        let mut state = bench.kubernetes.state();
-        state.place("operator", &node, None);
-        let guarded = state.place("guarded", &node, None);
-        state.guarded_twice = Some(guarded.clone());
-        let report = state.place("report", &node, Some("wait-completed"));
-        (guarded, report, state.place("daemon", &node, Some("skip")))
+        let mut state = fixture.kubernetes.state();
+        state.add_system_pod("operator", &node, None);
+        let guarded = state.add_system_pod("guarded", &node, None);
+        state.pod_with_two_budgets = Some(guarded.clone());
+        let report = state.add_system_pod("report", &node, Some("wait-completed"));
+        (
+            guarded,
+            report,
+            state.add_system_pod("daemon", &node, Some("skip")),
+        )
     };
     {
-        let mut state = bench.kubernetes.state();
-        let typed = state.place("typed", &node, None);
+        let mut state = fixture.kubernetes.state();
+        let typed = state.add_system_pod("typed", &node, None);
         let pod = state.pods.get_mut(&typed).unwrap();
         pod["metadata"]["ownerReferences"] = serde_json::json!([]);
         pod["spec"]["volumes"] = serde_json::json!([{"name": "results", "emptyDir": {}}]);
@@ -520,33 +584,33 @@ async fn a_drain_waits_for_the_pods_that_are_meant() {
         let attached = serde_json::json!([{"name": "csi^a"}, {"name": "csi^b"}]);
         state.nodes.get_mut(&node).unwrap()["status"]["volumesAttached"] = attached;
     }
-    let preview = bench
+    let preview = fixture
         .driver
-        .preview(&bench.workers(1, "a: 2"))
+        .preview(&fixture.workers_document(1, "a: 2"))
         .await
         .unwrap();
-    let said = "end for good with their node: kube-system/typed-";
-    assert!(preview.to_string().contains(said), "{preview}");
+    let expected = "end for good with their node: kube-system/typed-";
+    assert!(preview.to_string().contains(expected), "{preview}");
     assert!(preview.to_string().contains("`emptyDir`"), "{preview}");
-    let mut rollout = bench.driver.apply(&bench.workers(1, "a: 2"));
+    let mut rollout = fixture.driver.apply(&fixture.workers_document(1, "a: 2"));
     let (mut is_guarded, mut is_running, mut is_attached) = (true, true, true);
     while let Some(event) = rollout.next().await {
         let text = event.to_string();
         if text.contains("more than one PodDisruptionBudget") {
             assert!(text.contains(&guarded), "{text}");
-            bench.kubernetes.state().guarded_twice = None;
+            fixture.kubernetes.state().pod_with_two_budgets = None;
             is_guarded = false;
         } else if text.contains("runs to its end") || text.contains("run to its end") {
             assert!(text.contains(&report), "{text}");
-            let mut state = bench.kubernetes.state();
+            let mut state = fixture.kubernetes.state();
             state.pods.get_mut(&report).unwrap()["status"]["phase"] = "Succeeded".into();
             is_running = false;
         } else if text.contains("is drained, and a volume is still attached") {
             assert!(
-                held(&bench.client).await.contains(&node),
+                allocated_hostnames(&fixture.client).await.contains(&node),
                 "it keeps its power"
             );
-            let mut state = bench.kubernetes.state();
+            let mut state = fixture.kubernetes.state();
             state.nodes.get_mut(&node).unwrap()["status"]["volumesAttached"] =
                 serde_json::json!([]);
             is_attached = false;
@@ -554,25 +618,36 @@ async fn a_drain_waits_for_the_pods_that_are_meant() {
     }
     rollout.finish().await.unwrap();
     assert!(!is_guarded && !is_running && !is_attached);
-    let state = bench.kubernetes.state();
-    assert!(state.left.contains(&guarded));
-    assert!(!state.left.contains(&report) && !state.left.contains(&daemon));
-    let operators = state.left.iter().filter(|pod| pod.contains("operator"));
+    let state = fixture.kubernetes.state();
+    assert!(state.evicted_pods.contains(&guarded));
+    assert!(!state.evicted_pods.contains(&report) && !state.evicted_pods.contains(&daemon));
+    let operators = state
+        .evicted_pods
+        .iter()
+        .filter(|pod| pod.contains("operator"));
     assert_eq!(operators.count(), 1, "it would come again and again");
 }
 
 /// Of two volumes one belongs to a pod that stays. The node forgets the other one before its driver has detached it.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_keeps_its_power_until_drivers_have_detached_its_volumes() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(1, "a: 1")).await.unwrap();
-    let node = held(&bench.client).await.first().unwrap().clone();
+async fn machine_stays_powered_until_its_volumes_are_detached() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(1, "a: 1"))
+        .await
+        .unwrap();
+    let node = allocated_hostnames(&fixture.client)
+        .await
+        .first()
+        .unwrap()
+        .clone();
     {
-        let mut state = bench.kubernetes.state();
-        state.serve();
-        let daemon = state.place("daemon", &node, Some("skip"));
-        state.attach("of-daemon", &node);
-        state.attach("of-database", &node);
+        let mut state = fixture.kubernetes.state();
+        state.add_web_pod();
+        let daemon = state.add_system_pod("daemon", &node, Some("skip"));
+        state.attach_volume("of-daemon", &node);
+        state.attach_volume("of-database", &node);
         // This one is on a network, and never attached to a node.
         let volumes = ["of-daemon", "shared"].map(|claim| {
             serde_json::json!({"name": claim, "persistentVolumeClaim": {"claimName": claim}})
@@ -583,7 +658,7 @@ async fn a_server_keeps_its_power_until_drivers_have_detached_its_volumes() {
         shared["spec"] = serde_json::json!({"nfs": {}, "claimRef": {"namespace": "kube-system", "name": "shared"}});
         state.volumes.push(shared);
     }
-    let mut rollout = bench.driver.apply(&bench.workers(1, "a: 2"));
+    let mut rollout = fixture.driver.apply(&fixture.workers_document(1, "a: 2"));
     let mut has_waited = false;
     while let Some(event) = rollout.next().await {
         if event
@@ -591,38 +666,38 @@ async fn a_server_keeps_its_power_until_drivers_have_detached_its_volumes() {
             .contains("is drained, and a volume is still attached")
         {
             has_waited = true;
-            let mut state = bench.kubernetes.state();
+            let mut state = fixture.kubernetes.state();
             state.nodes.get_mut(&node).unwrap()["status"]["volumesAttached"] =
                 serde_json::json!([]);
-            let (kubernetes, region) = (bench.kubernetes.clone(), bench.testbed.region());
-            let (clock, node) = (bench.testbed.clock(), node.clone());
+            let (kubernetes, region) = (fixture.kubernetes.clone(), fixture.testbed.region());
+            let (clock, node) = (fixture.testbed.clock(), node.clone());
             tokio::spawn(async move {
                 clock.sleep(Duration::from_secs(1800)).await;
                 assert_eq!(region.machine_named(&node).unwrap().status, "Deployed");
                 kubernetes.state().attachments.clear();
             });
         }
-        let is_attached = !bench.kubernetes.state().attachments.is_empty();
-        let machine = bench.testbed.region().machine_named(&node).unwrap();
+        let is_attached = !fixture.kubernetes.state().attachments.is_empty();
+        let machine = fixture.testbed.region().machine_named(&node).unwrap();
         assert!(machine.power_state == "on" || !is_attached, "{event}");
     }
     rollout.finish().await.unwrap();
     assert!(has_waited);
     let mut restart = ServiceOptions::new();
     restart.allow_power_cut = true;
-    let workers = bench.workers(1, "a: 2");
-    let preview = bench.driver.preview_service(&workers, &restart).await;
+    let workers = fixture.workers_document(1, "a: 2");
+    let preview = fixture.driver.preview_service(&workers, &restart).await;
     assert!(preview.unwrap().feasible());
-    let mut used = std::mem::take(&mut bench.kubernetes.state().used);
+    let mut used = std::mem::take(&mut fixture.kubernetes.state().used_permissions);
     // Everybody may ask that.
     used.remove("create authorization.k8s.io/selfsubjectaccessreviews");
     // Nothing was forced.
     used.insert("delete /pods".to_owned());
-    assert_eq!(used, role_of_the_guide());
+    assert_eq!(used, documented_permissions());
 }
 
 /// What the ClusterRole in the guide allows.
-fn role_of_the_guide() -> BTreeSet<String> {
+fn documented_permissions() -> BTreeSet<String> {
     let guide = include_str!("../../../../docs/guide/machine-pools.md");
     let list = |line: &str, name: &str| {
         let (_, rest) = line.split_once(&format!("{name}: [")).unwrap();
@@ -642,12 +717,23 @@ fn role_of_the_guide() -> BTreeSet<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_may_not_read_volumes_is_warned_and_drains_by_their_number() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(1, "a: 1")).await.unwrap();
-    let node = held(&bench.client).await.first().unwrap().clone();
+async fn drain_warns_and_counts_volumes_if_it_cannot_list_them() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(1, "a: 1"))
+        .await
+        .unwrap();
+    let node = allocated_hostnames(&fixture.client)
+        .await
+        .first()
+        .unwrap()
+        .clone();
     let warned = async || {
-        let preview = bench.driver.preview(&bench.workers(1, "a: 2")).await;
+        let preview = fixture
+            .driver
+            .preview(&fixture.workers_document(1, "a: 2"))
+            .await;
         let preview = preview.unwrap();
         assert!(preview.feasible, "{preview}");
         let mut warnings = preview.warnings.iter();
@@ -655,15 +741,18 @@ async fn whoever_may_not_read_volumes_is_warned_and_drains_by_their_number() {
     };
     assert!(!warned().await);
     let kinds = ["list volumeattachments", "list persistentvolumes"];
-    bench.kubernetes.state().forbidden = kinds.map(str::to_owned).into();
+    fixture.kubernetes.state().forbidden = kinds.map(str::to_owned).into();
     assert!(warned().await);
-    bench.kubernetes.state().attach("of-database", &node);
-    let mut rollout = bench.driver.apply(&bench.workers(1, "a: 2"));
+    fixture
+        .kubernetes
+        .state()
+        .attach_volume("of-database", &node);
+    let mut rollout = fixture.driver.apply(&fixture.workers_document(1, "a: 2"));
     let mut has_waited = false;
     while let Some(event) = rollout.next().await {
         if event.to_string().contains("a volume is still attached") {
             has_waited = true;
-            let mut state = bench.kubernetes.state();
+            let mut state = fixture.kubernetes.state();
             state.nodes.get_mut(&node).unwrap()["status"]["volumesAttached"] =
                 serde_json::json!([]);
         }
@@ -674,21 +763,25 @@ async fn whoever_may_not_read_volumes_is_warned_and_drains_by_their_number() {
 
 /// Nobody confirms that its pods have ended, and a budget refuses each eviction.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_dead_server_behind_a_budget_is_reported_with_what_helps() {
-    let bench = bench().await;
-    let mut workers = bench.workers(1, "a: 1");
+async fn drain_of_a_dead_node_blocked_by_a_budget_suggests_force() {
+    let fixture = start_workers_fixture().await;
+    let mut workers = fixture.workers_document(1, "a: 1");
     let pool = &mut workers.document.pools[0];
     (pool.drain_deadline_s, pool.ready.within_s) = (3600, 3600);
-    bench.driver.apply(&workers).await.unwrap();
-    let node = held(&bench.client).await.first().unwrap().clone();
+    fixture.driver.apply(&workers).await.unwrap();
+    let node = allocated_hostnames(&fixture.client)
+        .await
+        .first()
+        .unwrap()
+        .clone();
     {
-        let mut state = bench.kubernetes.state();
-        state.serve();
-        state.least = 1;
-        state.fall_silent(&node);
+        let mut state = fixture.kubernetes.state();
+        state.add_web_pod();
+        state.min_available = 1;
+        state.mark_unreachable(&node);
     }
-    bench.driver.remove("lab", &node).await.unwrap();
-    let error = bench.driver.apply(&workers).await.unwrap_err();
+    fixture.driver.remove("lab", &node).await.unwrap();
+    let error = fixture.driver.apply(&workers).await.unwrap_err();
     assert!(
         error.hint().unwrap().contains("`on_drain_deadline: force`"),
         "{error}"
@@ -697,13 +790,17 @@ async fn a_dead_server_behind_a_budget_is_reported_with_what_helps() {
 
 /// A node can be cordoned before it is written on its machine that it leaves: its pods are no newcomers then.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_pod_is_left_on_a_node_because_a_note_came_late() {
-    let bench = bench().await;
-    bench.driver.apply(&bench.workers(2, "a: 1")).await.unwrap();
+async fn delayed_annotation_write_leaves_no_pod_undrained() {
+    let fixture = start_workers_fixture().await;
+    fixture
+        .driver
+        .apply(&fixture.workers_document(2, "a: 1"))
+        .await
+        .unwrap();
     for _ in 0..4 {
-        bench.kubernetes.state().serve();
+        fixture.kubernetes.state().add_web_pod();
     }
-    let mut rollout = bench.driver.apply(&bench.workers(2, "a: 2"));
+    let mut rollout = fixture.driver.apply(&fixture.workers_document(2, "a: 2"));
     let refused = FaultKind::Status {
         status: 503,
         retry_after: None,
@@ -714,34 +811,35 @@ async fn no_pod_is_left_on_a_node_because_a_note_came_late() {
     while let Some(event) = rollout.next().await {
         let text = event.to_string();
         if text.contains("is next to go") && fault.is_none() {
-            fault = Some(inject_fault(&bench.testbed, refused.clone().times(4)));
+            fault = Some(inject_fault(&fixture.testbed, refused.clone().times(4)));
         }
     }
     rollout.finish().await.unwrap();
     assert!(fault.is_some());
-    let state = bench.kubernetes.state();
+    let state = fixture.kubernetes.state();
     assert!(state.lost.is_empty(), "{:?}", state.lost);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unreachable_node_of_another_maas_user_is_not_deleted() {
-    let bench = bench().await;
-    let mut file = bench.workers(1, "a: 1");
+    let fixture = start_workers_fixture().await;
+    let mut file = fixture.workers_document(1, "a: 1");
     file.document.pools[0].same_machine = false;
-    bench.driver.apply(&file).await.unwrap();
-    let (user, _) = driver_with(&bench.testbed, bench.testbed.maas_user_api_key());
+    fixture.driver.apply(&file).await.unwrap();
+    let (user, _) =
+        driver_and_client_with_key(&fixture.testbed, fixture.testbed.maas_user_api_key());
     let theirs = user.apply(&file).await.unwrap().look.nodes.remove(0).name;
-    bench.kubernetes.state().fall_silent(&theirs);
+    fixture.kubernetes.state().mark_unreachable(&theirs);
 
-    bench.driver.apply(&file).await.unwrap();
-    assert!(bench.kubernetes.state().nodes.contains_key(&theirs));
+    fixture.driver.apply(&file).await.unwrap();
+    assert!(fixture.kubernetes.state().nodes.contains_key(&theirs));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_is_matched_by_the_address_that_is_reserved_for_its_machine() {
-    let bench = bench().await;
-    let file = bench.workers(1, "a: 1");
-    let worker = bench
+    let fixture = start_workers_fixture().await;
+    let file = fixture.workers_document(1, "a: 1");
+    let worker = fixture
         .driver
         .apply(&file)
         .await
@@ -753,17 +851,17 @@ async fn node_is_matched_by_the_address_that_is_reserved_for_its_machine() {
         "palette-maas.reserved-addresses".to_owned(),
         "10.9.9.9".to_owned(),
     );
-    let machine = bench.client.machine(&worker.uid);
+    let machine = fixture.client.machine(&worker.uid);
     machine
         .set_workload_annotations(&[reserved].into())
         .await
         .unwrap();
     {
-        let mut state = bench.kubernetes.state();
+        let mut state = fixture.kubernetes.state();
         let node = state.nodes.get_mut(&worker.name).unwrap();
         node["spec"]["providerID"] = "".into();
         node["status"]["addresses"] = json!([{"type": "InternalIP", "address": "10.9.9.9"}]);
     }
-    let applied = bench.driver.apply(&file).await.unwrap();
+    let applied = fixture.driver.apply(&file).await.unwrap();
     assert!(applied.look.nodes[0].ready);
 }

@@ -6,30 +6,30 @@ use lifecycle_driver::pools::PoolsFile;
 use maas_client::{CreateResourcePool, MachineFilter, NodeStatus, StorageLayout, UploadOptions};
 use sdk_transport::ErrorKind;
 
-use crate::support::events::until;
-use crate::support::pools::{held, pools, region};
-use crate::support::requests::changes;
+use crate::support::events::read_events_until;
+use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
+use crate::support::requests::write_summaries;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_comes_rolls_shrinks_and_goes() {
-    let (testbed, driver, client) = region().await;
-    let preview = driver.preview(&pools(3, "a: 1")).await.unwrap();
+async fn pool_is_created_rolled_scaled_down_and_deleted() {
+    let (testbed, driver, client) = start_region().await;
+    let preview = driver.preview(&storage_pool(3, "a: 1")).await.unwrap();
     assert!(preview.feasible && preview.releases.is_empty(), "{preview}");
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let first = held(&client).await;
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let first = allocated_hostnames(&client).await;
     assert_eq!(first.len(), 3);
-    let again = driver.preview(&pools(3, "a: 1")).await.unwrap();
+    let again = driver.preview(&storage_pool(3, "a: 1")).await.unwrap();
     assert!(again.plan.steps.is_empty(), "{again}");
 
     // Another text replaces all of them, one after the other.
-    let preview = driver.preview(&pools(3, "a: 2")).await.unwrap();
+    let preview = driver.preview(&storage_pool(3, "a: 2")).await.unwrap();
     assert_eq!(
         preview.releases.iter().cloned().collect::<BTreeSet<_>>(),
         first
     );
-    let mut rollout = driver.apply(&pools(3, "a: 2"));
+    let mut rollout = driver.apply(&storage_pool(3, "a: 2"));
     while rollout.next().await.is_some() {
         let deployed = MachineFilter::new()
             .agent_name(["palette-maas.lab".to_owned()])
@@ -39,63 +39,66 @@ async fn a_pool_comes_rolls_shrinks_and_goes() {
     }
     rollout.finish().await.unwrap();
 
-    driver.apply(&pools(1, "a: 2")).await.unwrap();
-    assert_eq!(held(&client).await.len(), 1);
+    driver.apply(&storage_pool(1, "a: 2")).await.unwrap();
+    assert_eq!(allocated_hostnames(&client).await.len(), 1);
     driver.delete("lab").await.unwrap();
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
     assert!(testbed.leftovers().is_empty());
     let gone = driver.delete("lab").await.unwrap_err();
     assert_eq!(gone.kind(), ErrorKind::NotFound);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_stops_anywhere_goes_on_from_there() {
-    let (testbed, driver, client) = region().await;
+async fn interrupted_apply_resumes_without_allocating_twice() {
+    let (testbed, driver, client) = start_region().await;
     // Each run ends one event later than the one before, and begins from nothing.
     let mut events = 0;
-    for document in [pools(2, "a: 1"), pools(3, "a: 2")] {
+    for document in [storage_pool(2, "a: 1"), storage_pool(3, "a: 2")] {
         loop {
             events += 1;
             let mut operation = driver.apply(&document);
-            let mut seen = 0;
-            while seen < events && operation.next().await.is_some() {
-                seen += 1;
+            let mut count = 0;
+            while count < events && operation.next().await.is_some() {
+                count += 1;
             }
             for left in operation.created().resources() {
                 let how = left.how_to_remove();
                 assert!(how.contains("works for the pools of lab"), "{how}");
                 assert!(!how.contains('`'), "it may run: {how}");
             }
-            assert!(held(&client).await.len() <= 3, "nothing is taken twice");
-            if seen < events {
+            assert!(
+                allocated_hostnames(&client).await.len() <= 3,
+                "nothing is taken twice"
+            );
+            if count < events {
                 operation.finish().await.unwrap();
                 break;
             }
         }
         events = 0;
     }
-    assert_eq!(held(&client).await.len(), 3);
+    assert_eq!(allocated_hostnames(&client).await.len(), 3);
     driver.delete("lab").await.unwrap();
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_same_machines_come_back_with_their_data() {
-    let (testbed, driver, client) = region().await;
+async fn same_machine_pool_redeploys_its_machines_and_preserves_disks() {
+    let (testbed, driver, client) = start_region().await;
     let document = |text: &str, size: u32| {
-        let mut file = pools(size, text);
+        let mut file = storage_pool(size, text);
         let pool = &mut file.document.pools[0];
         pool.same_machine = true;
         pool.keep_disks = vec!["sdb".to_owned()];
         file
     };
     driver.apply(&document("a: 1", 2)).await.unwrap();
-    let first = held(&client).await;
+    let first = allocated_hostnames(&client).await;
     for machine in &first {
         testbed.region().fill_disks(machine).unwrap();
     }
     driver.apply(&document("a: 2", 2)).await.unwrap();
-    assert_eq!(held(&client).await, first);
+    assert_eq!(allocated_hostnames(&client).await, first);
     for machine in &first {
         let disks = testbed.region().disks(machine).unwrap();
         let survived = |name: &str| {
@@ -122,7 +125,7 @@ async fn the_same_machines_come_back_with_their_data() {
     wrong.document.pools[0].keep_disks = vec!["sdz".to_owned()];
     let error = driver.apply(&wrong).await.unwrap_err();
     assert!(error.to_string().contains("no disk sdz"), "{error}");
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 
     // Where MAAS erases every released machine nothing can be kept.
     let setting = "enable_disk_erasing_on_release";
@@ -136,12 +139,12 @@ async fn the_same_machines_come_back_with_their_data() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn disks_are_erased_as_promised_when_the_pools_are_deleted() {
-    let (testbed, driver, client) = region().await;
-    let mut file = pools(1, "a: 1");
+async fn delete_erases_disks_as_configured() {
+    let (testbed, driver, client) = start_region().await;
+    let mut file = storage_pool(1, "a: 1");
     file.document.pools[0].erase = lifecycle_core::Erase::Quick;
     driver.apply(&file).await.unwrap();
-    let machine = held(&client).await.pop_first().unwrap();
+    let machine = allocated_hostnames(&client).await.pop_first().unwrap();
     testbed.region().fill_disks(&machine).unwrap();
     driver.delete("lab").await.unwrap();
     let disks = testbed.region().disks(&machine).unwrap();
@@ -149,19 +152,19 @@ async fn disks_are_erased_as_promised_when_the_pools_are_deleted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_cannot_be_is_said_before_anything_is_taken() {
-    let (testbed, driver, client) = region().await;
-    let error = driver.apply(&pools(30, "a: 1")).await.unwrap_err();
+async fn infeasible_pool_is_rejected_before_allocation() {
+    let (testbed, driver, client) = start_region().await;
+    let error = driver.apply(&storage_pool(30, "a: 1")).await.unwrap_err();
     assert_eq!(error.code(), "E_CAPACITY");
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
     let (resource_pools, empty) = (client.resource_pools(), CreateResourcePool::new());
     let pool = resource_pools.create("empty", &empty).await.unwrap();
-    let mut nowhere = pools(1, "a: 1");
+    let mut nowhere = storage_pool(1, "a: 1");
     nowhere.document.pools[0].machines.resource_pool = "empty".to_owned();
     let error = driver.apply(&nowhere).await.unwrap_err();
     assert_eq!(error.code(), "E_CAPACITY", "{error}");
     resource_pools.delete(pool.id).await.unwrap();
-    let mut unknown = pools(1, "a: 1");
+    let mut unknown = storage_pool(1, "a: 1");
     unknown.document.pools[0].image = "ubuntu/warty".to_owned();
     let error = driver.apply(&unknown).await.unwrap_err();
     assert!(error.to_string().contains("ubuntu/jammy"), "{error}");
@@ -172,15 +175,15 @@ async fn what_cannot_be_is_said_before_anything_is_taken() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn machines_that_run_from_memory_need_no_storage_layout() {
-    let (_testbed, driver, client) = region().await;
+async fn in_memory_pool_needs_no_storage_layout() {
+    let (_testbed, driver, client) = start_region().await;
     let free = MachineFilter::new().status([NodeStatus::Ready]);
     for machine in client.machines().list(&free).await.unwrap() {
         let (machine, options) = (client.machine(&machine), Default::default());
         let blank = machine.set_storage_layout(StorageLayout::Blank, &options);
         blank.await.unwrap();
     }
-    let mut file = pools(1, "a: 1");
+    let mut file = storage_pool(1, "a: 1");
     let mut diskless = file.document.pools[0].clone();
     (diskless.name, diskless.in_memory) = ("diskless".to_owned(), true);
     file.document.pools.push(diskless);
@@ -188,24 +191,24 @@ async fn machines_that_run_from_memory_need_no_storage_layout() {
 
     file.document.pools[0].size = 0;
     driver.apply(&file).await.unwrap();
-    assert_eq!(held(&client).await.len(), 1);
+    assert_eq!(allocated_hostnames(&client).await.len(), 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_machine_is_given_back_for_a_deployment_that_maas_would_refuse() {
+async fn image_for_the_wrong_architecture_releases_no_machine() {
     for same_machine in [false, true] {
-        let (testbed, driver, client) = region().await;
+        let (testbed, driver, client) = start_region().await;
         let image = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&image, "an image").unwrap();
         let (images, path) = (client.boot_resources(), image.path().to_str().unwrap());
         let options = UploadOptions::new();
         let uploaded = images.upload("custom/for-arm", "arm64/generic", path, &options);
         uploaded.await.unwrap();
-        let mut file = pools(2, "a: 1");
+        let mut file = storage_pool(2, "a: 1");
         file.document.pools[0].same_machine = same_machine;
         file.document.pools[0].machines.arch = Some("amd64/generic".to_owned());
         driver.apply(&file).await.unwrap();
-        let first = held(&client).await;
+        let first = allocated_hostnames(&client).await;
         testbed.history().clear();
 
         file.document.pools[0].image = "custom/for-arm".to_owned();
@@ -220,38 +223,41 @@ async fn no_machine_is_given_back_for_a_deployment_that_maas_would_refuse() {
             refusal.contains("could not come back, and no free machine fits"),
             "{refusal}"
         );
-        assert_eq!(changes(&testbed), [""; 0]);
+        assert_eq!(write_summaries(&testbed), [""; 0]);
 
         // Nor by a program that asks for no preview.
-        let mut kept = driver.keep(file);
-        let told = until(&mut kept, "no image `custom/for-arm` for amd64").await;
-        assert!(told.concat().contains("could not come back"), "{told:?}");
-        assert_eq!(held(&client).await, first);
+        let mut watch = driver.keep(file);
+        let events = read_events_until(&mut watch, "no image `custom/for-arm` for amd64").await;
+        assert!(
+            events.concat().contains("could not come back"),
+            "{events:?}"
+        );
+        assert_eq!(allocated_hostnames(&client).await, first);
     }
 }
 
 /// cloud-init leaves all of a text out for one mistake in its YAML: nobody could log in.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_machine_is_exchanged_for_one_that_cloud_init_leaves_bare() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let before = held(&client).await;
-    let broken = pools(2, "packages:[jq]");
+async fn invalid_cloud_config_replaces_no_machine() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let before = allocated_hostnames(&client).await;
+    let broken = storage_pool(2, "packages:[jq]");
     let preview = driver.preview(&broken).await.unwrap();
-    let said = "`user_data` of storage has a mistake in line 2";
+    let expected = "`user_data` of storage has a mistake in line 2";
     assert!(
-        !preview.feasible && preview.to_string().contains(said),
+        !preview.feasible && preview.to_string().contains(expected),
         "{preview}"
     );
     let error = driver.apply(&broken).await.unwrap_err();
-    assert!(error.message().contains(said), "{error}");
+    assert!(error.message().contains(expected), "{error}");
     let mut watch = driver.keep(broken.clone());
-    while !watch.next().await.unwrap().to_string().contains(said) {}
+    while !watch.next().await.unwrap().to_string().contains(expected) {}
     drop(watch);
-    assert_eq!(held(&client).await, before);
+    assert_eq!(allocated_hostnames(&client).await, before);
 
     // Other systems may read something else, and what runs goes on.
-    let mut other = pools(2, "a: 1");
+    let mut other = storage_pool(2, "a: 1");
     other.document.pools[0].user_data = Some("for another program\nof a first boot\n".to_owned());
     let preview = driver.preview(&other).await.unwrap();
     assert!(preview.feasible, "{preview}");
@@ -267,20 +273,20 @@ async fn no_machine_is_exchanged_for_one_that_cloud_init_leaves_bare() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_says_who_got_the_machines_that_there_are() {
-    let (_testbed, driver, _) = region().await;
-    let file = pools(2, "a: 1");
+async fn preview_names_the_user_who_allocated_the_existing_machines() {
+    let (_testbed, driver, _) = start_region().await;
+    let file = storage_pool(2, "a: 1");
     assert_eq!(driver.preview(&file).await.unwrap().got_by, None);
     driver.apply(&file).await.unwrap();
     // A colleague has chosen the same name.
-    let preview = driver.preview(&pools(1, "a: 2")).await.unwrap();
+    let preview = driver.preview(&storage_pool(1, "a: 2")).await.unwrap();
     let got_by = preview.got_by.as_ref().unwrap();
     assert!(
         got_by.starts_with("lab has 2 machines already, got by admin from "),
         "{got_by}"
     );
-    let check = driver.check(&pools(1, "a: 2")).await;
-    for said in [preview.to_string(), check.to_string()] {
-        assert!(said.contains(&**got_by), "{said}");
+    let check = driver.check(&storage_pool(1, "a: 2")).await;
+    for expected in [preview.to_string(), check.to_string()] {
+        assert!(expected.contains(&**got_by), "{expected}");
     }
 }

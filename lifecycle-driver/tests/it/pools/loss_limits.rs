@@ -4,13 +4,13 @@ use lifecycle_core::Pct;
 use lifecycle_driver::pools::PoolsFile;
 use lifecycle_driver::{PLAN_CHANGED, TOO_MANY_LOST};
 
-use crate::support::events::pause_at;
-use crate::support::pools::{Fixture, HOUR, lab};
+use crate::support::events::pause_at_event;
+use crate::support::pools::{HOUR, PoolsFixture, lab_document};
 
 const CONTRACT_FIRST: &str = "rolling_update: contract_first";
 const SCALABLE: &str = "min_size: 1, max_size: 5";
 
-fn limited(mut file: PoolsFile, max_lost: u32) -> PoolsFile {
+fn with_max_lost(mut file: PoolsFile, max_lost: u32) -> PoolsFile {
     file.document.max_lost = Some(Pct::Count(max_lost));
     file
 }
@@ -18,17 +18,31 @@ fn limited(mut file: PoolsFile, max_lost: u32) -> PoolsFile {
 #[tokio::test]
 async fn watch_applies_the_limit_when_a_spare_becomes_free_later() {
     for (max_lost, expected_releases) in [(1, 0), (3, 3)] {
-        let it = Fixture::start().await;
-        it.admin.apply(&lab(3, "jammy", "")).await.unwrap();
-        let spares = it.allocate_all_spares().await;
-        let mut watch = it.admin.keep(limited(lab(3, "noble", ""), max_lost));
-        let mut events = it.run_for(&mut watch, HOUR).await;
-        it.free(&spares);
-        it.testbed.history().clear();
-        events += &it.run_for(&mut watch, 3 * HOUR).await;
+        let fixture = PoolsFixture::start().await;
+        fixture
+            .admin
+            .apply(&lab_document(3, "jammy", ""))
+            .await
+            .unwrap();
+        let spares = fixture.allocate_all_spares().await;
+        let mut watch = fixture
+            .admin
+            .keep(with_max_lost(lab_document(3, "noble", ""), max_lost));
+        let mut events = fixture.run_for(&mut watch, HOUR).await;
+        fixture.release_machines(&spares);
+        fixture.testbed.history().clear();
+        events += &fixture.run_for(&mut watch, 3 * HOUR).await;
 
-        assert_eq!(it.requests("release"), expected_releases, "{events}");
-        assert_eq!(it.requests("allocate"), expected_releases, "{events}");
+        assert_eq!(
+            fixture.count_requests("release"),
+            expected_releases,
+            "{events}"
+        );
+        assert_eq!(
+            fixture.count_requests("allocate"),
+            expected_releases,
+            "{events}"
+        );
         let warnings = events.matches("max_lost in the document allows 1").count();
         assert_eq!(warnings, usize::from(max_lost == 1), "{events}");
     }
@@ -36,80 +50,90 @@ async fn watch_applies_the_limit_when_a_spare_becomes_free_later() {
 
 #[tokio::test]
 async fn machines_that_are_unlocked_one_by_one_share_the_limit() {
-    let it = Fixture::start().await;
-    let old = lab(3, "jammy", CONTRACT_FIRST);
-    it.admin.apply(&old).await.unwrap();
-    let before = it.deployed_by("admin").await;
-    let handles = before.keys().map(|name| it.maas.machine(it.id(name)));
+    let fixture = PoolsFixture::start().await;
+    let old = lab_document(3, "jammy", CONTRACT_FIRST);
+    fixture.admin.apply(&old).await.unwrap();
+    let before = fixture.deployed_by("admin").await;
+    let handles = before
+        .keys()
+        .map(|name| fixture.maas.machine(fixture.system_id(name)));
     let locked: Vec<_> = handles.skip(1).collect();
     for machine in &locked {
         machine.lock(None).await.unwrap();
     }
-    let mut watch = it.admin.keep(limited(lab(3, "noble", CONTRACT_FIRST), 1));
-    let mut events = it.run_for(&mut watch, HOUR).await;
+    let mut watch = fixture
+        .admin
+        .keep(with_max_lost(lab_document(3, "noble", CONTRACT_FIRST), 1));
+    let mut events = fixture.run_for(&mut watch, HOUR).await;
     for machine in &locked {
         machine.unlock(None).await.unwrap();
-        events += &it.run_for(&mut watch, HOUR).await;
+        events += &fixture.run_for(&mut watch, HOUR).await;
     }
-    assert_eq!(it.requests("release"), 1, "{events}");
+    assert_eq!(fixture.count_requests("release"), 1, "{events}");
     assert!(events.contains(TOO_MANY_LOST), "{events}");
-    assert_eq!(it.deployed_by("admin").await.len(), 3);
+    assert_eq!(fixture.deployed_by("admin").await.len(), 3);
 }
 
 #[tokio::test]
-async fn apply_finishes_the_started_replacement_and_then_fails() {
-    let it = Fixture::start().await;
-    let old = lab(2, "jammy", CONTRACT_FIRST);
-    it.admin.apply(&old).await.unwrap();
-    let last = it.deployed_by("admin").await.pop_last().unwrap().0;
-    let locked = it.maas.machine(it.id(&last));
+async fn limit_lets_apply_finish_the_started_replacement_before_failing() {
+    let fixture = PoolsFixture::start().await;
+    let old = lab_document(2, "jammy", CONTRACT_FIRST);
+    fixture.admin.apply(&old).await.unwrap();
+    let last = fixture.deployed_by("admin").await.pop_last().unwrap().0;
+    let locked = fixture.maas.machine(fixture.system_id(&last));
     locked.lock(None).await.unwrap();
-    let driver = it.admin.clone().max_lost(Pct::Count(1));
-    let mut rollout = driver.apply(&lab(2, "noble", CONTRACT_FIRST));
-    pause_at(&mut rollout, "giving").await;
+    let driver = fixture.admin.clone().max_lost(Pct::Count(1));
+    let mut rollout = driver.apply(&lab_document(2, "noble", CONTRACT_FIRST));
+    pause_at_event(&mut rollout, "giving").await;
     locked.unlock(None).await.unwrap();
 
     let error = rollout.finish().await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
     assert!(error.message().contains("`max_lost` allows 1"), "{error}");
-    assert_eq!(it.requests("release"), 1);
-    assert_eq!(it.deployed_by("admin").await.len(), 2);
+    assert_eq!(fixture.count_requests("release"), 1);
+    assert_eq!(fixture.deployed_by("admin").await.len(), 2);
 }
 
 #[tokio::test]
-async fn each_scaling_is_a_change_of_its_own() {
-    let it = Fixture::start().await;
-    let mut watch = it.admin.keep(limited(lab(5, "jammy", SCALABLE), 1));
-    it.run_for(&mut watch, HOUR).await;
+async fn limit_applies_to_each_scale_call_separately() {
+    let fixture = PoolsFixture::start().await;
+    let mut watch = fixture
+        .admin
+        .keep(with_max_lost(lab_document(5, "jammy", SCALABLE), 1));
+    fixture.run_for(&mut watch, HOUR).await;
     for (size, expected) in [(4, 4), (3, 3), (1, 3)] {
-        it.admin.scale("lab", None, size).await.unwrap();
-        let events = it.run_for(&mut watch, HOUR).await;
-        assert_eq!(it.deployed_by("admin").await.len(), expected, "{events}");
+        fixture.admin.scale("lab", None, size).await.unwrap();
+        let events = fixture.run_for(&mut watch, HOUR).await;
+        assert_eq!(
+            fixture.deployed_by("admin").await.len(),
+            expected,
+            "{events}"
+        );
         assert_eq!(events.contains(TOO_MANY_LOST), size == 1, "{events}");
     }
 }
 
 #[tokio::test]
-async fn repairs_and_removals_do_not_count() {
-    let it = Fixture::start().await;
-    let file = lab(3, "jammy", "ready: {replace_after_s: 600}");
+async fn repairs_and_removals_do_not_count_toward_the_limit() {
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(3, "jammy", "ready: {replace_after_s: 600}");
     let unreachable = std::sync::Arc::new(std::sync::Mutex::new(String::new()));
     let hostname = unreachable.clone();
-    let driver = it
+    let driver = fixture
         .admin
         .clone()
         .is_ready(move |machine| std::future::ready(Ok(machine.name != *hostname.lock().unwrap())));
-    let mut watch = driver.keep(limited(file, 0));
-    it.run_for(&mut watch, HOUR).await;
-    let before = it.deployed_by("admin").await;
+    let mut watch = driver.keep(with_max_lost(file, 0));
+    fixture.run_for(&mut watch, HOUR).await;
+    let before = fixture.deployed_by("admin").await;
     let names: Vec<&String> = before.keys().collect();
 
-    it.admin.remove("lab", names[0]).await.unwrap();
-    let mut events = it.run_for(&mut watch, HOUR).await;
+    fixture.admin.remove("lab", names[0]).await.unwrap();
+    let mut events = fixture.run_for(&mut watch, HOUR).await;
     unreachable.lock().unwrap().clone_from(names[1]);
-    events += &it.run_for(&mut watch, 2 * HOUR).await;
+    events += &fixture.run_for(&mut watch, 2 * HOUR).await;
 
-    let after = it.deployed_by("admin").await;
+    let after = fixture.deployed_by("admin").await;
     assert_eq!(after.len(), 3, "{events}");
     let kept = before
         .iter()
@@ -121,77 +145,94 @@ async fn repairs_and_removals_do_not_count() {
 #[tokio::test]
 async fn removal_proceeds_while_the_limit_blocks_a_change() {
     for strategy in ["expand_first", "contract_first"] {
-        let it = Fixture::start().await;
+        let fixture = PoolsFixture::start().await;
         let fields = format!("rolling_update: {strategy}");
-        it.admin.apply(&lab(3, "jammy", &fields)).await.unwrap();
-        let mut before = it.deployed_by("admin").await;
+        fixture
+            .admin
+            .apply(&lab_document(3, "jammy", &fields))
+            .await
+            .unwrap();
+        let mut before = fixture.deployed_by("admin").await;
         // Locked machines let the document pass the check of its plan.
-        let locked: Vec<_> = before.keys().map(|n| it.maas.machine(it.id(n))).collect();
+        let locked: Vec<_> = before
+            .keys()
+            .map(|n| fixture.maas.machine(fixture.system_id(n)))
+            .collect();
         for machine in &locked {
             machine.lock(None).await.unwrap();
         }
-        let mut watch = it.admin.keep(limited(lab(3, "noble", &fields), 1));
-        it.run_for(&mut watch, HOUR).await;
+        let mut watch = fixture
+            .admin
+            .keep(with_max_lost(lab_document(3, "noble", &fields), 1));
+        fixture.run_for(&mut watch, HOUR).await;
         for machine in &locked {
             machine.unlock(None).await.unwrap();
         }
-        let mut events = it.run_for(&mut watch, HOUR).await;
+        let mut events = fixture.run_for(&mut watch, HOUR).await;
         assert!(events.contains(TOO_MANY_LOST), "{events}");
 
         let (removed, _) = before.pop_last().unwrap();
-        it.admin.remove("lab", &removed).await.unwrap();
-        events += &it.run_for(&mut watch, 2 * HOUR).await;
-        let after = it.deployed_by("admin").await;
+        fixture.admin.remove("lab", &removed).await.unwrap();
+        events += &fixture.run_for(&mut watch, 2 * HOUR).await;
+        let after = fixture.deployed_by("admin").await;
         assert!(!after.contains_key(&removed), "{events}");
-        assert_eq!((after.len(), it.requests("release")), (3, 1), "{events}");
+        assert_eq!(
+            (after.len(), fixture.count_requests("release")),
+            (3, 1),
+            "{events}"
+        );
         assert!(before.iter().all(|(name, id)| after.get(name) == Some(id)));
     }
 }
 
 #[tokio::test]
 async fn removal_proceeds_while_the_limit_blocks_scaling_down() {
-    let it = Fixture::start().await;
-    let mut watch = it.admin.keep(limited(lab(4, "jammy", SCALABLE), 1));
-    it.run_for(&mut watch, HOUR).await;
-    let mut before = it.deployed_by("admin").await;
-    it.admin.scale("lab", None, 1).await.unwrap();
-    let mut events = it.run_for(&mut watch, HOUR).await;
+    let fixture = PoolsFixture::start().await;
+    let mut watch = fixture
+        .admin
+        .keep(with_max_lost(lab_document(4, "jammy", SCALABLE), 1));
+    fixture.run_for(&mut watch, HOUR).await;
+    let mut before = fixture.deployed_by("admin").await;
+    fixture.admin.scale("lab", None, 1).await.unwrap();
+    let mut events = fixture.run_for(&mut watch, HOUR).await;
     let (removed, _) = before.pop_last().unwrap();
-    it.admin.remove("lab", &removed).await.unwrap();
-    events += &it.run_for(&mut watch, HOUR).await;
-    assert_eq!(it.deployed_by("admin").await, before, "{events}");
+    fixture.admin.remove("lab", &removed).await.unwrap();
+    events += &fixture.run_for(&mut watch, HOUR).await;
+    assert_eq!(fixture.deployed_by("admin").await, before, "{events}");
 }
 
 #[tokio::test]
-async fn removal_before_the_run_does_not_count() {
+async fn removal_before_the_run_does_not_count_toward_the_limit() {
     for is_watch in [false, true] {
-        let it = Fixture::start().await;
-        let file = limited(lab(2, "jammy", ""), 0);
-        it.admin.apply(&file).await.unwrap();
-        let (removed, _) = it.deployed_by("admin").await.pop_last().unwrap();
-        it.admin.remove("lab", &removed).await.unwrap();
-        assert_eq!(it.admin.preview(&file).await.unwrap().warnings, []);
+        let fixture = PoolsFixture::start().await;
+        let file = with_max_lost(lab_document(2, "jammy", ""), 0);
+        fixture.admin.apply(&file).await.unwrap();
+        let (removed, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
+        fixture.admin.remove("lab", &removed).await.unwrap();
+        assert_eq!(fixture.admin.preview(&file).await.unwrap().warnings, []);
         if is_watch {
-            it.run_for(&mut it.admin.keep(file), HOUR).await;
+            fixture.run_for(&mut fixture.admin.keep(file), HOUR).await;
         } else {
-            it.admin.apply(&file).await.unwrap();
+            fixture.admin.apply(&file).await.unwrap();
         }
-        let after = it.deployed_by("admin").await;
+        let after = fixture.deployed_by("admin").await;
         assert!(after.len() == 2 && !after.contains_key(&removed));
     }
 }
 
 #[tokio::test]
 async fn scaling_up_during_a_removal_is_not_blocked() {
-    let it = Fixture::start().await;
-    let mut watch = it.admin.keep(limited(lab(2, "jammy", SCALABLE), 0));
-    it.run_for(&mut watch, HOUR).await;
-    let (removed, _) = it.deployed_by("admin").await.pop_last().unwrap();
-    it.admin.remove("lab", &removed).await.unwrap();
-    pause_at(&mut watch, "→ Deploying").await;
-    it.admin.scale("lab", None, 3).await.unwrap();
-    let events = it.run_for(&mut watch, HOUR).await;
-    let after = it.deployed_by("admin").await;
+    let fixture = PoolsFixture::start().await;
+    let mut watch = fixture
+        .admin
+        .keep(with_max_lost(lab_document(2, "jammy", SCALABLE), 0));
+    fixture.run_for(&mut watch, HOUR).await;
+    let (removed, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
+    fixture.admin.remove("lab", &removed).await.unwrap();
+    pause_at_event(&mut watch, "→ Deploying").await;
+    fixture.admin.scale("lab", None, 3).await.unwrap();
+    let events = fixture.run_for(&mut watch, HOUR).await;
+    let after = fixture.deployed_by("admin").await;
     assert!(
         after.len() == 3 && !after.contains_key(&removed),
         "{events}"
@@ -201,83 +242,114 @@ async fn scaling_up_during_a_removal_is_not_blocked() {
 
 #[tokio::test]
 async fn percentage_refers_to_the_machines_that_the_watch_has_created() {
-    let it = Fixture::start().await;
-    let mut file = lab(4, "jammy", "");
+    let fixture = PoolsFixture::start().await;
+    let mut file = lab_document(4, "jammy", "");
     file.document.max_lost = Some(Pct::Percent(25));
-    let mut watch = it.admin.keep(file);
-    it.run_for(&mut watch, HOUR).await;
-    let (outdated, _) = it.deployed_by("admin").await.pop_last().unwrap();
+    let mut watch = fixture.admin.keep(file);
+    fixture.run_for(&mut watch, HOUR).await;
+    let (outdated, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
     let revision = [("palette-maas.revision".to_owned(), "old".to_owned())];
-    let machine = it.maas.machine(it.id(&outdated));
+    let machine = fixture.maas.machine(fixture.system_id(&outdated));
     machine
         .set_workload_annotations(&revision.into())
         .await
         .unwrap();
-    let events = it.run_for(&mut watch, HOUR).await;
-    assert_eq!(it.requests("release"), 1, "{events}");
+    let events = fixture.run_for(&mut watch, HOUR).await;
+    assert_eq!(fixture.count_requests("release"), 1, "{events}");
     assert!(!events.contains(TOO_MANY_LOST), "{events}");
 }
 
 #[tokio::test]
 async fn delete_ignores_the_limit_of_the_document() {
-    let it = Fixture::start().await;
-    let file = limited(lab(2, "jammy", ""), 0);
-    it.admin.apply(&file).await.unwrap();
-    assert_eq!(it.admin.give_back(&file).await.unwrap().machines.len(), 2);
+    let fixture = PoolsFixture::start().await;
+    let file = with_max_lost(lab_document(2, "jammy", ""), 0);
+    fixture.admin.apply(&file).await.unwrap();
+    assert_eq!(
+        fixture.admin.give_back(&file).await.unwrap().machines.len(),
+        2
+    );
 }
 
 /// The first run either finishes, or is killed before it can record that its machines are ready.
 #[tokio::test]
 async fn plan_that_only_adds_machines_releases_none_after_scaling_down() {
     for is_killed in [false, true] {
-        let it = Fixture::start().await;
-        let file = lab(3, "jammy", SCALABLE);
-        let plan = it.admin.preview(&file).await.unwrap().agreement.unwrap();
-        let job = it.admin.clone().agreed(&plan);
+        let fixture = PoolsFixture::start().await;
+        let file = lab_document(3, "jammy", SCALABLE);
+        let plan = fixture
+            .admin
+            .preview(&file)
+            .await
+            .unwrap()
+            .agreement
+            .unwrap();
+        let job = fixture.admin.clone().agreed(&plan);
         let mut first_run = job.apply(&file);
         if is_killed {
             for _ in 0..3 {
-                pause_at(&mut first_run, "→ Deploying").await;
+                pause_at_event(&mut first_run, "→ Deploying").await;
             }
             drop(first_run);
-            it.testbed.clock().advance(HOUR).await;
+            fixture.testbed.clock().advance(HOUR).await;
         } else {
             first_run.finish().await.unwrap();
         }
-        it.admin.scale("lab", None, 1).await.unwrap();
+        fixture.admin.scale("lab", None, 1).await.unwrap();
 
         let error = job.apply(&file).await.unwrap_err();
         assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-        assert_eq!(it.deployed_by("admin").await.len(), 3);
+        assert_eq!(fixture.deployed_by("admin").await.len(), 3);
     }
 }
 
 #[tokio::test]
 async fn plan_releases_no_machine_that_was_still_deploying_when_it_was_saved() {
-    let it = Fixture::start().await;
-    let file = lab(2, "jammy", SCALABLE);
-    let mut first_run = it.admin.apply(&file);
-    pause_at(&mut first_run, "→ Deploying").await;
-    let plan = it.admin.preview(&file).await.unwrap().agreement.unwrap();
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(2, "jammy", SCALABLE);
+    let mut first_run = fixture.admin.apply(&file);
+    pause_at_event(&mut first_run, "→ Deploying").await;
+    let plan = fixture
+        .admin
+        .preview(&file)
+        .await
+        .unwrap()
+        .agreement
+        .unwrap();
     assert_eq!((plan.lost.len(), plan.unfinished.len()), (0, 2));
     first_run.finish().await.unwrap();
-    it.admin.scale("lab", None, 1).await.unwrap();
+    fixture.admin.scale("lab", None, 1).await.unwrap();
 
-    let job = it.admin.clone().agreed(&plan);
+    let job = fixture.admin.clone().agreed(&plan);
     assert_eq!(job.apply(&file).await.unwrap_err().code(), PLAN_CHANGED);
-    assert_eq!(it.deployed_by("admin").await.len(), 2);
+    assert_eq!(fixture.deployed_by("admin").await.len(), 2);
 }
 
 #[tokio::test]
 async fn plan_replaces_a_new_machine_that_never_becomes_ready() {
-    let it = Fixture::start().await;
-    let file = lab(1, "jammy", "ready: {within_s: 600}");
-    let plan = it.admin.preview(&file).await.unwrap().agreement.unwrap();
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(1, "jammy", "ready: {within_s: 600}");
+    let plan = fixture
+        .admin
+        .preview(&file)
+        .await
+        .unwrap()
+        .agreement
+        .unwrap();
     let first = std::sync::OnceLock::new();
-    let job = it.admin.clone().agreed(&plan).is_ready(move |machine| {
-        let is_first = *first.get_or_init(|| machine.uid.clone()) == machine.uid;
-        std::future::ready(Ok(!is_first))
-    });
+    let job = fixture
+        .admin
+        .clone()
+        .agreed(&plan)
+        .is_ready(move |machine| {
+            let is_first = *first.get_or_init(|| machine.uid.clone()) == machine.uid;
+            std::future::ready(Ok(!is_first))
+        });
     job.apply(&file).await.unwrap();
-    assert_eq!((it.requests("release"), it.requests("deploy")), (1, 2));
+    assert_eq!(
+        (
+            fixture.count_requests("release"),
+            fixture.count_requests("deploy")
+        ),
+        (1, 2)
+    );
 }

@@ -7,8 +7,9 @@ use lifecycle_driver::NodeSeen;
 use lifecycle_driver::pools::{PoolDriver, RepairOptions, ServiceOptions};
 use sdk_transport::ErrorKind;
 
-use crate::support::events::pause_at;
-use crate::support::pools::{Fixture, HOUR, lab};
+use crate::support::events::pause_at_event;
+use crate::support::pools::{HOUR, PoolsFixture, lab_document};
+use crate::support::requests::write_summaries;
 
 /// Adds every hook to a driver. The list collects the hostnames for which any of them is called.
 fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
@@ -32,23 +33,23 @@ fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
 
 #[tokio::test]
 async fn watch_ignores_another_users_machines_and_warns_once() {
-    let it = Fixture::start().await;
-    let file = lab(2, "jammy", "min_size: 1, max_size: 4");
-    let mut watch = it.admin.keep(file.clone());
-    it.run_for(&mut watch, HOUR).await;
-    let own = it.deployed_by("admin").await;
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(2, "jammy", "min_size: 1, max_size: 4");
+    let mut watch = fixture.admin.keep(file.clone());
+    fixture.run_for(&mut watch, HOUR).await;
+    let own = fixture.deployed_by("admin").await;
     assert_eq!(own.len(), 2);
 
-    it.user.apply(&file).await.unwrap();
-    let mut events = it.run_for(&mut watch, HOUR).await;
-    it.user.scale("lab", None, 3).await.unwrap();
-    it.user.apply(&file).await.unwrap();
-    it.user.pause("lab").await.unwrap();
-    let theirs = it.deployed_by("user1").await;
-    events += &it.run_for(&mut watch, HOUR).await;
+    fixture.user.apply(&file).await.unwrap();
+    let mut events = fixture.run_for(&mut watch, HOUR).await;
+    fixture.user.scale("lab", None, 3).await.unwrap();
+    fixture.user.apply(&file).await.unwrap();
+    fixture.user.pause("lab").await.unwrap();
+    let theirs = fixture.deployed_by("user1").await;
+    events += &fixture.run_for(&mut watch, HOUR).await;
 
-    assert_eq!(it.deployed_by("admin").await, own, "{events}");
-    assert_eq!(it.deployed_by("user1").await, theirs, "{events}");
+    assert_eq!(fixture.deployed_by("admin").await, own, "{events}");
+    assert_eq!(fixture.deployed_by("user1").await, theirs, "{events}");
     assert_eq!(theirs.len(), 3);
     assert_eq!(events.lines().count(), 1, "{events}");
     assert!(events.contains("W_OTHER_USER"), "{events}");
@@ -56,12 +57,19 @@ async fn watch_ignores_another_users_machines_and_warns_once() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn commands_use_only_the_callers_machines() {
-    let it = Fixture::start_running().await;
-    let file = lab(2, "jammy", "");
-    it.admin.apply(&file).await.unwrap();
-    it.user.apply(&lab(3, "noble", "")).await.unwrap();
-    let (own, theirs) = (it.deployed_by("admin").await, it.deployed_by("user1").await);
-    let (admin, called) = with_hooks(&it.admin);
+    let fixture = PoolsFixture::start_running().await;
+    let file = lab_document(2, "jammy", "");
+    fixture.admin.apply(&file).await.unwrap();
+    fixture
+        .user
+        .apply(&lab_document(3, "noble", ""))
+        .await
+        .unwrap();
+    let (own, theirs) = (
+        fixture.deployed_by("admin").await,
+        fixture.deployed_by("user1").await,
+    );
+    let (admin, called) = with_hooks(&fixture.admin);
 
     let preview = admin.preview(&file).await.unwrap();
     assert!(preview.feasible && preview.steps.is_empty(), "{preview}");
@@ -72,24 +80,24 @@ async fn commands_use_only_the_callers_machines() {
     let restart = ServiceOptions::new().allow_power_cut(true);
     let serviced = admin.service(&file, &restart).await.unwrap();
     assert!(serviced.machines.iter().eq(own.keys()), "{serviced}");
-    admin.apply(&lab(2, "noble", "")).await.unwrap();
+    admin.apply(&lab_document(2, "noble", "")).await.unwrap();
     admin.delete("lab").await.unwrap();
 
-    assert!(it.deployed_by("admin").await.is_empty());
-    assert_eq!(it.deployed_by("user1").await, theirs);
+    assert!(fixture.deployed_by("admin").await.is_empty());
+    assert_eq!(fixture.deployed_by("user1").await, theirs);
     let called = called.lock().unwrap();
     assert!(!called.is_empty() && called.iter().all(|name| !theirs.contains_key(name)));
 }
 
 #[tokio::test]
 async fn admin_without_members_can_read_but_not_change() {
-    let it = Fixture::start().await;
-    let file = lab(2, "jammy", "min_size: 1, max_size: 4");
-    it.user.apply(&file).await.unwrap();
-    let theirs = it.deployed_by("user1").await;
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(2, "jammy", "min_size: 1, max_size: 4");
+    fixture.user.apply(&file).await.unwrap();
+    let theirs = fixture.deployed_by("user1").await;
     let first = theirs.keys().next().unwrap();
-    let (admin, called) = with_hooks(&it.admin);
-    it.testbed.history().clear();
+    let (admin, called) = with_hooks(&fixture.admin);
+    fixture.testbed.history().clear();
 
     assert_eq!(admin.get("lab").await.unwrap().nodes.len(), 2);
     assert_eq!(admin.list().await.unwrap()["lab"].nodes.len(), 2);
@@ -110,10 +118,7 @@ async fn admin_without_members_can_read_but_not_change() {
         assert_eq!(error.code(), ErrorKind::Forbidden.code(), "{error}");
         assert!(error.message().contains("belong to user1"), "{error}");
     }
-    assert_eq!(
-        crate::support::requests::changes(&it.testbed),
-        Vec::<String>::new()
-    );
+    assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
     assert_eq!(*called.lock().unwrap(), Vec::<String>::new());
 }
 
@@ -121,28 +126,30 @@ async fn admin_without_members_can_read_but_not_change() {
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_that_changes_owner_before_a_step_is_not_touched() {
     for (step, is_service) in [("giving", false), ("restarting", true)] {
-        let it = Fixture::start_running().await;
-        let file = lab(2, "jammy", "");
-        it.admin.apply(&file).await.unwrap();
+        let fixture = PoolsFixture::start_running().await;
+        let file = lab_document(2, "jammy", "");
+        fixture.admin.apply(&file).await.unwrap();
         let restart = ServiceOptions::new().allow_power_cut(true);
-        let mut shrink = it.admin.apply(&lab(1, "jammy", ""));
-        let mut service = it.admin.service(&file, &restart);
+        let mut shrink = fixture.admin.apply(&lab_document(1, "jammy", ""));
+        let mut service = fixture.admin.service(&file, &restart);
         let event = match is_service {
-            true => pause_at(&mut service, step).await,
-            false => pause_at(&mut shrink, step).await,
+            true => pause_at_event(&mut service, step).await,
+            false => pause_at_event(&mut shrink, step).await,
         };
-        let region = it.testbed.region();
+        let region = fixture.testbed.region();
         let mut machines = region.machines().into_iter();
-        let before = machines.find(|it| event.contains(&it.hostname)).unwrap();
+        let before = machines
+            .find(|machine| event.contains(&machine.hostname))
+            .unwrap();
         let id = &before.system_id;
         region.release(id, false).unwrap();
-        it.testbed.clock().advance(HOUR).await;
+        fixture.testbed.clock().advance(HOUR).await;
         region.allocate(id, "user1", &before.agent_name).unwrap();
         region.deploy(id, "jammy").unwrap();
         let annotations = before.annotations.iter();
         let annotations = annotations.map(|(key, value)| (&**key, &**value));
         region.annotate(id, annotations).unwrap();
-        it.testbed.clock().advance(HOUR).await;
+        fixture.testbed.clock().advance(HOUR).await;
         let theirs = region.machine(id).unwrap();
 
         if is_service {
@@ -158,24 +165,34 @@ async fn machine_that_changes_owner_before_a_step_is_not_touched() {
 /// With one machine and Contract First, the caller owns no member for a moment.
 #[tokio::test]
 async fn another_user_cannot_stop_a_rollout_that_has_started() {
-    let it = Fixture::start().await;
+    let fixture = PoolsFixture::start().await;
     let contract_first = "rolling_update: contract_first";
-    let old = lab(1, "jammy", contract_first);
-    it.admin.apply(&old).await.unwrap();
-    let first = it.deployed_by("admin").await.pop_first().unwrap().0;
-    let mut rollout = it.admin.apply(&lab(1, "noble", contract_first));
-    pause_at(&mut rollout, "is next to go").await;
+    let old = lab_document(1, "jammy", contract_first);
+    fixture.admin.apply(&old).await.unwrap();
+    let first = fixture.deployed_by("admin").await.pop_first().unwrap().0;
+    let mut rollout = fixture
+        .admin
+        .apply(&lab_document(1, "noble", contract_first));
+    pause_at_event(&mut rollout, "is next to go").await;
 
     // The user deletes pools on the machine that the rollout has seen, which leaves a release comment that claims a deletion.
-    it.testbed.region().release(&it.id(&first), false).unwrap();
-    it.testbed.clock().advance(HOUR).await;
-    it.user.apply(&lab(3, "jammy", "")).await.unwrap();
-    assert!(it.deployed_by("user1").await.contains_key(&first));
-    it.user.delete("lab").await.unwrap();
-    it.user.apply(&old).await.unwrap();
-    let theirs = it.deployed_by("user1").await;
+    fixture
+        .testbed
+        .region()
+        .release(&fixture.system_id(&first), false)
+        .unwrap();
+    fixture.testbed.clock().advance(HOUR).await;
+    fixture
+        .user
+        .apply(&lab_document(3, "jammy", ""))
+        .await
+        .unwrap();
+    assert!(fixture.deployed_by("user1").await.contains_key(&first));
+    fixture.user.delete("lab").await.unwrap();
+    fixture.user.apply(&old).await.unwrap();
+    let theirs = fixture.deployed_by("user1").await;
 
     rollout.finish().await.unwrap();
-    assert_eq!(it.deployed_by("admin").await.len(), 1);
-    assert_eq!(it.deployed_by("user1").await, theirs);
+    assert_eq!(fixture.deployed_by("admin").await.len(), 1);
+    assert_eq!(fixture.deployed_by("user1").await, theirs);
 }

@@ -10,15 +10,18 @@ use maas_client::{
 };
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::until;
+use crate::support::events::read_events_until;
 use crate::support::faults::inject_fault;
-use crate::support::pools::{driver_of, held, keeping, pools, region, store};
+use crate::support::pools::{
+    allocated_hostnames, create_store_resource_pool, disk_preserving_pool, driver_and_client,
+    start_region, storage_pool,
+};
 
 /// The tag of the pool's own machines.
 const TAG: &str = "palette-maas_lab_storage";
 
 /// Puts a disk with this serial number into a machine.
-async fn plug_in(client: &Client, machine: &Machine, name: &str, serial: &str) {
+async fn add_disk(client: &Client, machine: &Machine, name: &str, serial: &str) {
     let options = CreateBlockDevice::new().model("M").serial(serial);
     let disks = client.block_devices(&machine.system_id);
     disks
@@ -34,7 +37,7 @@ async fn commission(client: &Client, machine: &Machine) {
 }
 
 /// Gives the disks of a machine other names, as another kernel would.
-async fn rename(client: &Client, machine: &Machine, names: &[(&str, &str)]) {
+async fn rename_disks(client: &Client, machine: &Machine, names: &[(&str, &str)]) {
     let disks = client.block_devices(&machine.system_id);
     let now = client.machine(&machine.system_id).get().await.unwrap();
     let id = |name: &str| {
@@ -53,7 +56,7 @@ async fn rename(client: &Client, machine: &Machine, names: &[(&str, &str)]) {
 }
 
 /// Whether the disk with this serial number holds what was on it.
-fn survived(testbed: &Testbed, machine: &Machine, serial: &str) -> bool {
+fn disk_data_survived(testbed: &Testbed, machine: &Machine, serial: &str) -> bool {
     let disks = testbed.region().disks(&machine.hostname).unwrap();
     disks
         .iter()
@@ -63,13 +66,16 @@ fn survived(testbed: &Testbed, machine: &Machine, serial: &str) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_kept_disk_is_known_by_its_serial_number() {
-    let (testbed, driver, client) = region().await;
-    let machines = store(&client, 1).await;
+async fn preserved_disk_is_identified_by_serial_number_after_renaming() {
+    let (testbed, driver, client) = start_region().await;
+    let machines = create_store_resource_pool(&client, 1).await;
     let machine = &machines[0];
-    plug_in(&client, machine, "sdc", "S-DATA").await;
-    plug_in(&client, machine, "sdd", "S-OTHER").await;
-    driver.apply(&keeping(1, "a: 1", "sdc")).await.unwrap();
+    add_disk(&client, machine, "sdc", "S-DATA").await;
+    add_disk(&client, machine, "sdd", "S-OTHER").await;
+    driver
+        .apply(&disk_preserving_pool(1, "a: 1", "sdc"))
+        .await
+        .unwrap();
     // Somebody adds a word to the comment.
     let comment = client.tags().get(TAG).await.unwrap().comment;
     assert!(comment.contains("s-data"), "{comment}");
@@ -94,15 +100,18 @@ async fn a_kept_disk_is_known_by_its_serial_number() {
         let is_data = |serial: &Option<String>| serial.as_deref() == Some("S-DATA");
         let data = disks.find(|disk| is_data(&disk.serial)).unwrap();
         let other = if data.name == "sdc" { "sdd" } else { "sdc" };
-        rename(
+        rename_disks(
             &client,
             machine,
             &[(&data.name, other), (other, &data.name)],
         )
         .await;
-        driver.apply(&keeping(1, text, "sdc")).await.unwrap();
-        assert!(survived(&testbed, machine, "S-DATA"), "{text}");
-        assert!(!survived(&testbed, machine, "S-OTHER"), "{text}");
+        driver
+            .apply(&disk_preserving_pool(1, text, "sdc"))
+            .await
+            .unwrap();
+        assert!(disk_data_survived(&testbed, machine, "S-DATA"), "{text}");
+        assert!(!disk_data_survived(&testbed, machine, "S-OTHER"), "{text}");
         let comment = client.tags().get(TAG).await.unwrap().comment;
         assert_eq!(comment.contains("Ask Ada first."), text == "a: 2");
     }
@@ -110,17 +119,23 @@ async fn a_kept_disk_is_known_by_its_serial_number() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn disks_that_cannot_be_told_apart_are_left_alone() {
-    let (testbed, driver, client) = region().await;
-    let machines = store(&client, 1).await;
+async fn ambiguous_disks_are_rejected_and_not_erased() {
+    let (testbed, driver, client) = start_region().await;
+    let machines = create_store_resource_pool(&client, 1).await;
     let machine = &machines[0];
     // These disks have no serial numbers. Once MAAS has found them anew, nobody knows which one was kept.
-    driver.apply(&keeping(1, "a: 1", "sdb")).await.unwrap();
+    driver
+        .apply(&disk_preserving_pool(1, "a: 1", "sdb"))
+        .await
+        .unwrap();
     testbed.region().fill_disks(&machine.hostname).unwrap();
-    driver.apply(&keeping(1, "a: 2", "sdb")).await.unwrap();
+    driver
+        .apply(&disk_preserving_pool(1, "a: 2", "sdb"))
+        .await
+        .unwrap();
     driver.delete("lab").await.unwrap();
     commission(&client, machine).await;
-    let document = keeping(1, "a: 3", "sdb");
+    let document = disk_preserving_pool(1, "a: 3", "sdb");
     let preview = driver.preview(&document).await.unwrap();
     assert!(!preview.feasible, "{preview}");
     let error = driver.apply(&document).await.unwrap_err();
@@ -129,17 +144,20 @@ async fn disks_that_cannot_be_told_apart_are_left_alone() {
     assert!(disks.iter().any(|disk| disk.name == "sdb" && disk.survived));
 
     // Two disks that say the same of themselves.
-    let machines = store_more(&client, 1).await;
+    let machines = add_machines_to_store(&client, 1).await;
     for name in ["sdc", "sdd"] {
-        plug_in(&client, &machines[0], name, "S-TWIN").await;
+        add_disk(&client, &machines[0], name, "S-TWIN").await;
     }
-    let error = driver.apply(&keeping(1, "a: 1", "sdc")).await.unwrap_err();
+    let error = driver
+        .apply(&disk_preserving_pool(1, "a: 1", "sdc"))
+        .await
+        .unwrap_err();
     assert!(error.to_string().contains("told apart"), "{error}");
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 }
 
 /// Another machine in the resource pool.
-async fn store_more(client: &Client, count: usize) -> Vec<Machine> {
+async fn add_machines_to_store(client: &Client, count: usize) -> Vec<Machine> {
     let free = MachineFilter::new()
         .status([NodeStatus::Ready])
         .pool(["pool-a"]);
@@ -155,38 +173,50 @@ async fn store_more(client: &Client, count: usize) -> Vec<Machine> {
 
 /// As older programs left a pool: its tag says nothing of disks, and MAAS has forgotten the kept one.
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_without_notes_go_on() {
-    let (testbed, driver, client) = region().await;
-    let machines = store(&client, 2).await;
+async fn pool_from_an_earlier_release_without_disk_records_keeps_its_disks() {
+    let (testbed, driver, client) = start_region().await;
+    let machines = create_store_resource_pool(&client, 2).await;
     for machine in &machines {
-        plug_in(&client, machine, "sdc", "S-DATA").await;
+        add_disk(&client, machine, "sdc", "S-DATA").await;
     }
-    driver.apply(&keeping(2, "a: 1", "sdc")).await.unwrap();
+    driver
+        .apply(&disk_preserving_pool(2, "a: 1", "sdc"))
+        .await
+        .unwrap();
     let comment = "These machines belong to a pool, and come back to it";
     let options = UpdateTag::new().comment(comment);
     client.tags().update(TAG, &options).await.unwrap();
     for machine in &machines {
         testbed.region().fill_disks(&machine.hostname).unwrap();
     }
-    let preview = driver.preview(&keeping(2, "a: 2", "sdc")).await.unwrap();
+    let preview = driver
+        .preview(&disk_preserving_pool(2, "a: 2", "sdc"))
+        .await
+        .unwrap();
     let warning = format!("no disk sdc of {}", machines[0].hostname);
     assert!(preview.to_string().contains(&warning), "{preview}");
     assert!(
         preview.to_string().contains("cleared: sda, sdb"),
         "{preview}"
     );
-    driver.apply(&keeping(2, "a: 2", "sdc")).await.unwrap();
+    driver
+        .apply(&disk_preserving_pool(2, "a: 2", "sdc"))
+        .await
+        .unwrap();
     // MAAS finds the disk again, under another name.
     let machine = &machines[0];
     testbed.region().release(&machine.system_id, false).unwrap();
     let handle = client.machine(&machine.system_id);
     handle.wait_released(&WaitOptions::new()).await.unwrap();
     commission(&client, machine).await;
-    rename(&client, machine, &[("sdb", "sdc"), ("sdc", "sdb")]).await;
-    driver.apply(&keeping(2, "a: 3", "sdc")).await.unwrap();
+    rename_disks(&client, machine, &[("sdb", "sdc"), ("sdc", "sdb")]).await;
+    driver
+        .apply(&disk_preserving_pool(2, "a: 3", "sdc"))
+        .await
+        .unwrap();
     for machine in &machines {
         assert!(
-            survived(&testbed, machine, "S-DATA"),
+            disk_data_survived(&testbed, machine, "S-DATA"),
             "{}",
             machine.hostname
         );
@@ -194,59 +224,62 @@ async fn pools_without_notes_go_on() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_misspelt_disk_is_refused_where_none_was_kept_before() {
-    let (testbed, driver, client) = region().await;
-    let machine = &store(&client, 1).await[0];
-    plug_in(&client, machine, "sdc", "S-DATA").await;
-    let mut first = keeping(1, "a: 1", "sdc");
+async fn misspelled_keep_disks_entry_is_rejected_before_redeployment() {
+    let (testbed, driver, client) = start_region().await;
+    let machine = &create_store_resource_pool(&client, 1).await[0];
+    add_disk(&client, machine, "sdc", "S-DATA").await;
+    let mut first = disk_preserving_pool(1, "a: 1", "sdc");
     first.document.pools[0].keep_disks.clear();
     driver.apply(&first).await.unwrap();
     testbed.region().fill_disks(&machine.hostname).unwrap();
 
-    let misspelt = keeping(1, "a: 2", "scd");
+    let misspelt = disk_preserving_pool(1, "a: 2", "scd");
     let error = driver.apply(&misspelt).await.unwrap_err();
     assert!(error.to_string().contains("has no disk scd"), "{error}");
-    until(&mut driver.keep(misspelt), "has no disk scd").await;
-    driver.apply(&keeping(1, "a: 2", "sdc")).await.unwrap();
-    assert!(survived(&testbed, machine, "S-DATA"));
+    read_events_until(&mut driver.keep(misspelt), "has no disk scd").await;
+    driver
+        .apply(&disk_preserving_pool(1, "a: 2", "sdc"))
+        .await
+        .unwrap();
+    assert!(disk_data_survived(&testbed, machine, "S-DATA"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_apply_refuses_plan_refuses_and_nothing_is_left() {
-    let (testbed, driver, client) = region().await;
-    store(&client, 1).await;
-    for (disk, said) in [
+async fn invalid_keep_disks_is_rejected_by_preview_and_apply_without_leftovers() {
+    let (testbed, driver, client) = start_region().await;
+    create_store_resource_pool(&client, 1).await;
+    for (disk, expected) in [
         ("sda", "the system is installed on"),
         ("sdz", "has no disk sdz"),
     ] {
-        let document = keeping(1, "a: 1", disk);
+        let document = disk_preserving_pool(1, "a: 1", disk);
         let preview = driver.preview(&document).await.unwrap();
         assert!(
-            !preview.feasible && preview.to_string().contains(said),
+            !preview.feasible && preview.to_string().contains(expected),
             "{preview}"
         );
         let error = driver.apply(&document).await.unwrap_err();
-        assert!(error.to_string().contains(said), "{error}");
+        assert!(error.to_string().contains(expected), "{error}");
         assert!(client.tags().get(TAG).await.is_err());
     }
-    let document = keeping(1, "a: 1", "sdb");
+    let document = disk_preserving_pool(1, "a: 1", "sdb");
     driver.apply(&document).await.unwrap();
     // What cannot come back is not given back.
-    let replaced = keeping(1, "a: 2", "sdz");
+    let replaced = disk_preserving_pool(1, "a: 2", "sdz");
     let preview = driver.preview(&replaced).await.unwrap();
     assert!(preview.to_string().contains("has no disk sdz"), "{preview}");
     assert!(!preview.feasible && driver.apply(&replaced).await.is_err());
-    assert_eq!(held(&client).await.len(), 1);
+    assert_eq!(allocated_hostnames(&client).await.len(), 1);
     driver.delete("lab").await.unwrap();
     let left = testbed.leftovers();
     assert!(left.iter().all(|it| it.name == "store"), "{left:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_says_once_that_servers_are_free_for_a_moment() {
-    let (_testbed, driver, client) = region().await;
-    store(&client, 2).await;
-    let mut file = keeping(1, "a: 1", "sdb");
+async fn preview_warns_once_that_machines_are_briefly_unallocated() {
+    let (_testbed, driver, client) = start_region().await;
+    create_store_resource_pool(&client, 2).await;
+    let mut file = disk_preserving_pool(1, "a: 1", "sdb");
     let mut second = file.document.pools[0].clone();
     "more".clone_into(&mut second.name);
     file.document.pools.push(second);
@@ -256,35 +289,43 @@ async fn a_plan_says_once_that_servers_are_free_for_a_moment() {
         1,
         "{preview}"
     );
-    let preview = driver.preview(&pools(1, "a: 1")).await.unwrap().to_string();
+    let preview = driver
+        .preview(&storage_pool(1, "a: 1"))
+        .await
+        .unwrap()
+        .to_string();
     assert!(!preview.contains("into a resource pool"), "{preview}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_of_another_pool_is_left_to_it() {
-    let (_testbed, driver, client) = region().await;
-    let machines = store(&client, 2).await;
+async fn machine_tagged_for_another_pool_is_not_allocated() {
+    let (_testbed, driver, client) = start_region().await;
+    let machines = create_store_resource_pool(&client, 2).await;
     let theirs = "palette-maas_ceph_osd";
     let tags = client.tags();
     tags.create(theirs, &CreateTag::new()).await.unwrap();
     let options = UpdateTagNodes::new().add([machines[0].system_id.clone()]);
     tags.update_nodes(theirs, &options).await.unwrap();
-    let mut document = pools(2, "a: 1");
+    let mut document = storage_pool(2, "a: 1");
     "store".clone_into(&mut document.document.pools[0].machines.resource_pool);
     let error = driver.apply(&document).await.unwrap_err();
     assert!(error.to_string().contains(theirs), "{error}");
     document.document.pools[0].size = 1;
     driver.apply(&document).await.unwrap();
-    assert!(held(&client).await.contains(&machines[1].hostname));
+    assert!(
+        allocated_hostnames(&client)
+            .await
+            .contains(&machines[1].hostname)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_that_cannot_be_deployed_stops_no_pool() {
+async fn undeployable_machine_is_skipped_for_another_candidate() {
     // The driver tries the refused machine in only one of the two runs.
     let mut fired = 0;
     for refused in 0..2 {
-        let (testbed, driver, client) = region().await;
-        let machines = store(&client, 2).await;
+        let (testbed, driver, client) = start_region().await;
+        let machines = create_store_resource_pool(&client, 2).await;
         let (odd, fine) = (&machines[refused], &machines[1 - refused]);
         let layout = StorageLayout::Blank;
         let handle = client.machine(&odd.system_id);
@@ -292,10 +333,10 @@ async fn a_machine_that_cannot_be_deployed_stops_no_pool() {
             .set_storage_layout(layout, &Default::default())
             .await
             .unwrap();
-        let mut document = pools(1, "a: 1");
+        let mut document = storage_pool(1, "a: 1");
         "store".clone_into(&mut document.document.pools[0].machines.resource_pool);
         driver.apply(&document).await.unwrap();
-        assert!(held(&client).await.contains(&fine.hostname));
+        assert!(allocated_hostnames(&client).await.contains(&fine.hostname));
         assert_eq!(handle.get().await.unwrap().status, NodeStatus::Ready);
 
         // MAAS can also refuse what looked all right.
@@ -313,28 +354,28 @@ async fn a_machine_that_cannot_be_deployed_stops_no_pool() {
         let path = format!("*/machines/{}/", odd.system_id);
         let refusal = Fault::new("POST", &path, refusal).op("deploy");
         testbed.faults().order(refusal);
-        let mut told = Vec::new();
+        let mut log = Vec::new();
         let mut operation = driver.apply(&document);
         while let Some(event) = operation.next().await {
-            told.push(event.to_string());
+            log.push(event.to_string());
         }
         operation.finish().await.unwrap();
-        assert!(held(&client).await.contains(&fine.hostname));
+        assert!(allocated_hostnames(&client).await.contains(&fine.hostname));
         assert_eq!(handle.get().await.unwrap().status, NodeStatus::Ready);
-        let refusals = told.iter().filter(|it| it.contains("not like this"));
-        assert!(refusals.count() <= 1, "{told:#?}");
+        let refusals = log.iter().filter(|it| it.contains("not like this"));
+        assert!(refusals.count() <= 1, "{log:#?}");
         fired += testbed.faults().list()[0].happened;
     }
     assert!(fired > 0, "the fault never fired");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_installs_over_a_machine_that_was_allocated_by_another_program() {
-    let (testbed, driver, client) = region().await;
-    let machines = store(&client, 2).await;
+async fn machine_allocated_by_another_client_is_not_deployed_and_keeps_its_disks() {
+    let (testbed, driver, client) = start_region().await;
+    let machines = create_store_resource_pool(&client, 2).await;
     let slow = Fault::new("POST", "*/machines/", FaultKind::Delay { ms: 700 });
     let _fault = inject_fault(&testbed, slow.op("allocate").times(1));
-    let document = keeping(1, "a: 1", "sdb");
+    let document = disk_preserving_pool(1, "a: 1", "sdb");
     let running = tokio::spawn(async move { driver.apply(&document).await });
     // MAAS has just forgotten the disk: the machine is Ready, and another program of the same user is faster.
     let taken = loop {
@@ -363,13 +404,17 @@ async fn nobody_installs_over_a_machine_that_was_allocated_by_another_program() 
         "MAAS has forgotten a disk of theirs"
     );
     let other = machines.iter().find(|it| it.system_id != taken.system_id);
-    assert!(held(&client).await.contains(&other.unwrap().hostname));
+    assert!(
+        allocated_hostnames(&client)
+            .await
+            .contains(&other.unwrap().hostname)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_secure_erasure_is_not_replaced_by_less() {
-    let (_testbed, driver, client) = region().await;
-    let mut document = pools(1, "a: 1");
+async fn secure_erase_is_rejected_if_maas_would_downgrade_it() {
+    let (_testbed, driver, client) = start_region().await;
+    let mut document = storage_pool(1, "a: 1");
     document.document.pools[0].erase = Erase::Secure;
     let settings = client.configuration();
     let set = |name: &'static str, value: bool| settings.set(name, value.into());
@@ -381,22 +426,28 @@ async fn a_secure_erasure_is_not_replaced_by_less() {
     for text in [preview.to_string(), error.to_string()] {
         assert!(text.contains("disk_erase_with_quick_erase"), "{text}");
     }
-    assert!(!preview.feasible && held(&client).await.is_empty());
+    assert!(!preview.feasible && allocated_hostnames(&client).await.is_empty());
     set("disk_erase_with_quick_erase", false).await.unwrap();
     assert!(driver.preview(&document).await.unwrap().feasible);
 }
 
 /// A server that is installed anew is Ready for a moment only, however long the driver pauses between two polls.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_comes_back_to_its_pool() {
+async fn same_machine_is_reallocated_without_waiting_for_the_next_poll() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
-    let (driver, client) = driver_of(&testbed);
+    let (driver, client) = driver_and_client(&testbed);
     let rarely = WatchOptions::new().interval(Duration::from_secs(600));
     let driver = driver.watch(rarely);
-    let machines = store(&client, 2).await;
-    driver.apply(&keeping(2, "a: 1", "sdb")).await.unwrap();
+    let machines = create_store_resource_pool(&client, 2).await;
+    driver
+        .apply(&disk_preserving_pool(2, "a: 1", "sdb"))
+        .await
+        .unwrap();
     let mut changes = testbed.region().subscribe();
-    driver.apply(&keeping(2, "a: 2", "sdb")).await.unwrap();
+    driver
+        .apply(&disk_preserving_pool(2, "a: 2", "sdb"))
+        .await
+        .unwrap();
     let mut ready = std::collections::BTreeMap::new();
     let mut waited = Vec::new();
     while let Ok(change) = changes.try_recv() {
@@ -409,28 +460,28 @@ async fn a_server_comes_back_to_its_pool() {
     assert_eq!(waited.len(), 2);
     // Between two polls lie ten minutes.
     assert!(waited.iter().all(|ms| *ms < 300_000), "{waited:?}");
-    assert_eq!(held(&client).await.len(), machines.len());
+    assert_eq!(allocated_hostnames(&client).await.len(), machines.len());
 }
 
 /// A machine of nobody is not installed in the place of a server that another program is about to install anew.
 #[tokio::test(flavor = "multi_thread")]
-async fn two_programs_install_only_the_servers_of_the_pool() {
+async fn concurrent_controllers_redeploy_only_the_pools_own_machines() {
     for seed in 1..3 {
         let testbed = Testbed::builder().speed(1000.0).seed(seed).start();
         let testbed = testbed.await.unwrap();
-        let (driver, client) = driver_of(&testbed);
+        let (driver, client) = driver_and_client(&testbed);
         let document = |text: &str| {
-            let mut file = keeping(3, text, "sdb");
+            let mut file = disk_preserving_pool(3, text, "sdb");
             "pool-a".clone_into(&mut file.document.pools[0].machines.resource_pool);
             file
         };
         driver.apply(&document("a: 1")).await.unwrap();
-        let own = held(&client).await;
+        let own = allocated_hostnames(&client).await;
         let slow = Fault::new("GET", "*/machines/", FaultKind::Delay { ms: 40 });
         let _fault = inject_fault(&testbed, slow.probability(0.5));
         let mut changes = testbed.region().subscribe();
         let (one, other) = (document("a: 2"), document("a: 2"));
-        let (driver_of_other, _) = driver_of(&testbed);
+        let (driver_of_other, _) = driver_and_client(&testbed);
         let (one, other) = tokio::join!(driver.apply(&one), driver_of_other.apply(&other));
         one.unwrap();
         other.unwrap();
@@ -443,6 +494,6 @@ async fn two_programs_install_only_the_servers_of_the_pool() {
                 "seed {seed}"
             );
         }
-        assert_eq!(held(&client).await, own, "seed {seed}");
+        assert_eq!(allocated_hostnames(&client).await, own, "seed {seed}");
     }
 }

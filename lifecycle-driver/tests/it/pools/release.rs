@@ -8,30 +8,36 @@ use lifecycle_driver::pools::{PoolDriver, PoolsFile};
 use maas_client::Client;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::told;
+use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
-use crate::support::pools::{held, keeping, pools, region, store};
+use crate::support::pools::{
+    allocated_hostnames, create_store_resource_pool, disk_preserving_pool, start_region,
+    storage_pool,
+};
 use crate::support::simulated_time;
 
 const SETTING: &str = "enable_disk_erasing_on_release";
 
-async fn erase_disks(client: &Client, erase: bool) {
+async fn set_erase_on_release(client: &Client, erase: bool) {
     let settings = client.configuration();
     settings.set(SETTING, erase.into()).await.unwrap();
 }
 
 /// Three servers whose disk `sdb` holds data.
-async fn storage() -> (Testbed, PoolDriver, Client) {
-    let (testbed, driver, client) = region().await;
-    let machines = store(&client, 3).await;
-    driver.apply(&keeping(3, "a: 1", "sdb")).await.unwrap();
+async fn start_pool_with_data() -> (Testbed, PoolDriver, Client) {
+    let (testbed, driver, client) = start_region().await;
+    let machines = create_store_resource_pool(&client, 3).await;
+    driver
+        .apply(&disk_preserving_pool(3, "a: 1", "sdb"))
+        .await
+        .unwrap();
     for machine in &machines {
         testbed.region().fill_disks(&machine.hostname).unwrap();
     }
     (testbed, driver, client)
 }
 
-fn all_kept(testbed: &Testbed) -> bool {
+fn preserved_disks_survived(testbed: &Testbed) -> bool {
     let region = testbed.region();
     let machines = region.machines().into_iter();
     let mut disks = machines.flat_map(|it| region.disks(&it.hostname).unwrap());
@@ -40,15 +46,15 @@ fn all_kept(testbed: &Testbed) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_given_back_once_maas_erases_what_is_kept() {
-    let (testbed, driver, client) = storage().await;
+async fn release_is_blocked_while_maas_would_erase_preserved_disks() {
+    let (testbed, driver, client) = start_pool_with_data().await;
     let mut changes = testbed.region().subscribe();
-    let mut rollout = driver.apply(&keeping(3, "a: 2", "sdb"));
+    let mut rollout = driver.apply(&disk_preserving_pool(3, "a: 2", "sdb"));
     let mut is_on = false;
     while let Some(event) = rollout.next().await {
         if !is_on && event.to_string().contains("is ready") {
             is_on = true;
-            erase_disks(&client, true).await;
+            set_erase_on_release(&client, true).await;
         }
     }
     assert!(is_on);
@@ -61,7 +67,7 @@ async fn nothing_is_given_back_once_maas_erases_what_is_kept() {
         );
         assert!(error.hint().unwrap().contains(SETTING), "{error}");
     }
-    let mut watch = driver.keep(keeping(3, "a: 2", "sdb"));
+    let mut watch = driver.keep(disk_preserving_pool(3, "a: 2", "sdb"));
     while let Some(event) = watch.next().await {
         if event.to_string().contains("also those that storage keeps") {
             break;
@@ -71,26 +77,29 @@ async fn nothing_is_given_back_once_maas_erases_what_is_kept() {
     while let Ok(change) = changes.try_recv() {
         assert_ne!(change.to, "Disk erasing");
     }
-    assert!(all_kept(&testbed));
+    assert!(preserved_disks_survived(&testbed));
 
-    erase_disks(&client, false).await;
-    driver.apply(&keeping(3, "a: 2", "sdb")).await.unwrap();
+    set_erase_on_release(&client, false).await;
+    driver
+        .apply(&disk_preserving_pool(3, "a: 2", "sdb"))
+        .await
+        .unwrap();
     driver.delete("lab").await.unwrap();
-    assert!(all_kept(&testbed));
+    assert!(preserved_disks_survived(&testbed));
 }
 
 /// Between the question and the release lies no time that could be taken away.
 #[tokio::test(flavor = "multi_thread")]
-async fn erasing_that_begins_at_the_very_moment_is_broken_off() {
-    let (testbed, driver, client) = storage().await;
-    erase_disks(&client, true).await;
+async fn unexpected_disk_erasure_is_aborted() {
+    let (testbed, driver, client) = start_pool_with_data().await;
+    set_erase_on_release(&client, true).await;
     let not_yet = FaultKind::Status {
         status: 200,
         retry_after: None,
         body: Some("false".to_owned()),
     };
-    let asked = Fault::new("GET", "*/maas/", not_yet);
-    let fault = inject_fault(&testbed, asked);
+    let stale_setting = Fault::new("GET", "*/maas/", not_yet);
+    let fault = inject_fault(&testbed, stale_setting);
     let mut changes = testbed.region().subscribe();
     // The server has to start before anything is erased.
     testbed.clock().set_speed(20.0).unwrap();
@@ -98,24 +107,24 @@ async fn erasing_that_begins_at_the_very_moment_is_broken_off() {
     assert!(error.hint().unwrap().contains(SETTING), "{error}");
     assert_eq!(changes.recv().await.unwrap().to, "Disk erasing");
     assert_eq!(changes.recv().await.unwrap().to, "Failed disk erasing");
-    assert!(all_kept(&testbed));
+    assert!(preserved_disks_survived(&testbed));
 
     testbed.clock().set_speed(3000.0).unwrap();
     drop(fault);
-    erase_disks(&client, false).await;
+    set_erase_on_release(&client, false).await;
     driver.delete("lab").await.unwrap();
-    assert!(held(&client).await.is_empty() && all_kept(&testbed));
+    assert!(allocated_hostnames(&client).await.is_empty() && preserved_disks_survived(&testbed));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_kept_while_somebody_works_on_one_of_their_machines() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let machines = held(&client).await;
+async fn delete_does_not_release_a_machine_in_maintenance() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let machines = allocated_hostnames(&client).await;
     let worked_on = machines.first().unwrap();
     let set = MachineSet::Machine(worked_on.clone());
     driver.begin_maintenance(&set).await.unwrap();
-    for file in [None, Some(pools(2, "a: 1"))] {
+    for file in [None, Some(storage_pool(2, "a: 1"))] {
         let deletion = match &file {
             Some(file) => driver.give_back(file),
             None => driver.delete("lab"),
@@ -123,7 +132,11 @@ async fn pools_are_kept_while_somebody_works_on_one_of_their_machines() {
         let error = deletion.await.unwrap_err();
         assert_eq!(error.code(), IN_MAINTENANCE);
         assert!(error.message().contains(&**worked_on), "{error}");
-        assert_eq!(held(&client).await, machines, "nothing is given back");
+        assert_eq!(
+            allocated_hostnames(&client).await,
+            machines,
+            "nothing is given back"
+        );
     }
     driver.end_maintenance(&set).await.unwrap();
 
@@ -134,24 +147,30 @@ async fn pools_are_kept_while_somebody_works_on_one_of_their_machines() {
     while deletion.next().await.is_some() {}
     let error = deletion.finish().await.unwrap_err().to_string();
     assert!(error.contains(&**worked_on), "{error}");
-    assert_eq!(held(&client).await.iter().collect::<Vec<_>>(), [worked_on]);
+    assert_eq!(
+        allocated_hostnames(&client)
+            .await
+            .iter()
+            .collect::<Vec<_>>(),
+        [worked_on]
+    );
     driver.end_maintenance(&set).await.unwrap();
     driver.delete("lab").await.unwrap();
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 }
 
-fn same_machines() -> PoolsFile {
-    let mut file = pools(2, "a: 1");
+fn same_machine_pool() -> PoolsFile {
+    let mut file = storage_pool(2, "a: 1");
     file.document.pools[0].same_machine = true;
     file
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_deletion_that_was_killed_reserves_no_machine() {
-    let (testbed, driver, client) = region().await;
+async fn repeated_delete_removes_the_tag_left_by_a_killed_delete() {
+    let (testbed, driver, client) = start_region().await;
     for has_document in [false, true] {
-        driver.apply(&same_machines()).await.unwrap();
-        let own = held(&client).await;
+        driver.apply(&same_machine_pool()).await.unwrap();
+        let own = allocated_hostnames(&client).await;
         let has_any = |status: &str| {
             let machines = testbed.region().machines().into_iter();
             let mut held = machines.filter(|it| own.contains(&it.hostname));
@@ -172,7 +191,7 @@ async fn a_deletion_that_was_killed_reserves_no_machine() {
         }
         assert!(!testbed.leftovers().is_empty(), "a tag reserves them");
         let again = if has_document {
-            driver.give_back(&same_machines()).await
+            driver.give_back(&same_machine_pool()).await
         } else {
             driver.delete("lab").await
         };
@@ -184,35 +203,44 @@ async fn a_deletion_that_was_killed_reserves_no_machine() {
 
 /// MAAS answers so if the power controller of a server does not (`models/node.py`, `_stop`), and has the server as before.
 #[tokio::test]
-async fn a_machine_that_maas_does_not_take_back_is_named_within_minutes() {
+async fn persistent_release_failure_is_reported_promptly() {
     let testbed = Testbed::builder().paused(true).start().await.unwrap();
-    let client = simulated_time::maas(&testbed);
-    let driver = PoolDriver::new(client.clone()).watch(simulated_time::watch());
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let machines = held(&client).await;
+    let client = simulated_time::maas_client(&testbed);
+    let driver = PoolDriver::new(client.clone()).watch(simulated_time::watch_options());
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let machines = allocated_hostnames(&client).await;
     let stays = machines.first().unwrap();
     let system_id = testbed.region().machine_named(stays).unwrap().system_id;
-    let why = "No rack controllers can access the BMC of node";
+    let reason = "No rack controllers can access the BMC of node";
     let refusal = FaultKind::Status {
         status: 503,
         retry_after: None,
-        body: Some(format!("{why} {stays}")),
+        body: Some(format!("{reason} {stays}")),
     };
     let path = format!("*/machines/{system_id}/");
     let fault = inject_fault(&testbed, Fault::new("POST", &path, refusal).op("release"));
     let began = testbed.clock().now();
-    let (outcome, events) = told(driver.delete("lab")).await;
+    let (outcome, events) = run_with_events(driver.delete("lab")).await;
     let took = testbed.clock().now().duration_since(began);
     let error = outcome.unwrap_err().to_string();
-    assert!(error.contains(why) && error.contains(&**stays), "{error}");
+    assert!(
+        error.contains(reason) && error.contains(&**stays),
+        "{error}"
+    );
     assert!(took.as_secs() < 3600, "{took:#}");
     let tries = events
         .iter()
         .filter(|event| event.to_string() == format!("giving {stays} back"));
     assert!(tries.count() < 10);
-    assert_eq!(held(&client).await.iter().collect::<Vec<_>>(), [stays]);
+    assert_eq!(
+        allocated_hostnames(&client)
+            .await
+            .iter()
+            .collect::<Vec<_>>(),
+        [stays]
+    );
 
     drop(fault);
     driver.delete("lab").await.unwrap();
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 }

@@ -14,18 +14,19 @@ use tempfile::TempDir;
 use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::told;
-use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::events::run_with_events;
+use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::faults::inject_fault;
-use crate::support::pools::{driver_of, held, pools, region};
+use crate::support::pools::{allocated_hostnames, driver_and_client, start_region, storage_pool};
+use crate::support::requests::{write_requests, write_summaries};
 
 /// Servers that have stopped answering, by host name, with the number of starts that mend them.
-type Sick = Arc<Mutex<BTreeMap<String, u32>>>;
+type Outages = Arc<Mutex<BTreeMap<String, u32>>>;
 
 /// Those that MAAS can switch.
-async fn ours(client: &Client) -> Vec<String> {
-    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let machines = client.machines().list(&ours).await.unwrap();
+async fn controllable_hostnames(client: &Client) -> Vec<String> {
+    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&members).await.unwrap();
     let machines = machines.iter().filter(|it| it.power_type != "manual");
     let mut names: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
     names.sort();
@@ -33,9 +34,9 @@ async fn ours(client: &Client) -> Vec<String> {
 }
 
 /// A driver whose servers answer unless they are sick.
-fn watching(testbed: &Testbed, sick: &Sick) -> (PoolDriver, Client) {
-    let (driver, client) = driver_of(testbed);
-    let (known, region) = (sick.clone(), testbed.region());
+fn driver_with_ready_check(testbed: &Testbed, outages: &Outages) -> (PoolDriver, Client) {
+    let (driver, client) = driver_and_client(testbed);
+    let (known, region) = (outages.clone(), testbed.region());
     let driver = driver.is_ready(move |machine| {
         let starts = region.machine_named(&machine.name).unwrap().starts;
         let needed = known.lock().unwrap().get(&machine.name).copied();
@@ -44,114 +45,111 @@ fn watching(testbed: &Testbed, sick: &Sick) -> (PoolDriver, Client) {
     (driver, client)
 }
 
-fn fall_sick(testbed: &Testbed, sick: &Sick, hostname: &str, more_starts: u32) {
+fn make_unreachable(testbed: &Testbed, outages: &Outages, hostname: &str, more_starts: u32) {
     let starts = testbed.region().machine_named(hostname).unwrap().starts;
     let needed = starts.saturating_add(more_starts);
-    sick.lock().unwrap().insert(hostname.to_owned(), needed);
+    outages.lock().unwrap().insert(hostname.to_owned(), needed);
 }
 
-fn allowing(size: u32, repair: Repair, replace_after_s: Option<u32>) -> PoolsFile {
-    let mut file = pools(size, "a: 1");
+fn pool_with_repair_policy(size: u32, repair: Repair, replace_after_s: Option<u32>) -> PoolsFile {
+    let mut file = storage_pool(size, "a: 1");
     let pool = &mut file.document.pools[0];
     pool.repair = Some(repair);
     pool.ready.replace_after_s = replace_after_s;
     file
 }
 
-fn steps() -> Repair {
+fn restart_then_power_cycle() -> Repair {
     Repair::new().restart_after_s(600).power_cycle_after_s(3600)
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_silent_server_is_restarted_and_its_power_is_cut_if_that_does_not_help() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, steps(), None);
+async fn unreachable_machine_is_restarted_then_power_cycled() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
     driver.apply(&file).await.unwrap();
-    let ours = ours(&client).await;
+    let members = controllable_hostnames(&client).await;
     for (starts, expected) in [(1, "restarting"), (2, "cutting the power of")] {
-        let name = &ours[starts as usize];
-        fall_sick(&testbed, &sick, name, starts);
+        let name = &members[starts as usize];
+        make_unreachable(&testbed, &outages, name, starts);
         let preview = driver
             .preview_repair(&file, &RepairOptions::new())
             .await
             .unwrap();
         assert_eq!(preview.machines.len(), 1, "{preview}");
         assert_eq!(preview.machines[0].next.as_deref(), Some("restart"));
-        let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+        let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
         let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
         assert_eq!(repaired.machines.join(" "), *name, "{events:#?}");
         let text = format!("{events:?}");
         assert!(text.contains(&format!("{expected} {name}")), "{events:#?}");
     }
-    assert_eq!(self::ours(&client).await, ours);
+    assert_eq!(self::controllable_hostnames(&client).await, members);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_cannot_be_brought_back_is_marked_as_broken_and_replaced() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, steps(), Some(10_000));
+async fn unrecoverable_machine_is_marked_broken_and_replaced() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     driver.apply(&file).await.unwrap();
-    let ours = ours(&client).await;
-    fall_sick(&testbed, &sick, &ours[1], 100);
+    let members = controllable_hostnames(&client).await;
+    make_unreachable(&testbed, &outages, &members[1], 100);
     let repair = driver.repair(&file, &RepairOptions::new());
-    let (repaired, events) = told(repair).await;
+    let (repaired, events) = run_with_events(repair).await;
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
-    let now = held(&client).await;
-    assert!(now.len() == 4 && !now.contains(&ours[1]), "{now:?}");
-    let broken = testbed.region().machine_named(&ours[1]).unwrap();
+    let now = allocated_hostnames(&client).await;
+    assert!(now.len() == 4 && !now.contains(&members[1]), "{now:?}");
+    let broken = testbed.region().machine_named(&members[1]).unwrap();
     let broken = client.machine(&broken.system_id).get().await.unwrap();
     assert_eq!(broken.status, NodeStatus::Broken, "{events:#?}");
     assert_eq!(broken.error_description, "is_ready says no");
-    let notes = broken.workload_annotations;
-    assert!(notes.is_empty(), "{notes:?}");
+    let annotations = broken.workload_annotations;
+    assert!(annotations.is_empty(), "{annotations:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_done_that_the_document_does_not_allow() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = pools(4, "a: 1");
+async fn without_a_repair_policy_only_named_machines_are_repaired() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = storage_pool(4, "a: 1");
     driver.apply(&file).await.unwrap();
-    let ours = ours(&client).await;
-    fall_sick(&testbed, &sick, &ours[1], 1);
+    let members = controllable_hostnames(&client).await;
+    make_unreachable(&testbed, &outages, &members[1], 1);
     testbed.history().clear();
-    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     assert!(repaired.unwrap().machines.is_empty(), "{events:#?}");
     assert!(format!("{events:?}").contains("nothing more is allowed"));
-    assert_eq!(
-        crate::support::requests::changes(&testbed),
-        Vec::<String>::new()
-    );
+    assert_eq!(write_summaries(&testbed), Vec::<String>::new());
 
     // Whoever names a server agrees to it.
-    let named = RepairOptions::new().machines([&*ours[1]]);
-    let (repaired, events) = told(driver.repair(&file, &named)).await;
+    let named = RepairOptions::new().machines([&*members[1]]);
+    let (repaired, events) = run_with_events(driver.repair(&file, &named)).await;
     let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
-    assert_eq!(repaired.machines.join(" "), ours[1], "{events:#?}");
+    assert_eq!(repaired.machines.join(" "), members[1], "{events:#?}");
     let unknown = RepairOptions::new().machines(["node99"]);
     let error = driver.repair(&file, &unknown).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_is_touched_if_too_many_are_silent() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, steps(), Some(10_000));
+async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     driver.apply(&file).await.unwrap();
-    let ours = ours(&client).await;
-    for name in &ours[..3] {
-        fall_sick(&testbed, &sick, name, 1);
+    let members = controllable_hostnames(&client).await;
+    for name in &members[..3] {
+        make_unreachable(&testbed, &outages, name, 1);
     }
-    let cuts = crate::support::requests::changing(&testbed).len();
-    let mut keeping = driver.keep(file);
-    while let Some(event) = keeping.next().await {
+    let cuts = write_requests(&testbed).len();
+    let mut watch = driver.keep(file);
+    while let Some(event) = watch.next().await {
         if event.to_string().contains("none is repaired") {
             break;
         }
@@ -161,9 +159,9 @@ async fn nobody_is_touched_if_too_many_are_silent() {
         .sleep(std::time::Duration::from_secs(86_400));
     tokio::select! {
         () = a_day => {}
-        () = async { while keeping.next().await.is_some() {} } => {}
+        () = async { while watch.next().await.is_some() {} } => {}
     }
-    let sent = &crate::support::requests::changing(&testbed)[cuts..];
+    let sent = &write_requests(&testbed)[cuts..];
     let acts = sent
         .iter()
         .filter(|it| it.query.contains("op=power") || it.query.contains("op=release"));
@@ -174,30 +172,30 @@ const RESTART: &str = "nke.nvidia.com/reboot";
 const REPLACE: &str = "nke.nvidia.com/terminate";
 
 /// Pools whose machines are workers.
-struct Workers {
+struct WorkersFixture {
     testbed: Testbed,
     driver: PoolDriver,
     client: Client,
-    kubernetes: Kubernetes,
+    kubernetes: FakeKubernetes,
     file: PoolsFile,
     _folder: TempDir,
 }
 
-async fn workers(repair: Repair) -> Workers {
-    let (testbed, driver, client) = region().await;
-    let kubernetes = Kubernetes::start().await;
-    kubernetes.follow(&testbed);
-    kubernetes.follow_power(&testbed);
+async fn start_workers_fixture(repair: Repair) -> WorkersFixture {
+    let (testbed, driver, client) = start_region().await;
+    let kubernetes = FakeKubernetes::start().await;
+    kubernetes.sync_with_deployments(&testbed);
+    kubernetes.sync_with_power_state(&testbed);
     let folder = tempfile::tempdir().unwrap();
     kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
-    let mut file = allowing(4, repair, None);
+    let mut file = pool_with_repair_policy(4, repair, None);
     file.document.kubernetes = Some(KubernetesWorkers::new("workers.kubeconfig"));
     let pool = &mut file.document.pools[0];
     (pool.drain_deadline_s, pool.ready.within_s) = (20_000, 1_000_000);
     let path = folder.path().join("pools.yaml");
     let file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
     driver.apply(&file).await.unwrap();
-    Workers {
+    WorkersFixture {
         testbed,
         driver,
         client,
@@ -207,15 +205,15 @@ async fn workers(repair: Repair) -> Workers {
     }
 }
 
-impl Workers {
-    fn ask(&self, hostname: &str, key: &str) {
+impl WorkersFixture {
+    fn set_request_label(&self, hostname: &str, key: &str) {
         let mut state = self.kubernetes.state();
         let node = state.nodes.get_mut(hostname).unwrap();
         node["metadata"]["labels"][key] = "requested-by-nvsentinel".into();
     }
 
     /// The label that asks for something, and by what Kubernetes knows the last start.
-    fn node(&self, hostname: &str, key: &str) -> (Value, Value) {
+    fn label_and_boot_id(&self, hostname: &str, key: &str) -> (Value, Value) {
         let state = self.kubernetes.state();
         let node = state.nodes.get(hostname).cloned().unwrap_or_default();
         let boot_id = node["status"]["nodeInfo"]["bootID"].clone();
@@ -223,113 +221,116 @@ impl Workers {
     }
 
     /// Keeps the pools until this holds. Gives what was told.
-    async fn keep_until(&self, holds: impl Fn() -> bool) -> String {
-        let mut keeping = self.driver.keep(self.file.clone());
-        let mut told = String::new();
-        let most = tokio::time::sleep(std::time::Duration::from_secs(60));
-        tokio::pin!(most);
-        while !holds() {
+    async fn watch_until(&self, condition: impl Fn() -> bool) -> String {
+        let mut watch = self.driver.keep(self.file.clone());
+        let mut log = String::new();
+        let deadline = tokio::time::sleep(std::time::Duration::from_secs(60));
+        tokio::pin!(deadline);
+        while !condition() {
             let pause = tokio::time::sleep(std::time::Duration::from_millis(20));
             tokio::select! {
-                Some(event) = keeping.next() => told.push_str(&format!("{event}\n")),
+                Some(event) = watch.next() => log.push_str(&format!("{event}\n")),
                 () = pause => {}
-                () = &mut most => panic!("{told}"),
+                () = &mut deadline => panic!("{log}"),
             }
         }
-        told
+        log
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_label_on_a_node_asks_for_a_restart() {
-    let workers = workers(Repair::new().power_cycle_after_s(1_000_000)).await;
-    let name = &ours(&workers.client).await[1];
-    let (_, before) = workers.node(name, RESTART);
+async fn reboot_label_drains_and_restarts_the_node() {
+    let workers = start_workers_fixture(Repair::new().power_cycle_after_s(1_000_000)).await;
+    let name = &controllable_hostnames(&workers.client).await[1];
+    let (_, before) = workers.label_and_boot_id(name, RESTART);
     // No pod may leave: the label stays, and the node says why.
     for _ in 0..4 {
-        workers.kubernetes.state().serve();
+        workers.kubernetes.state().add_web_pod();
     }
-    workers.kubernetes.state().least = 4;
-    workers.ask(name, RESTART);
+    workers.kubernetes.state().min_available = 4;
+    workers.set_request_label(name, RESTART);
     let has_event = || !workers.kubernetes.state().events.is_empty();
-    let told = workers.keep_until(has_event).await;
+    let log = workers.watch_until(has_event).await;
     let event = workers.kubernetes.state().events[0].clone();
-    assert_eq!(event["involvedObject"]["name"], **name, "{told}");
+    assert_eq!(event["involvedObject"]["name"], **name, "{log}");
     let message = event["message"].as_str().unwrap();
     assert!(
         message.contains("the disruption budget shop/web"),
         "{message}"
     );
-    let (label, boot_id) = workers.node(name, RESTART);
-    assert!(label.is_string() && boot_id == before, "{told}");
+    let (label, boot_id) = workers.label_and_boot_id(name, RESTART);
+    assert!(label.is_string() && boot_id == before, "{log}");
 
-    workers.kubernetes.state().least = 1;
-    let told = workers
-        .keep_until(|| workers.node(name, RESTART).0.is_null())
+    workers.kubernetes.state().min_available = 1;
+    let log = workers
+        .watch_until(|| workers.label_and_boot_id(name, RESTART).0.is_null())
         .await;
-    let (_, after) = workers.node(name, RESTART);
-    assert_ne!(after, before, "{told}");
-    assert!(!told.contains("cutting the power"), "{told}");
+    let (_, after) = workers.label_and_boot_id(name, RESTART);
+    assert_ne!(after, before, "{log}");
+    assert!(!log.contains("cutting the power"), "{log}");
     let state = workers.kubernetes.state();
     assert!(state.nodes[name]["spec"]["unschedulable"].is_null() && state.lost.is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_label_on_a_node_asks_for_another_server() {
-    let workers = workers(Repair::new()).await;
-    let name = &ours(&workers.client).await[1];
+async fn terminate_label_replaces_the_machine() {
+    let workers = start_workers_fixture(Repair::new()).await;
+    let name = &controllable_hostnames(&workers.client).await[1];
     for _ in 0..4 {
-        workers.kubernetes.state().serve();
+        workers.kubernetes.state().add_web_pod();
     }
-    workers.kubernetes.state().least = 3;
-    workers.ask(name, REPLACE);
+    workers.kubernetes.state().min_available = 3;
+    workers.set_request_label(name, REPLACE);
     let region = workers.testbed.region();
     let is_replaced = || {
         let machines = region.machines();
-        let ours = machines
+        let members = machines
             .iter()
             .filter(|it| it.agent_name == "palette-maas.lab");
-        let ready = ours.filter(|it| it.status == "Deployed").count();
+        let ready = members.filter(|it| it.status == "Deployed").count();
         ready == 4 && region.machine_named(name).unwrap().status == "Broken"
     };
-    workers.keep_until(is_replaced).await;
+    workers.watch_until(is_replaced).await;
     let state = workers.kubernetes.state();
     assert!(!state.nodes.contains_key(name) && state.lost.is_empty());
 }
 
 /// Whoever comes next goes on: no server stays off, or out of service.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_program_that_is_stopped_anywhere_leaves_no_server_off() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, steps(), None);
+async fn interrupted_repair_leaves_no_machine_out_of_service() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
     driver.apply(&file).await.unwrap();
-    let name = &ours(&client).await[1];
-    fall_sick(&testbed, &sick, name, 2);
+    let name = &controllable_hostnames(&client).await[1];
+    make_unreachable(&testbed, &outages, name, 2);
     let clock = testbed.clock();
     for seconds in (600..20_000).step_by(1500) {
-        let (driver, _) = watching(&testbed, &sick);
-        let mut keeping = driver.keep(file.clone());
+        let (driver, _) = driver_with_ready_check(&testbed, &outages);
+        let mut watch = driver.keep(file.clone());
         let time = clock.sleep(std::time::Duration::from_secs(seconds));
         tokio::select! {
             () = time => {}
-            () = async { while keeping.next().await.is_some() {} } => {}
+            () = async { while watch.next().await.is_some() {} } => {}
         }
     }
     driver.repair(&file, &RepairOptions::new()).await.unwrap();
     let machine = testbed.region().machine_named(name).unwrap();
     let machine = client.machine(&machine.system_id).get().await.unwrap();
     assert_eq!(machine.status, NodeStatus::Deployed);
-    let notes = &machine.workload_annotations;
-    assert!(!notes.contains_key("palette-maas.service"), "{notes:?}");
+    let annotations = &machine.workload_annotations;
+    assert!(
+        !annotations.contains_key("palette-maas.service"),
+        "{annotations:?}"
+    );
     let starts = testbed.region().machine_named(name).unwrap().starts;
     assert!(starts <= 4, "nothing is tried twice in a day: {starts}");
 }
 
 /// Servers hang, power controllers and tests fail, and programs are stopped, for days. `PROVE=1` takes a month and 60 servers.
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
+async fn repair_soak_recovers_machines_or_marks_them_broken() {
     let (size, days, machines) = match std::env::var("PROVE") {
         Ok(_) => (60, 30, 400),
         Err(_) => (12, 2, 100),
@@ -341,10 +342,12 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
         .start()
         .await
         .unwrap();
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let repair = steps().test_after_s(7200).tests(["memtester"]);
-    let mut file = allowing(size, repair, Some(14_400));
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let repair = restart_then_power_cycle()
+        .test_after_s(7200)
+        .tests(["memtester"]);
+    let mut file = pool_with_repair_policy(size, repair, Some(14_400));
     file.document.pools[0].machines = Default::default();
     file.document.pools[0].max_parallel = 3;
     driver.apply(&file).await.unwrap();
@@ -356,10 +359,10 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
     let mut broken = 0;
     for day in 0..days {
         for hour in (0..24).step_by(4) {
-            let (driver, _) = watching(&testbed, &sick);
-            let mut keeping = driver.keep(file.clone());
-            let ours = ours(&client).await;
-            let victim = &ours[(day * 24 + hour) as usize % ours.len()];
+            let (driver, _) = driver_with_ready_check(&testbed, &outages);
+            let mut watch = driver.keep(file.clone());
+            let members = controllable_hostnames(&client).await;
+            let victim = &members[(day * 24 + hour) as usize % members.len()];
             number += 1;
             // Every fifth one never comes back, and fails its tests if it gets that far.
             let is_lost = number.is_multiple_of(5);
@@ -369,10 +372,10 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
             // MAAS cannot switch every fourth one for some hours.
             let is_cut_off = number.is_multiple_of(4);
             region.lose_power_controller(victim, is_cut_off);
-            if !sick.lock().unwrap().contains_key(victim) {
-                fall_sick(
+            if !outages.lock().unwrap().contains_key(victim) {
+                make_unreachable(
                     &testbed,
-                    &sick,
+                    &outages,
                     victim,
                     if is_lost { 1000 } else { 1 + number % 2 },
                 );
@@ -381,14 +384,16 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
             let time = clock.sleep(std::time::Duration::from_secs(4 * 3600));
             tokio::select! {
                 () = time => {}
-                () = async { while keeping.next().await.is_some() {} } => {}
+                () = async { while watch.next().await.is_some() {} } => {}
             }
             region.lose_power_controller(victim, false);
             for machine in region.machines() {
                 broken += u32::from(machine.status == "Broken" && !is_other(&machine.hostname));
                 // Whatever ran and has always answered goes on running, within the pools and outside.
                 let then = &before[&machine.hostname];
-                if then.status == "Deployed" && !sick.lock().unwrap().contains_key(&then.hostname) {
+                if then.status == "Deployed"
+                    && !outages.lock().unwrap().contains_key(&then.hostname)
+                {
                     let state =
                         |it: &MachineSummary| (it.status.clone(), it.agent_name.clone(), it.starts);
                     assert_eq!(state(&machine), state(then), "{}", then.hostname);
@@ -396,19 +401,21 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
             }
         }
     }
-    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
-    let notes = region
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
+    let annotations = region
         .machines()
         .into_iter()
         .filter(|it| it.agent_name == "palette-maas.lab");
-    let notes: Vec<_> = notes.map(|it| (it.hostname, it.annotations)).collect();
-    repaired.unwrap_or_else(|error| panic!("{error}: {notes:#?} {events:#?}"));
+    let annotations: Vec<_> = annotations
+        .map(|it| (it.hostname, it.annotations))
+        .collect();
+    repaired.unwrap_or_else(|error| panic!("{error}: {annotations:#?} {events:#?}"));
     driver.apply(&file).await.unwrap();
     assert!(broken > 0, "some are past help");
-    let mut ours = 0;
+    let mut members = 0;
     for machine in region.machines() {
         if machine.agent_name == "palette-maas.lab" {
-            ours += 1;
+            members += 1;
             assert_eq!(machine.status, "Deployed", "{machine:?}");
             assert!(
                 !machine.annotations.contains_key("palette-maas.service"),
@@ -423,16 +430,16 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
             );
         }
     }
-    assert_eq!(ours, size);
+    assert_eq!(members, size);
 }
 
 /// Whoever names a server hears why nothing is done with it.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_named_server_is_left_alone_while_somebody_works_on_it() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(4, "a: 1");
+async fn named_machine_in_maintenance_or_without_power_control_is_rejected() {
+    let (testbed, driver, client) = start_region().await;
+    let file = storage_pool(4, "a: 1");
     driver.apply(&file).await.unwrap();
-    let names = ours(&client).await;
+    let names = controllable_hostnames(&client).await;
     let named = RepairOptions::new().machines([&*names[1]]);
     let maintained = MachineSet::Machine(names[1].clone());
     driver.begin_maintenance(&maintained).await.unwrap();
@@ -444,7 +451,7 @@ async fn a_named_server_is_left_alone_while_somebody_works_on_it() {
     driver.end_maintenance(&maintained).await.unwrap();
     let repaired = driver.repair(&file, &named).await.unwrap();
     assert_eq!(repaired.machines.join(" "), names[1]);
-    let by_hand = held(&client)
+    let by_hand = allocated_hostnames(&client)
         .await
         .into_iter()
         .find(|it| !names.contains(it));
@@ -465,28 +472,28 @@ async fn a_named_server_is_left_alone_while_somebody_works_on_it() {
 
 /// It keeps its disks, and only if that has not helped another server takes its place.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_stays_in_its_pool_is_installed_anew_once() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let mut file = allowing(4, steps(), Some(10_000));
+async fn same_machine_pool_redeploys_once_before_replacing() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let mut file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     file.document.pools[0].same_machine = true;
     driver.apply(&file).await.unwrap();
-    let names = ours(&client).await;
+    let names = controllable_hostnames(&client).await;
     let name = &names[1];
     // Its installation starts it three times more.
-    fall_sick(&testbed, &sick, name, 3);
+    make_unreachable(&testbed, &outages, name, 3);
     let before = testbed.region().machine_named(name).unwrap().starts;
-    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
-    assert_eq!(ours(&client).await, names, "{events:#?}");
+    assert_eq!(controllable_hostnames(&client).await, names, "{events:#?}");
     let text = format!("{events:?}");
     assert!(text.contains(&format!("deploying {name}")), "{events:#?}");
     assert!(testbed.region().machine_named(name).unwrap().starts >= before + 3);
 
     // Within the same day nothing of that is tried again.
-    fall_sick(&testbed, &sick, name, 100);
-    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+    make_unreachable(&testbed, &outages, name, 100);
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     let text = format!("{events:?}");
     for step in ["restarting", "cutting the power of", "deploying"] {
@@ -498,78 +505,78 @@ async fn a_server_that_stays_in_its_pool_is_installed_anew_once() {
 
 /// A document that allows little keeps nobody from having a server restarted, and one that allows more has none replaced for that.
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_names_a_server_has_it_restarted_and_never_replaced() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, Repair::new(), Some(100_000));
+async fn named_machine_is_restarted_but_never_replaced() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, Repair::new(), Some(100_000));
     driver.apply(&file).await.unwrap();
-    let names = ours(&client).await;
+    let names = controllable_hostnames(&client).await;
     let named = RepairOptions::new().machines([&*names[1]]);
     let repaired = driver.repair(&file, &named).await.unwrap();
     assert_eq!(repaired.machines.join(" "), names[1]);
-    fall_sick(&testbed, &sick, &names[1], 100);
+    make_unreachable(&testbed, &outages, &names[1], 100);
     let mut repair = driver.repair(&file, &named);
-    let mut told = String::new();
+    let mut log = String::new();
     while let Some(event) = repair.next().await {
-        told.push_str(&format!("{event}\n"));
-        if told.contains("nothing more may be done") {
+        log.push_str(&format!("{event}\n"));
+        if log.contains("nothing more may be done") {
             break;
         }
     }
     assert!(
-        told.contains("cutting the power of") && !told.contains("replacing"),
-        "{told}"
+        log.contains("cutting the power of") && !log.contains("replacing"),
+        "{log}"
     );
-    assert_eq!(ours(&client).await, names);
+    assert_eq!(controllable_hostnames(&client).await, names);
 }
 
 /// Each notes that it has the server, and looks again before it does anything.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a busy computer answers later than a region does; `make prove` runs it"]
-async fn several_programs_restart_a_server_once() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, Repair::new().restart_after_s(60), None);
+async fn concurrent_controllers_restart_a_machine_once() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, Repair::new().restart_after_s(60), None);
     driver.apply(&file).await.unwrap();
-    let name = &ours(&client).await[1];
+    let name = &controllable_hostnames(&client).await[1];
     // A request takes as long as with real servers.
     testbed.clock().set_speed(60.0).unwrap();
     let starts = || testbed.region().machine_named(name).unwrap().starts;
     let before = starts();
-    fall_sick(&testbed, &sick, name, 1);
+    make_unreachable(&testbed, &outages, name, 1);
     let programs = (0..3).map(|_| async {
-        let (driver, _) = watching(&testbed, &sick);
-        let mut keeping = driver.keep(file.clone());
-        let mut told = String::new();
+        let (driver, _) = driver_with_ready_check(&testbed, &outages);
+        let mut watch = driver.keep(file.clone());
+        let mut log = String::new();
         let time = testbed.clock().sleep(std::time::Duration::from_secs(1200));
         tokio::pin!(time);
         loop {
             tokio::select! {
-                Some(event) = keeping.next() => told.push_str(&format!("{event}\n")),
-                () = &mut time => return told,
+                Some(event) = watch.next() => log.push_str(&format!("{event}\n")),
+                () = &mut time => return log,
             }
         }
     });
-    let told = futures_util::future::join_all(programs).await;
-    assert_eq!(starts(), before + 1, "{told:#?}");
+    let log = futures_util::future::join_all(programs).await;
+    assert_eq!(starts(), before + 1, "{log:#?}");
     let machine = testbed.region().machine_named(name).unwrap();
     assert!(
         !machine.annotations.contains_key("palette-maas.service"),
-        "{told:#?}"
+        "{log:#?}"
     );
 }
 
 /// Its virtual machines would be lost with it.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_silent_vm_host_is_neither_restarted_nor_replaced() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, steps(), Some(10_000));
+async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     driver.apply(&file).await.unwrap();
-    let name = &ours(&client).await[1];
+    let name = &controllable_hostnames(&client).await[1];
     let machine = testbed.region().machine_named(name).unwrap();
     let host =
         serde_json::json!([{"id": 1, "name": name, "host": {"system_id": machine.system_id}}]);
@@ -580,42 +587,46 @@ async fn a_silent_vm_host_is_neither_restarted_nor_replaced() {
     };
     let path = "/MAAS/api/2.0/vm-hosts/";
     let _fault = inject_fault(&testbed, Fault::new("GET", path, hosts));
-    fall_sick(&testbed, &sick, name, 1);
-    let mut keeping = driver.keep(file);
-    let mut told = String::new();
+    make_unreachable(&testbed, &outages, name, 1);
+    let mut watch = driver.keep(file);
+    let mut log = String::new();
     let time = testbed
         .clock()
         .sleep(std::time::Duration::from_secs(8 * 3600));
     tokio::pin!(time);
     loop {
         tokio::select! {
-            Some(event) = keeping.next() => told.push_str(&format!("{event}\n")),
+            Some(event) = watch.next() => log.push_str(&format!("{event}\n")),
             () = &mut time => break,
         }
     }
-    assert!(told.contains("it is a VM host"), "{told}");
+    assert!(log.contains("it is a VM host"), "{log}");
     let now = testbed.region().machine_named(name).unwrap();
     assert_eq!(
         (&*now.status, now.starts),
         ("Deployed", machine.starts),
-        "{told}"
+        "{log}"
     );
 }
 
 /// Two servers are silent, and one may be away.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_more_servers_are_repaired_at_once_than_may_be_away() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let file = allowing(4, steps().max_unhealthy(Pct::Percent(100)), None);
+async fn concurrent_repairs_stay_within_the_unavailability_limit() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let file = pool_with_repair_policy(
+        4,
+        restart_then_power_cycle().max_unhealthy(Pct::Percent(100)),
+        None,
+    );
     driver.apply(&file).await.unwrap();
-    let names = ours(&client).await;
+    let names = controllable_hostnames(&client).await;
     for name in &names[..2] {
-        fall_sick(&testbed, &sick, name, 1);
+        make_unreachable(&testbed, &outages, name, 1);
     }
     let mut repair = driver.repair(&file, &RepairOptions::new());
-    let (mut away, mut most) = (BTreeSet::new(), 0);
+    let (mut away, mut deadline) = (BTreeSet::new(), 0);
     while let Some(event) = repair.next().await {
         let event = event.to_string();
         for name in &names {
@@ -625,24 +636,24 @@ async fn no_more_servers_are_repaired_at_once_than_may_be_away() {
                 away.remove(name);
             }
         }
-        most = most.max(away.len());
+        deadline = deadline.max(away.len());
     }
     assert_eq!(repair.finish().await.unwrap().machines, names[..2]);
-    assert_eq!(most, 1);
+    assert_eq!(deadline, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn disks_are_erased_before_a_server_is_marked_as_broken() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let mut file = allowing(4, steps(), Some(10_000));
+async fn disks_are_erased_before_a_machine_is_marked_broken() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let mut file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     file.document.pools[0].erase = Erase::Quick;
     driver.apply(&file).await.unwrap();
-    let name = &ours(&client).await[1];
-    fall_sick(&testbed, &sick, name, 100);
+    let name = &controllable_hostnames(&client).await[1];
+    make_unreachable(&testbed, &outages, name, 100);
     testbed.history().clear();
-    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     let machine = testbed.region().machine_named(name).unwrap();
     assert_eq!(machine.status, "Broken", "{events:#?}");
@@ -654,27 +665,27 @@ async fn disks_are_erased_before_a_server_is_marked_as_broken() {
 }
 
 /// What an operation says within so many hours.
-async fn told_within<T>(testbed: &Testbed, mut operation: Operation<T>, hours: u64) -> String {
-    let (clock, mut told) = (testbed.clock(), String::new());
+async fn events_within<T>(testbed: &Testbed, mut operation: Operation<T>, hours: u64) -> String {
+    let (clock, mut log) = (testbed.clock(), String::new());
     let time = clock.sleep(std::time::Duration::from_secs(hours * 3600));
     tokio::pin!(time);
     loop {
         tokio::select! {
-            Some(event) = operation.next() => told.push_str(&format!("{event}\n")),
-            () = &mut time => return told,
+            Some(event) = operation.next() => log.push_str(&format!("{event}\n")),
+            () = &mut time => return log,
         }
     }
 }
 
 /// The requests that took, installed, gave back or switched a machine.
-fn acts(testbed: &Testbed) -> Vec<String> {
-    let sent = crate::support::requests::changing(testbed).into_iter();
+fn machine_operations(testbed: &Testbed) -> Vec<String> {
+    let sent = write_requests(testbed).into_iter();
     let sent = sent.map(|request| request.query);
     sent.filter(|query| query.contains("op=") && !query.contains("annotations"))
         .collect()
 }
 
-fn switch_off(testbed: &Testbed, hostname: &str) {
+fn power_off(testbed: &Testbed, hostname: &str) {
     let machine = testbed.region().machine_named(hostname).unwrap();
     testbed
         .region()
@@ -684,34 +695,32 @@ fn switch_off(testbed: &Testbed, hostname: &str) {
 
 /// `apply` would switch one on, replace the other, and take two more.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_pool_that_allows_no_repair_is_left_as_it_is() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let mut file = pools(4, "a: 1");
+async fn repair_without_a_policy_changes_no_machine() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let mut file = storage_pool(4, "a: 1");
     file.document.pools[0].ready.replace_after_s = Some(600);
     driver.apply(&file).await.unwrap();
-    let names = ours(&client).await;
-    fall_sick(&testbed, &sick, &names[0], 100);
-    switch_off(&testbed, &names[1]);
+    let names = controllable_hostnames(&client).await;
+    make_unreachable(&testbed, &outages, &names[0], 100);
+    power_off(&testbed, &names[1]);
     file.document.pools[0].size = 6;
     testbed.history().clear();
     let repaired = driver.repair(&file, &RepairOptions::new()).await.unwrap();
     assert_eq!(repaired.silent, names[..2], "{repaired}");
     let watch = driver.repair(&file, &RepairOptions::new().watch(true));
-    let told = told_within(&testbed, watch, 4).await;
-    assert_eq!(acts(&testbed), Vec::<String>::new(), "{told}");
+    let log = events_within(&testbed, watch, 4).await;
+    assert_eq!(machine_operations(&testbed), Vec::<String>::new(), "{log}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn servers_that_are_off_count_as_silent() {
-    let (testbed, driver, client) = region().await;
-    let file = allowing(4, steps(), None);
+async fn powered_off_machines_count_as_unhealthy() {
+    let (testbed, driver, client) = start_region().await;
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
     driver.apply(&file).await.unwrap();
-    let names = ours(&client).await;
-    names[..3]
-        .iter()
-        .for_each(|name| switch_off(&testbed, name));
+    let names = controllable_hostnames(&client).await;
+    names[..3].iter().for_each(|name| power_off(&testbed, name));
     testbed.history().clear();
     let preview = driver.preview_repair(&file, &RepairOptions::new()).await;
     let preview = preview.unwrap().to_string();
@@ -719,8 +728,8 @@ async fn servers_that_are_off_count_as_silent() {
         preview.contains("3 of 4 machines") && preview.contains("none is repaired"),
         "{preview}"
     );
-    let told = told_within(&testbed, driver.keep(file.clone()), 4).await;
-    assert_eq!(acts(&testbed), Vec::<String>::new(), "{told}");
+    let log = events_within(&testbed, driver.keep(file.clone()), 4).await;
+    assert_eq!(machine_operations(&testbed), Vec::<String>::new(), "{log}");
 
     for name in &names[1..3] {
         let machine = testbed.region().machine_named(name).unwrap();
@@ -731,20 +740,20 @@ async fn servers_that_are_off_count_as_silent() {
     }
     let repaired = driver.repair(&file, &RepairOptions::new()).await.unwrap();
     assert_eq!(repaired.machines, names[..1]);
-    assert_eq!(ours(&client).await, names);
+    assert_eq!(controllable_hostnames(&client).await, names);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_is_silent_after_its_installation_too_is_replaced() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    let mut file = allowing(4, Repair::new(), Some(900));
+async fn machine_still_unreachable_after_redeployment_is_replaced() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    let mut file = pool_with_repair_policy(4, Repair::new(), Some(900));
     file.document.pools[0].same_machine = true;
     driver.apply(&file).await.unwrap();
-    let name = &ours(&client).await[1];
-    fall_sick(&testbed, &sick, name, 100);
-    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+    let name = &controllable_hostnames(&client).await[1];
+    make_unreachable(&testbed, &outages, name, 100);
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     assert_eq!(repaired.replaced.join(" "), *name, "{events:#?}");
     let installed = format!("{events:?}")
@@ -752,31 +761,38 @@ async fn a_server_that_is_silent_after_its_installation_too_is_replaced() {
         .count();
     let status = testbed.region().machine_named(name).unwrap().status;
     assert_eq!((installed, &*status), (1, "Broken"), "{events:#?}");
-    assert_eq!(held(&client).await.len(), 4);
+    assert_eq!(allocated_hostnames(&client).await.len(), 4);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_step_that_would_cost_the_disks_is_refused_before_any_other() {
-    let (testbed, ..) = region().await;
-    let sick = Sick::default();
-    let (driver, client) = watching(&testbed, &sick);
-    driver.apply(&pools(4, "a: 1")).await.unwrap();
-    fall_sick(&testbed, &sick, &ours(&client).await[1], 100);
-    let destructive = steps().test_after_s(7200).tests(["badblocks-destructive"]);
-    let file = allowing(4, destructive, None);
+async fn policy_with_a_destructive_test_is_rejected_before_any_step() {
+    let (testbed, ..) = start_region().await;
+    let outages = Outages::default();
+    let (driver, client) = driver_with_ready_check(&testbed, &outages);
+    driver.apply(&storage_pool(4, "a: 1")).await.unwrap();
+    make_unreachable(
+        &testbed,
+        &outages,
+        &controllable_hostnames(&client).await[1],
+        100,
+    );
+    let destructive = restart_then_power_cycle()
+        .test_after_s(7200)
+        .tests(["badblocks-destructive"]);
+    let file = pool_with_repair_policy(4, destructive, None);
     testbed.history().clear();
     let error = driver
         .repair(&file, &RepairOptions::new())
         .await
         .unwrap_err();
     assert!(error.message().contains("badblocks-destructive"), "{error}");
-    assert_eq!(acts(&testbed), Vec::<String>::new());
+    assert_eq!(machine_operations(&testbed), Vec::<String>::new());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_worker_is_not_restarted_without_the_way_to_its_pods() {
-    let workers = workers(Repair::new()).await;
-    let name = &ours(&workers.client).await[1];
+async fn worker_is_not_restarted_without_a_kubeconfig_to_drain_it() {
+    let workers = start_workers_fixture(Repair::new()).await;
+    let name = &controllable_hostnames(&workers.client).await[1];
     workers.testbed.history().clear();
     let servers = workers.driver.servers_around(name).await.unwrap();
     let named = RepairOptions::new().machines([&**name]);
@@ -785,5 +801,5 @@ async fn a_worker_is_not_restarted_without_the_way_to_its_pods() {
         error.to_string().contains(&format!("--machine {name}")),
         "{error}"
     );
-    assert_eq!(acts(&workers.testbed), Vec::<String>::new());
+    assert_eq!(machine_operations(&workers.testbed), Vec::<String>::new());
 }

@@ -15,69 +15,74 @@ use serde_json::Value;
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::faults::inject_fault;
-use crate::support::pools::{held, pools};
-use crate::support::requests::{changes, check_power, power_cuts, powers_off};
+use crate::support::pools::{allocated_hostnames, storage_pool};
+use crate::support::requests::{
+    assert_no_power_cuts, power_cut_hostnames, shut_down_hook, write_summaries,
+};
 
 /// MAAS can ask only some of the machines to shut down; the driver does that with the others.
-fn driver_of(testbed: &Testbed) -> (PoolDriver, Client) {
-    let (driver, client) = crate::support::pools::driver_of(testbed);
-    (driver.shut_down(powers_off(testbed)), client)
+fn driver_with_shut_down_hook(testbed: &Testbed) -> (PoolDriver, Client) {
+    let (driver, client) = crate::support::pools::driver_and_client(testbed);
+    (driver.shut_down(shut_down_hook(testbed)), client)
 }
 
-async fn region() -> (Testbed, PoolDriver, Client) {
-    let (testbed, ..) = crate::support::pools::region().await;
-    let (driver, client) = driver_of(&testbed);
+async fn start_region_with_shut_down_hook() -> (Testbed, PoolDriver, Client) {
+    let (testbed, ..) = crate::support::pools::start_region().await;
+    let (driver, client) = driver_with_shut_down_hook(&testbed);
     (testbed, driver, client)
 }
 
-async fn machines(client: &Client) -> Vec<Machine> {
-    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let machines = client.machines().list(&ours).await.unwrap();
+async fn allocated_machines(client: &Client) -> Vec<Machine> {
+    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&members).await.unwrap();
     let mut machines: Vec<Machine> = machines.into_iter().collect();
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
     machines
 }
 
 /// Services the pools, and gives what was told; no two servers may be away at once.
-async fn serviced(
+async fn run_service(
     testbed: &Testbed,
     driver: &PoolDriver,
     file: &PoolsFile,
     options: &ServiceOptions,
 ) -> (String, Result<Vec<String>, sdk_transport::Error>) {
     let mut service = driver.service(file, options);
-    let mut told = String::new();
+    let mut log = String::new();
     while let Some(event) = service.next().await {
-        told.push_str(&format!("{event}\n"));
+        log.push_str(&format!("{event}\n"));
         let region = testbed.region().machines();
-        let ours = region
+        let members = region
             .iter()
             .filter(|it| it.agent_name == "palette-maas.lab");
-        let away = ours.filter(|it| it.status == "Testing");
-        assert!(away.count() <= 1, "{told}");
+        let away = members.filter(|it| it.status == "Testing");
+        assert!(away.count() <= 1, "{log}");
     }
     let ended = service.finish().await;
-    (told, ended.map(|serviced| serviced.machines))
+    (log, ended.map(|serviced| serviced.machines))
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn servers_are_restarted_one_after_the_other() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(3, "a: 1");
+async fn machines_are_restarted_one_at_a_time() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(3, "a: 1");
     driver.apply(&file).await.unwrap();
-    let ours: Vec<String> = held(&client).await.into_iter().collect();
+    let members: Vec<String> = allocated_hostnames(&client).await.into_iter().collect();
     let options = ServiceOptions::new();
     let preview = driver.preview_service(&file, &options).await.unwrap();
-    assert!(preview.feasible() && preview.machines == ours, "{preview}");
+    assert!(
+        preview.feasible() && preview.machines == members,
+        "{preview}"
+    );
 
     testbed.history().clear();
-    let (told, machines) = serviced(&testbed, &driver, &file, &options).await;
-    assert_eq!(machines.unwrap(), ours, "{told}");
-    check_power(&testbed);
-    let ours = self::machines(&client).await;
-    let asked = ours.iter().filter(|it| it.power_type == "ipmi").count();
+    let (log, machines) = run_service(&testbed, &driver, &file, &options).await;
+    assert_eq!(machines.unwrap(), members, "{log}");
+    assert_no_power_cuts(&testbed);
+    let members = self::allocated_machines(&client).await;
+    let soft_shutdown = members.iter().filter(|it| it.power_type == "ipmi").count();
     let requests = testbed.history().requests();
     let switched = |op: &str| {
         let op = format!("op={op}");
@@ -85,13 +90,16 @@ async fn servers_are_restarted_one_after_the_other() {
     };
     assert_eq!(
         (switched("power_off"), switched("power_on")),
-        (asked, 3),
-        "{told}"
+        (soft_shutdown, 3),
+        "{log}"
     );
-    for machine in ours {
+    for machine in members {
         assert_eq!(machine.status, NodeStatus::Deployed);
-        let notes = machine.workload_annotations;
-        assert!(!notes.contains_key("palette-maas.service"), "{notes:?}");
+        let annotations = machine.workload_annotations;
+        assert!(
+            !annotations.contains_key("palette-maas.service"),
+            "{annotations:?}"
+        );
     }
     // Nothing is left to be done for the pools themselves.
     let preview = driver.preview(&file).await.unwrap();
@@ -99,15 +107,15 @@ async fn servers_are_restarted_one_after_the_other() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_first_failed_test_stops_the_rest_and_no_server_is_lost() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(6, "a: 1");
+async fn failed_hardware_test_stops_the_run_and_the_next_run_resumes() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(6, "a: 1");
     driver.apply(&file).await.unwrap();
-    let (by_hand, ours): (Vec<Machine>, Vec<Machine>) = machines(&client)
+    let (by_hand, members): (Vec<Machine>, Vec<Machine>) = allocated_machines(&client)
         .await
         .into_iter()
         .partition(|it| it.power_type == "manual");
-    assert!(!by_hand.is_empty() && ours.len() == 4);
+    assert!(!by_hand.is_empty() && members.len() == 4);
     // MAAS cannot switch these on again.
     let restart = ServiceOptions::new();
     let preview = driver.preview_service(&file, &restart).await.unwrap();
@@ -116,56 +124,53 @@ async fn the_first_failed_test_stops_the_rest_and_no_server_is_lost() {
         let left_out = format!("{} is left out", machine.hostname);
         assert!(preview.contains(&left_out), "{preview}");
     }
-    let third = &ours[2].hostname;
+    let third = &members[2].hostname;
     let region = testbed.region();
     region.fail_test(third, "memtester", "bit 3 is stuck\n", Some(1));
     let options = ServiceOptions::new().tests(["memtester"]);
 
-    let (told, failed) = serviced(&testbed, &driver, &file, &options).await;
+    let (log, failed) = run_service(&testbed, &driver, &file, &options).await;
     let error = failed.unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::FailedState, "{error}: {told}");
+    assert_eq!(error.kind(), ErrorKind::FailedState, "{error}: {log}");
     let text = error.to_string();
     assert!(
         text.contains("bit 3 is stuck") && text.contains("the same call"),
         "{text}"
     );
-    let fourth = &ours[3].hostname;
-    assert!(!told.contains(&format!("testing {fourth}")), "{told}");
+    let fourth = &members[3].hostname;
+    assert!(!log.contains(&format!("testing {fourth}")), "{log}");
     // Whoever applies the pools meanwhile leaves the server alone.
-    let (other, _) = driver_of(&testbed);
+    let (other, _) = driver_with_shut_down_hook(&testbed);
     other.apply(&file).await.unwrap();
-    assert_eq!(machines(&client).await.len(), 6);
+    assert_eq!(allocated_machines(&client).await.len(), 6);
 
     let preview = driver.preview_service(&file, &options).await.unwrap();
     assert_eq!(preview.machines, [third.clone(), fourth.clone()]);
-    let (told, machines_done) = serviced(&testbed, &driver, &file, &options).await;
-    assert_eq!(machines_done.unwrap().len(), 4, "{told}");
-    let tests = told
-        .lines()
-        .filter(|line| line.contains("testing "))
-        .count();
-    assert_eq!(tests, 2, "none is tested twice: {told}");
-    let machines = machines(&client).await;
+    let (log, machines_done) = run_service(&testbed, &driver, &file, &options).await;
+    assert_eq!(machines_done.unwrap().len(), 4, "{log}");
+    let tests = log.lines().filter(|line| line.contains("testing ")).count();
+    assert_eq!(tests, 2, "none is tested twice: {log}");
+    let machines = allocated_machines(&client).await;
     let machines = machines.iter().filter(|it| it.power_type != "manual");
     // All have passed it by now.
     let mut lately = options.clone();
     lately.older_than_s = Some(30 * 86_400);
     let preview = driver.preview_service(&file, &lately).await.unwrap();
     assert!(preview.machines.is_empty(), "{preview}");
-    for (machine, before) in machines.zip(&ours) {
+    for (machine, before) in machines.zip(&members) {
         assert_eq!(machine.status, NodeStatus::Deployed);
         assert_eq!(
             (&machine.system_id, &machine.owner),
             (&before.system_id, &before.owner)
         );
     }
-    check_power(&testbed);
+    assert_no_power_cuts(&testbed);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_would_cost_a_server_its_disks_is_refused_before_anything_is_done() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(2, "a: 1");
+async fn destructive_or_unknown_tests_are_rejected_before_any_write() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(2, "a: 1");
     driver.apply(&file).await.unwrap();
     testbed.history().clear();
     for (test, expected) in [
@@ -182,36 +187,36 @@ async fn what_would_cost_a_server_its_disks_is_refused_before_anything_is_done()
     assert!(error.to_string().contains("it has storage"), "{error}");
     let requests = testbed.history().requests();
     assert!(requests.iter().all(|request| request.method == "GET"));
-    assert_eq!(held(&client).await.len(), 2);
+    assert_eq!(allocated_hostnames(&client).await.len(), 2);
 }
 
-struct Workers {
+struct WorkersFixture {
     testbed: Testbed,
     driver: PoolDriver,
     client: Client,
-    kubernetes: Kubernetes,
+    kubernetes: FakeKubernetes,
     file: PoolsFile,
     _folder: TempDir,
 }
 
 /// So many deployed workers, each with a pod of `shop/web`, of which one may be away.
-async fn workers(size: u32) -> Workers {
+async fn start_workers_fixture(size: u32) -> WorkersFixture {
     // Enough of them can be switched.
     let machines = 39 + 4 * size as usize;
     let testbed = Testbed::builder().speed(3000.0).machines(machines).start();
     let testbed = testbed.await.unwrap();
-    let (driver, client) = driver_of(&testbed);
+    let (driver, client) = driver_with_shut_down_hook(&testbed);
     let all = client.machines().list(&MachineFilter::new()).await.unwrap();
     for machine in all.iter().filter(|it| it.power_type == "manual") {
         let set = MachineSet::Machine(machine.hostname.clone());
         driver.begin_maintenance(&set).await.unwrap();
     }
-    let kubernetes = Kubernetes::start().await;
-    kubernetes.follow(&testbed);
-    kubernetes.follow_power(&testbed);
+    let kubernetes = FakeKubernetes::start().await;
+    kubernetes.sync_with_deployments(&testbed);
+    kubernetes.sync_with_power_state(&testbed);
     let folder = tempfile::tempdir().unwrap();
     kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
-    let mut file = pools(size, "a: 1");
+    let mut file = storage_pool(size, "a: 1");
     file.document.kubernetes = Some(KubernetesWorkers {
         kubeconfig: "workers.kubeconfig".to_owned(),
         context: None,
@@ -224,10 +229,10 @@ async fn workers(size: u32) -> Workers {
     let file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
     driver.apply(&file).await.unwrap();
     for _ in 0..size {
-        kubernetes.state().serve();
+        kubernetes.state().add_web_pod();
     }
-    kubernetes.state().least = size as usize - 1;
-    Workers {
+    kubernetes.state().min_available = size as usize - 1;
+    WorkersFixture {
         testbed,
         driver,
         client,
@@ -237,8 +242,8 @@ async fn workers(size: u32) -> Workers {
     }
 }
 
-impl Workers {
-    fn check_nodes(&self) {
+impl WorkersFixture {
+    fn assert_no_cordon_or_lost_pod(&self) {
         let state = self.kubernetes.state();
         let cordoned = |node: &&Value| node["spec"]["unschedulable"] == true;
         let cordoned: Vec<&Value> = state.nodes.values().filter(cordoned).collect();
@@ -249,9 +254,9 @@ impl Workers {
 
 /// Workers are emptied within the disruption budgets, and wait for their Nodes to have started anew.
 #[tokio::test(flavor = "multi_thread")]
-async fn workers_leave_and_come_back_within_the_budgets() {
-    let workers = workers(3).await;
-    let Workers {
+async fn workers_are_drained_within_disruption_budgets() {
+    let workers = start_workers_fixture(3).await;
+    let WorkersFixture {
         driver,
         kubernetes,
         file,
@@ -270,16 +275,19 @@ async fn workers_leave_and_come_back_within_the_budgets() {
         let mut service = driver.service(file, &options);
         while let Some(event) = service.next().await {
             let state = kubernetes.state();
-            assert!(state.serving() >= state.least, "{event}");
+            assert!(
+                state.count_running_web_pods() >= state.min_available,
+                "{event}"
+            );
         }
         assert_eq!(service.finish().await.unwrap().machines.len(), 3);
         assert!(before.iter().all(|boot| !boots().contains(boot)));
-        workers.check_nodes();
+        workers.assert_no_cordon_or_lost_pod();
     }
-    assert_eq!(held(&workers.client).await.len(), 3);
+    assert_eq!(allocated_hostnames(&workers.client).await.len(), 3);
 
     // No pod may leave: the server stays in service.
-    kubernetes.state().least = 3;
+    kubernetes.state().min_available = 3;
     let mut hurried = file.clone();
     hurried.document.pools[0].drain_deadline_s = 600;
     let restart = ServiceOptions::new();
@@ -295,15 +303,15 @@ async fn workers_leave_and_come_back_within_the_budgets() {
         error.contains("the disruption budget shop/web keeps"),
         "{error}"
     );
-    workers.check_nodes();
-    check_power(&workers.testbed);
+    workers.assert_no_cordon_or_lost_pod();
+    assert_no_power_cuts(&workers.testbed);
 }
 
 /// The autoscaler has to leave the Node of a server alone that is away, and goes on afterwards as people want it.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_autoscaler_leaves_nodes_alone_while_their_servers_are_away() {
+async fn autoscaler_scale_down_is_disabled_only_while_a_node_is_serviced() {
     const DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
-    let workers = workers(3).await;
+    let workers = start_workers_fixture(3).await;
     let of_people = ["", "true", "false"];
     let annotations = || {
         let state = workers.kubernetes.state();
@@ -334,19 +342,19 @@ async fn the_autoscaler_leaves_nodes_alone_while_their_servers_are_away() {
     assert_eq!(annotations(), before);
 
     // A server that cannot leave stays as it was, too.
-    workers.kubernetes.state().least = 3;
+    workers.kubernetes.state().min_available = 3;
     let mut hurried = workers.file.clone();
     hurried.document.pools[0].drain_deadline_s = 600;
     let refused = workers.driver.service(&hurried, &ServiceOptions::new());
     refused.await.unwrap_err();
     assert_eq!(annotations(), before);
-    check_power(&workers.testbed);
+    assert_no_power_cuts(&workers.testbed);
 }
 
 /// Whenever a program is killed, the next one goes on: no budget is broken, no server is tested twice, and none stays out of service.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_service_that_is_killed_again_and_again_ends_all_the_same() {
-    let workers = workers(5).await;
+async fn repeatedly_killed_service_tests_each_machine_once() {
+    let workers = start_workers_fixture(5).await;
     // The next program waits two simulated minutes for what the killed one has sent: a busy machine needs some of them to deliver it.
     workers.testbed.clock().set_speed(600.0).unwrap();
     let options = ServiceOptions::new().tests(["memtester"]);
@@ -364,7 +372,7 @@ async fn a_service_that_is_killed_again_and_again_ends_all_the_same() {
                 () = &mut end => continue 'calls,
                 event = service.next() => {
                     let state = workers.kubernetes.state();
-                    assert!(state.serving() >= state.least, "{event:?}");
+                    assert!(state.count_running_web_pods() >= state.min_available, "{event:?}");
                     if event.is_none() {
                         break;
                     }
@@ -382,15 +390,15 @@ async fn a_service_that_is_killed_again_and_again_ends_all_the_same() {
     let count = tested.len();
     tested.dedup();
     assert_eq!((count, tested.len()), (5, 5), "after {calls} calls");
-    workers.check_nodes();
-    check_power(&workers.testbed);
+    workers.assert_no_cordon_or_lost_pod();
+    assert_no_power_cuts(&workers.testbed);
 }
 
 /// A machine that fails its tests is set aside before anything is installed on it, and another one takes its place.
 #[tokio::test(flavor = "multi_thread")]
-async fn new_machines_pass_their_tests_before_they_are_installed() {
-    let (testbed, driver, client) = region().await;
-    let plain = pools(3, "a: 1");
+async fn new_machines_must_pass_hardware_tests_before_deployment() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let plain = storage_pool(3, "a: 1");
     let preview = driver.preview(&plain).await.unwrap();
     let (_, first) = preview.steps.first().unwrap();
     let names = testbed.region().machines();
@@ -399,7 +407,7 @@ async fn new_machines_pass_their_tests_before_they_are_installed() {
     let region = testbed.region();
     region.fail_test(&bad, "memtester", "bit 3 is stuck\n", None);
 
-    let mut file = pools(3, "a: 1");
+    let mut file = storage_pool(3, "a: 1");
     file.document.pools[0].tests = vec!["memtester".to_owned()];
     let preview = driver.preview(&file).await.unwrap().to_string();
     assert!(
@@ -414,30 +422,30 @@ async fn new_machines_pass_their_tests_before_they_are_installed() {
     );
     file.document.pools[0].tests = vec!["memtester".to_owned()];
     let mut applying = driver.apply(&file);
-    let mut told = String::new();
+    let mut log = String::new();
     while let Some(event) = applying.next().await {
-        told.push_str(&format!("{event}\n"));
+        log.push_str(&format!("{event}\n"));
     }
     applying.finish().await.unwrap();
-    assert!(told.contains("bit 3 is stuck"), "{told}");
-    let ours = machines(&client).await;
-    let (failed, ours): (Vec<&Machine>, Vec<&Machine>) =
-        ours.iter().partition(|it| it.hostname == bad);
-    assert_eq!(failed[0].status, NodeStatus::Broken, "{told}");
-    assert_eq!(ours.len(), 3, "{told}");
-    assert!(ours.iter().all(|it| it.status == NodeStatus::Deployed));
-    for machine in &ours {
+    assert!(log.contains("bit 3 is stuck"), "{log}");
+    let members = allocated_machines(&client).await;
+    let (failed, members): (Vec<&Machine>, Vec<&Machine>) =
+        members.iter().partition(|it| it.hostname == bad);
+    assert_eq!(failed[0].status, NodeStatus::Broken, "{log}");
+    assert_eq!(members.len(), 3, "{log}");
+    assert!(members.iter().all(|it| it.status == NodeStatus::Deployed));
+    for machine in &members {
         let steps = [
             "Allocated → Testing",
             "Testing → Allocated",
             "Allocated → Deploying",
         ];
-        let places = steps.map(|step| told.rfind(&format!("{} {step}", machine.hostname)));
-        assert!(places[0].is_some() && places.is_sorted(), "{told}");
+        let places = steps.map(|step| log.rfind(&format!("{} {step}", machine.hostname)));
+        assert!(places[0].is_some() && places.is_sorted(), "{log}");
     }
 
     // Others find nothing to do, and the machine can be taken again once it is mended.
-    let (other, _) = driver_of(&testbed);
+    let (other, _) = driver_with_shut_down_hook(&testbed);
     assert!(other.preview(&file).await.unwrap().steps.is_empty());
     assert!(other.preview(&plain).await.unwrap().steps.is_empty());
     region.pass_tests(&bad);
@@ -458,11 +466,11 @@ async fn new_machines_pass_their_tests_before_they_are_installed() {
 
 /// The time of a call ends it, whatever it waits for then. The next one finds the server that is out of service.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_call_ends_with_its_time_and_names_the_server_that_is_away() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(2, "a: 1");
+async fn timeout_error_names_the_machine_that_is_out_of_service() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(2, "a: 1");
     driver.apply(&file).await.unwrap();
-    let ours: Vec<String> = held(&client).await.into_iter().collect();
+    let members: Vec<String> = allocated_hostnames(&client).await.into_iter().collect();
     let hurried = |seconds: u64| {
         let watch = WatchOptions::new().interval(Duration::from_secs(20));
         driver
@@ -478,27 +486,27 @@ async fn a_call_ends_with_its_time_and_names_the_server_that_is_away() {
         let began_ms = testbed.clock().now_millis();
         let error = hurried(300).service(&file, &options).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
-        let expected = format!("{} is out of service", ours[0]);
+        let expected = format!("{} is out of service", members[0]);
         assert!(error.to_string().contains(&expected), "{error}");
         let passed_ms = testbed.clock().now_millis() - began_ms;
         assert!(passed_ms < 600_000, "{passed_ms} ms");
 
         testbed.clock().set_speed(3000.0).unwrap();
         let serviced = driver.service(&file, &options).await.unwrap();
-        assert_eq!(serviced.machines, ours);
+        assert_eq!(serviced.machines, members);
     }
     let mut between = ServiceOptions::new();
     between.between_s = 100_000;
     let error = hurried(50_000).service(&file, &between).await.unwrap_err();
     let error = error.to_string();
     assert!(error.contains("none is out of service"), "{error}");
-    check_power(&testbed);
+    assert_no_power_cuts(&testbed);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_region_that_knows_no_vm_hosts_any_more_has_none() {
-    let (testbed, driver, _) = region().await;
-    let file = pools(1, "a: 1");
+async fn service_works_on_maas_without_vm_host_support() {
+    let (testbed, driver, _) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(1, "a: 1");
     driver.apply(&file).await.unwrap();
     let removed = FaultKind::Status {
         status: 410,
@@ -509,13 +517,13 @@ async fn a_region_that_knows_no_vm_hosts_any_more_has_none() {
     let _fault = inject_fault(&testbed, removed);
     let serviced = driver.service(&file, &ServiceOptions::new()).await;
     assert_eq!(serviced.unwrap().machines.len(), 1);
-    check_power(&testbed);
+    assert_no_power_cuts(&testbed);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_tag_is_passed_with_all_of_its_scripts() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(1, "a: 1");
+async fn script_tag_counts_as_passed_only_if_all_its_scripts_passed() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(1, "a: 1");
     driver.apply(&file).await.unwrap();
     let due = async |test: &str| {
         let mut options = ServiceOptions::new().tests([test]);
@@ -540,28 +548,28 @@ async fn a_tag_is_passed_with_all_of_its_scripts() {
     let text = "#!/bin/sh\ntrue\n";
     scripts.create("new-one", text, &tagged).await.unwrap();
     assert!(due("cpu").await);
-    check_power(&testbed);
+    assert_no_power_cuts(&testbed);
 }
 
 /// Servers that others have away count, before a call begins and while it goes on.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_more_servers_are_away_than_may_be() {
-    let (testbed, driver, client) = region().await;
-    let file = pools(6, "a: 1");
+async fn already_unavailable_machines_count_toward_max_parallel() {
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(6, "a: 1");
     driver.apply(&file).await.unwrap();
-    let mut ours = machines(&client).await;
-    ours.retain(|it| it.power_type != "manual");
-    let [first, second, third, fourth] = &*ours else {
-        panic!("{ours:?}");
+    let mut members = allocated_machines(&client).await;
+    members.retain(|it| it.power_type != "manual");
+    let [first, second, third, fourth] = &*members else {
+        panic!("{members:?}");
     };
-    let refused = async |options: &ServiceOptions, why: &str| {
-        check_power(&testbed);
+    let refused = async |options: &ServiceOptions, reason: &str| {
+        assert_no_power_cuts(&testbed);
         testbed.history().clear();
         let error = driver.service(&file, options).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
         let error = error.to_string();
         assert!(
-            error.contains("away already") && error.contains(why),
+            error.contains("away already") && error.contains(reason),
             "{error}"
         );
         let requests = testbed.history().requests();
@@ -573,8 +581,8 @@ async fn no_more_servers_are_away_than_may_be() {
 
     let maintained = MachineSet::Machine(first.hostname.clone());
     driver.begin_maintenance(&maintained).await.unwrap();
-    let why = format!("{} (it is in maintenance)", first.hostname);
-    refused(&restart, &why).await;
+    let reason = format!("{} (it is in maintenance)", first.hostname);
+    refused(&restart, &reason).await;
     driver.end_maintenance(&maintained).await.unwrap();
     let locked = client.machine(&first.system_id);
     locked.lock(None).await.unwrap();
@@ -582,7 +590,7 @@ async fn no_more_servers_are_away_than_may_be() {
 
     // One more may be away, until somebody takes it: the last one is left out.
     let mut service = driver.service(&file, &two);
-    let mut told = String::new();
+    let mut log = String::new();
     while let Some(event) = service.next().await {
         let event = event.to_string();
         if event.contains(&format!("restarting {}", second.hostname)) {
@@ -591,18 +599,18 @@ async fn no_more_servers_are_away_than_may_be() {
         } else if event.contains("away already") {
             locked.unlock(None).await.unwrap();
         }
-        told.push_str(&format!("{event}\n"));
+        log.push_str(&format!("{event}\n"));
     }
     let serviced = service.finish().await.unwrap();
     let expected = [&second.hostname, &third.hostname];
     assert_eq!(
         serviced.machines.iter().collect::<Vec<_>>(),
         expected,
-        "{told}"
+        "{log}"
     );
-    assert!(told.contains("away already"), "{told}");
+    assert!(log.contains("away already"), "{log}");
     let left_out = format!("{} is left out: it is in maintenance", fourth.hostname);
-    assert!(told.contains(&left_out), "{told}");
+    assert!(log.contains(&left_out), "{log}");
     let last = MachineSet::Machine(fourth.hostname.clone());
     driver.end_maintenance(&last).await.unwrap();
 
@@ -616,18 +624,22 @@ async fn no_more_servers_are_away_than_may_be() {
     assert!(!serviced.machines.contains(&first.hostname), "{serviced}");
     let serviced = driver.service(&file, &tests).await.unwrap();
     assert!(serviced.machines.contains(&first.hostname), "{serviced}");
-    check_power(&testbed);
+    assert_no_power_cuts(&testbed);
 }
 
 /// MAAS begins a test on a running server by cutting its power, unless it is off by then.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_system_is_shut_down_before_its_server_is_tested() {
-    let (testbed, driver, client) = crate::support::pools::region().await;
-    let file = pools(2, "a: 1");
+async fn machine_is_shut_down_gracefully_before_hardware_tests() {
+    let (testbed, driver, client) = crate::support::pools::start_region().await;
+    let file = storage_pool(2, "a: 1");
     driver.apply(&file).await.unwrap();
     // Both kinds, one of which MAAS has asked to shut down.
     let mut names = Vec::new();
-    for (machine, kind) in machines(&client).await.iter().zip(["ipmi", "redfish"]) {
+    for (machine, kind) in allocated_machines(&client)
+        .await
+        .iter()
+        .zip(["ipmi", "redfish"])
+    {
         let mut update = MachineUpdate::new();
         update.power_type = Some(kind.to_owned());
         let parameters = PowerParameters::new().with("power_address", "10.250.9.9");
@@ -646,7 +658,7 @@ async fn a_system_is_shut_down_before_its_server_is_tested() {
         let error = driver.service(&file, options).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Refused);
         assert!(error.to_string().contains(&refused), "{error}");
-        assert_eq!(changes(&testbed), Vec::<String>::new());
+        assert_eq!(write_summaries(&testbed), Vec::<String>::new());
     }
     options.allow_power_cut = true;
     let preview = driver.preview_service(&file, &options).await.unwrap();
@@ -663,26 +675,26 @@ async fn a_system_is_shut_down_before_its_server_is_tested() {
         .op("power_off")
         .deed_done();
     let _fault = inject_fault(&testbed, late);
-    let (told, outcome) = serviced(&testbed, &driver, &file, &options).await;
+    let (log, outcome) = run_service(&testbed, &driver, &file, &options).await;
     outcome.unwrap();
-    let (asked, cut) = (&names[0], &names[1]);
-    let down = told.find(&format!("shutting {asked} down"));
+    let (soft_shutdown, cut) = (&names[0], &names[1]);
+    let down = log.find(&format!("shutting {soft_shutdown} down"));
     assert!(
-        down.is_some() && down < told.find(&format!("testing {asked}")),
-        "{told}"
+        down.is_some() && down < log.find(&format!("testing {soft_shutdown}")),
+        "{log}"
     );
-    assert_eq!(power_cuts(&testbed), std::slice::from_ref(cut));
+    assert_eq!(power_cut_hostnames(&testbed), std::slice::from_ref(cut));
 
     // Somebody else can have the other one shut down.
     testbed.history().clear();
     options.allow_power_cut = false;
-    let careful = driver.shut_down(powers_off(&testbed));
+    let careful = driver.shut_down(shut_down_hook(&testbed));
     let preview = careful.preview_service(&file, &options).await.unwrap();
     assert!(!preview.to_string().contains("W_POWER_CUT"), "{preview}");
     for options in [options, ServiceOptions::new()] {
-        let (told, outcome) = serviced(&testbed, &careful, &file, &options).await;
+        let (log, outcome) = run_service(&testbed, &careful, &file, &options).await;
         outcome.unwrap();
-        assert!(told.contains(&format!("shutting {cut} down")), "{told}");
+        assert!(log.contains(&format!("shutting {cut} down")), "{log}");
     }
-    check_power(&testbed);
+    assert_no_power_cuts(&testbed);
 }

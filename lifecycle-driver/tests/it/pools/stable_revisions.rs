@@ -7,32 +7,36 @@ use lifecycle_driver::pools::{PoolDriver, PoolsFile};
 use maas_client::{Client, MachineFilter};
 use serde_json::Value;
 
-use crate::support::pools::{held, pools, region};
+use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
 
 const TEXT: &str = "#cloud-config\npackages: [jq]\n";
 
 const DOCUMENT: &str = "schema_version: 1\nname: lab\npools:\n  - {name: web, size: 1, image: ubuntu/jammy, user_data: cloud.yaml}\n";
 
-async fn is_as_described(driver: &PoolDriver, file: &PoolsFile, why: &str) {
+async fn assert_up_to_date(driver: &PoolDriver, file: &PoolsFile, variant: &str) {
     let preview = driver.preview(file).await.unwrap();
     assert!(
         preview.feasible && preview.plan.steps.is_empty(),
-        "{why}: {preview}"
+        "{variant}: {preview}"
     );
 }
 
 async fn set_revision(client: &Client, revision: &str) {
-    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    for machine in &client.machines().list(&ours).await.unwrap() {
+    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    for machine in &client.machines().list(&members).await.unwrap() {
         let machine = client.machine(&machine.system_id);
-        let notes = BTreeMap::from([("palette-maas.revision".to_owned(), revision.to_owned())]);
-        machine.set_workload_annotations(&notes).await.unwrap();
+        let annotations =
+            BTreeMap::from([("palette-maas.revision".to_owned(), revision.to_owned())]);
+        machine
+            .set_workload_annotations(&annotations)
+            .await
+            .unwrap();
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn user_data_may_be_saved_by_any_editor() {
-    let (_testbed, driver, client) = region().await;
+async fn user_data_encoding_and_line_endings_do_not_replace_machines() {
+    let (_testbed, driver, client) = start_region().await;
     let folder = tempfile::tempdir().unwrap();
     let (document, data) = (
         folder.path().join("pools.yaml"),
@@ -58,7 +62,7 @@ async fn user_data_may_be_saved_by_any_editor() {
         (wide, "UTF-16"),
     ] {
         fs::write(&data, saved).unwrap();
-        is_as_described(&driver, &file, how).await;
+        assert_up_to_date(&driver, &file, how).await;
     }
 
     // What an earlier release has written on the machine for each of these texts.
@@ -75,7 +79,7 @@ async fn user_data_may_be_saved_by_any_editor() {
     let mut count = 0;
     for stored in same {
         set_revision(&client, stored["revisions"]["web"][0].as_str().unwrap()).await;
-        is_as_described(&driver, &file, &stored["document"]["name"].to_string()).await;
+        assert_up_to_date(&driver, &file, &stored["document"]["name"].to_string()).await;
         count += 1;
     }
     assert_eq!(count, 6);
@@ -91,17 +95,17 @@ async fn user_data_may_be_saved_by_any_editor() {
 
 /// MAAS knows an Ubuntu release by its number, too, and without its system.
 #[tokio::test(flavor = "multi_thread")]
-async fn the_number_of_a_release_is_its_name() {
-    let (_testbed, driver, client) = region().await;
-    let mut file = pools(2, "a: 1");
+async fn ubuntu_version_number_and_codename_are_the_same_image() {
+    let (_testbed, driver, client) = start_region().await;
+    let mut file = storage_pool(2, "a: 1");
     file.document.pools[0].image = "ubuntu/22.04".to_owned();
     driver.apply(&file).await.unwrap();
-    let first = held(&client).await;
+    let first = allocated_hostnames(&client).await;
     for image in ["22.04", "ubuntu/jammy", "jammy"] {
         file.document.pools[0].image = image.to_owned();
         let preview = driver.preview(&file).await.unwrap();
         assert!(preview.feasible && preview.steps.is_empty(), "{preview}");
         driver.apply(&file).await.unwrap();
     }
-    assert_eq!(held(&client).await, first);
+    assert_eq!(allocated_hostnames(&client).await, first);
 }

@@ -7,16 +7,16 @@ use maas_client::{CreateTag, UpdateTagNodes};
 use serde::Deserialize;
 use testbed::Testbed;
 
-use crate::support::pools::driver_of;
+use crate::support::pools::driver_and_client;
 
 #[derive(Deserialize)]
-struct Stored {
+struct StoredState {
     documents: BTreeMap<String, String>,
-    machines: Vec<Noted>,
+    machines: Vec<StoredMachine>,
 }
 
 #[derive(Deserialize)]
-struct Noted {
+struct StoredMachine {
     hostname: String,
     agent_name: String,
     distro_series: String,
@@ -30,20 +30,20 @@ const FOLDER: &str = concat!(
 );
 
 #[tokio::test(flavor = "multi_thread")]
-async fn notes_of_an_earlier_release_are_understood() {
+async fn annotations_from_an_earlier_release_cause_no_replacement() {
     let text = std::fs::read_to_string(format!("{FOLDER}/notes.json")).unwrap();
-    let stored: Stored = serde_json::from_str(&text).unwrap();
+    let stored: StoredState = serde_json::from_str(&text).unwrap();
     let testbed = Testbed::builder().speed(3000.0).healthy(true);
     let testbed = testbed.start().await.unwrap();
-    let (driver, client) = driver_of(&testbed);
+    let (driver, client) = driver_and_client(&testbed);
     let region = testbed.region();
     for machine in &stored.machines {
         let id = region.machine_named(&machine.hostname).unwrap().system_id;
         region.allocate(&id, "admin", &machine.agent_name).unwrap();
         region.deploy(&id, &machine.distro_series).unwrap();
-        let notes = machine.annotations.iter();
-        let notes = notes.map(|(key, value)| (&**key, &**value));
-        region.annotate(&id, notes).unwrap();
+        let annotations = machine.annotations.iter();
+        let annotations = annotations.map(|(key, value)| (&**key, &**value));
+        region.annotate(&id, annotations).unwrap();
         for tag in &machine.tags {
             let _there_is_one = client.tags().create(tag, &CreateTag::new()).await;
             let options = UpdateTagNodes::new().add([id.clone()]);
@@ -64,8 +64,8 @@ async fn notes_of_an_earlier_release_are_understood() {
         assert!(preview.feasible, "{preview}");
         assert_eq!(preview.releases, releases, "{preview}");
         let nodes = driver.status(name).await.unwrap().nodes;
-        let ours = stored.machines.iter();
-        let ours = ours.filter(|it| it.agent_name.ends_with(name));
-        assert_eq!(nodes.len(), ours.count());
+        let members = stored.machines.iter();
+        let members = members.filter(|it| it.agent_name.ends_with(name));
+        assert_eq!(nodes.len(), members.count());
     }
 }

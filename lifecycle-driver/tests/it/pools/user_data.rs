@@ -3,18 +3,22 @@
 use lifecycle_driver::pools::{PoolsFile, RepairOptions};
 use maas_client::{AllocateOptions, DeployOptions, user_data_error};
 
-use crate::support::pools::{Fixture, HOUR, lab};
+use crate::support::pools::{HOUR, PoolsFixture, lab_document};
 
 fn with_user_data(text: &str, strategy: &str) -> PoolsFile {
-    let mut file = lab(1, "jammy", &format!("rolling_update: {strategy}"));
+    let mut file = lab_document(1, "jammy", &format!("rolling_update: {strategy}"));
     file.document.pools[0].user_data = Some(text.to_owned());
     file
 }
 
 #[tokio::test]
 async fn unusable_user_data_releases_no_machine() {
-    let it = Fixture::start().await;
-    it.admin.apply(&lab(1, "jammy", "")).await.unwrap();
+    let fixture = PoolsFixture::start().await;
+    fixture
+        .admin
+        .apply(&lab_document(1, "jammy", ""))
+        .await
+        .unwrap();
     let too_large = format!("#!/bin/sh\n{}\n", "#".repeat(8_000_000));
     for (text, expected) in [
         (&*too_large, "10 MiB"),
@@ -28,15 +32,15 @@ async fn unusable_user_data_releases_no_machine() {
         ("## template: jinja\n---\n#cloud-config\n", "misplaced"),
     ] {
         let file = with_user_data(text, "contract_first");
-        let error = it.admin.apply(&file).await.unwrap_err();
+        let error = fixture.admin.apply(&file).await.unwrap_err();
         assert!(error.message().contains(expected), "{error}");
     }
-    assert_eq!(it.requests("release"), 0);
+    assert_eq!(fixture.count_requests("release"), 0);
 }
 
 #[tokio::test]
-async fn other_formats_are_allowed() {
-    let it = Fixture::start().await;
+async fn ignition_talos_and_shell_user_data_are_accepted() {
+    let fixture = PoolsFixture::start().await;
     for text in [
         "{\"ignition\":\n{\"version\": \"3.4.0\"}}\n",
         "version: v1alpha1\nfile: |\n  #cloud-config\n",
@@ -44,7 +48,7 @@ async fn other_formats_are_allowed() {
         "#!/bin/sh\ncat > seed <<END\n#cloud-config\nEND\n",
     ] {
         let file = with_user_data(text, "contract_first");
-        let preview = it.admin.preview(&file).await.unwrap();
+        let preview = fixture.admin.preview(&file).await.unwrap();
         assert!(preview.feasible, "{preview}");
     }
 }
@@ -52,9 +56,13 @@ async fn other_formats_are_allowed() {
 /// U+FFFE is `77++` in Base64, and a form escapes each `+` as three bytes.
 #[tokio::test]
 async fn size_check_agrees_with_the_request_limit() {
-    let it = Fixture::start().await;
-    let machine = it.maas.machines().allocate(&AllocateOptions::new()).await;
-    let machine = it.maas.machine(machine.unwrap().system_id);
+    let fixture = PoolsFixture::start().await;
+    let machine = fixture
+        .maas
+        .machines()
+        .allocate(&AllocateOptions::new())
+        .await;
+    let machine = fixture.maas.machine(machine.unwrap().system_id);
     for (characters, fits) in [(1_311_000, false), (1_310_000, true)] {
         let text = format!("#!/bin/bash\n{}", "\u{fffe}".repeat(characters));
         assert_eq!(user_data_error(&text).is_none(), fits);
@@ -65,34 +73,38 @@ async fn size_check_agrees_with_the_request_limit() {
 }
 
 #[tokio::test]
-async fn watch_rejects_it_even_if_no_spare_was_free_at_first() {
-    let it = Fixture::start().await;
-    it.admin.apply(&lab(1, "jammy", "")).await.unwrap();
-    let spares = it.allocate_all_spares().await;
+async fn watch_rejects_bad_user_data_even_if_no_spare_was_free_at_first() {
+    let fixture = PoolsFixture::start().await;
+    fixture
+        .admin
+        .apply(&lab_document(1, "jammy", ""))
+        .await
+        .unwrap();
+    let spares = fixture.allocate_all_spares().await;
     let file = with_user_data("---\n#cloud-config\na: 1\n", "expand_first");
-    let mut watch = it.admin.keep(file);
-    let mut events = it.run_for(&mut watch, HOUR).await;
-    it.free(&spares);
-    events += &it.run_for(&mut watch, HOUR).await;
+    let mut watch = fixture.admin.keep(file);
+    let mut events = fixture.run_for(&mut watch, HOUR).await;
+    fixture.release_machines(&spares);
+    events += &fixture.run_for(&mut watch, HOUR).await;
     assert!(events.contains("misplaced"), "{events}");
-    assert_eq!(it.requests("deploy"), 1, "{events}");
+    assert_eq!(fixture.count_requests("deploy"), 1, "{events}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn repair_replaces_no_machine_with_unusable_user_data() {
-    let it = Fixture::start_running().await;
+    let fixture = PoolsFixture::start_running().await;
     let fields = "rolling_update: contract_first, repair: {restart_after_s: 600}";
-    let mut file = lab(2, "jammy", fields);
-    it.admin.apply(&file).await.unwrap();
-    let before = it.deployed_by("admin").await;
+    let mut file = lab_document(2, "jammy", fields);
+    fixture.admin.apply(&file).await.unwrap();
+    let before = fixture.deployed_by("admin").await;
     let hostname = before.keys().next().unwrap();
     file.document.pools[0].user_data = Some("---\n#cloud-config\na: 1\n".to_owned());
     let restart = RepairOptions::new().machines([hostname]);
-    let restarted = it.admin.repair(&file, &restart).await.unwrap();
+    let restarted = fixture.admin.repair(&file, &restart).await.unwrap();
     assert_eq!(restarted.machines, [&**hostname]);
 
-    it.admin.remove("lab", hostname).await.unwrap();
-    let error = it.admin.repair(&file, &restart).await.unwrap_err();
+    fixture.admin.remove("lab", hostname).await.unwrap();
+    let error = fixture.admin.repair(&file, &restart).await.unwrap_err();
     assert!(error.message().contains("misplaced"), "{error}");
-    assert_eq!(it.deployed_by("admin").await, before);
+    assert_eq!(fixture.deployed_by("admin").await, before);
 }

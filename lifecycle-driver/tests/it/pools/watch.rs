@@ -6,48 +6,48 @@ use lifecycle_driver::pools::PoolsSource;
 use maas_client::MachineFilter;
 use testbed::{Fault, FaultKind};
 
-use crate::support::events::until;
+use crate::support::events::read_events_until;
 use crate::support::faults::inject_fault;
-use crate::support::pools::{held, pools, region};
+use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_kept_as_the_file_says() {
-    let (testbed, driver, client) = region().await;
+async fn watch_replaces_missing_machines_and_reloads_the_file() {
+    let (testbed, driver, client) = start_region().await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("pools.yaml");
     let write = |size: u32| {
-        let text = lifecycle_driver::document::write(&pools(size, "a: 1").document).unwrap();
+        let text = lifecycle_driver::document::write(&storage_pool(size, "a: 1").document).unwrap();
         std::fs::write(&file, text).unwrap();
     };
     write(2);
     let mut watch = driver.keep(PoolsSource::File(file.clone()));
-    until(&mut watch, "all is as described: 2 machines").await;
+    read_events_until(&mut watch, "all is as described: 2 machines").await;
 
     // A machine that is taken away is replaced.
-    let machine = held(&client).await.pop_first().unwrap();
+    let machine = allocated_hostnames(&client).await.pop_first().unwrap();
     let found = testbed.region().machine_named(&machine).unwrap();
     testbed.region().release(&found.system_id, false).unwrap();
-    until(&mut watch, &format!("{machine} of storage is gone")).await;
-    until(&mut watch, "all is as described: 2 machines").await;
+    read_events_until(&mut watch, &format!("{machine} of storage is gone")).await;
+    read_events_until(&mut watch, "all is as described: 2 machines").await;
 
     write(3);
-    until(&mut watch, "lab is described anew").await;
-    until(&mut watch, "all is as described: 3 machines").await;
+    read_events_until(&mut watch, "lab is described anew").await;
+    read_events_until(&mut watch, "all is as described: 3 machines").await;
     std::fs::write(&file, "pools: none").unwrap();
-    let told = until(&mut watch, "nothing is changed by it").await;
-    assert!(told.concat().contains("pools.yaml"), "{told:?}");
+    let events = read_events_until(&mut watch, "nothing is changed by it").await;
+    assert!(events.concat().contains("pools.yaml"), "{events:?}");
     write(2);
-    until(&mut watch, "all is as described: 2 machines").await;
+    read_events_until(&mut watch, "all is as described: 2 machines").await;
     drop(watch);
-    assert_eq!(held(&client).await.len(), 2);
+    assert_eq!(allocated_hostnames(&client).await.len(), 2);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn it_costs_little_at_rest_and_survives_a_region_that_is_gone() {
-    let (testbed, driver, client) = region().await;
+async fn idle_watch_sends_few_requests_and_survives_a_maas_outage() {
+    let (testbed, driver, client) = start_region().await;
     let clock = testbed.clock();
-    let mut watch = driver.keep(pools(1, "a: 1"));
-    until(&mut watch, "all is as described").await;
+    let mut watch = driver.keep(storage_pool(1, "a: 1"));
+    read_events_until(&mut watch, "all is as described").await;
     testbed.history().clear();
     let began = clock.now();
     let rest = clock.sleep(Duration::from_secs(3600));
@@ -74,13 +74,13 @@ async fn it_costs_little_at_rest_and_survives_a_region_that_is_gone() {
         body: None,
     };
     let fault = inject_fault(&testbed, Fault::new("*", "*", gone));
-    let told = until(&mut watch, "it is tried again").await;
-    assert_eq!(told.len(), 1, "{told:?}");
+    let events = read_events_until(&mut watch, "it is tried again").await;
+    assert_eq!(events.len(), 1, "{events:?}");
     let ten_minutes = clock.sleep(Duration::from_secs(600));
     tokio::select! { () = ten_minutes => {}, event = watch.next() => panic!("said once: {event:?}") }
     drop(fault);
-    let told = until(&mut watch, "it goes on").await;
-    assert_eq!(told.len(), 1, "{told:?}");
+    let events = read_events_until(&mut watch, "it goes on").await;
+    assert_eq!(events.len(), 1, "{events:?}");
     let all = client.machines().list(&MachineFilter::new()).await.unwrap();
     assert!(!all.is_empty());
 }

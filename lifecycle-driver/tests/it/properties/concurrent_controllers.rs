@@ -14,14 +14,16 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 use tokio::task::JoinSet;
 
-use crate::support::cases::{check_failures, random, side_by_side};
-use crate::support::documents::document;
-use crate::support::fake_management_cluster::Management;
-use crate::support::pools::pools;
-use crate::support::simulated_time::{builder, driver, maas, maas_with_key, watch};
+use crate::support::cases::{assert_all_passed, run_in_parallel, seeded_random};
+use crate::support::documents::example_cluster;
+use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::pools::storage_pool;
+use crate::support::simulated_time::{
+    maas_client, maas_client_with_key, palette_driver, testbed_builder, watch_options,
+};
 
 /// A program is stopped so often before it is left alone.
-const STOPS: u32 = 3;
+const KILLS: u32 = 3;
 
 /// What programs ask for.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -40,14 +42,14 @@ enum BackEnd {
 }
 
 /// The servers that all programs share.
-enum Servers {
+enum Environment {
     Region(Box<Testbed>, BackEnd),
-    Management(Box<Management>),
+    FakeManagementCluster(Box<FakeManagementCluster>),
 }
 
 /// One program.
 #[derive(Clone)]
-enum Program {
+enum Controller {
     Palette(Driver),
     ClusterApi(Box<ClusterApiDriver>),
     Machines(PoolDriver),
@@ -55,8 +57,8 @@ enum Program {
 
 const IMAGE: &str = "custom/u-2204-0-k-1335-0";
 
-fn cluster(task: Task) -> ClusterDocument {
-    let (mut cluster, _) = document();
+fn palette_document(task: Task) -> ClusterDocument {
+    let (mut cluster, _) = example_cluster();
     cluster.control_plane.size = 1;
     if let Task::Change = task {
         cluster.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
@@ -66,8 +68,8 @@ fn cluster(task: Task) -> ClusterDocument {
     cluster
 }
 
-fn through_cluster_api(task: Task) -> ClusterDocument {
-    let mut cluster = cluster(Task::Create);
+fn cluster_api_document(task: Task) -> ClusterDocument {
+    let mut cluster = palette_document(Task::Create);
     cluster.managed_by = ManagedBy::ClusterApi;
     cluster.image = Some(IMAGE.into());
     cluster.kubernetes_version = "1.33.5".parse().ok();
@@ -80,15 +82,15 @@ fn through_cluster_api(task: Task) -> ClusterDocument {
     cluster
 }
 
-fn machines(task: Task) -> PoolsFile {
+fn pools_document(task: Task) -> PoolsFile {
     match task {
-        Task::Change => pools(4, "a: 2"),
-        _ => pools(3, "a: 1"),
+        Task::Change => storage_pool(4, "a: 2"),
+        _ => storage_pool(3, "a: 1"),
     }
 }
 
 /// Runs an operation until it ends. After so many steps it is dropped, as with a program that is killed: nothing is given back then.
-async fn run<T>(operation: Operation<T>, steps: u64) -> Option<Result<(), Error>> {
+async fn run_for_polls<T>(operation: Operation<T>, steps: u64) -> Option<Result<(), Error>> {
     let (mut running, mut left) = (pin!(operation.finish()), steps);
     poll_fn(|context| {
         if left == 0 {
@@ -103,12 +105,14 @@ async fn run<T>(operation: Operation<T>, steps: u64) -> Option<Result<(), Error>
     .await
 }
 
-impl Servers {
+impl Environment {
     async fn start(back_end: BackEnd, seed: u64) -> Self {
         match back_end {
-            BackEnd::ClusterApi => Self::Management(Box::new(Management::start(IMAGE).await)),
+            BackEnd::ClusterApi => {
+                Self::FakeManagementCluster(Box::new(FakeManagementCluster::start(IMAGE).await))
+            }
             other => {
-                let testbed = builder().seed(seed).start().await.unwrap();
+                let testbed = testbed_builder().seed(seed).start().await.unwrap();
                 Self::Region(Box::new(testbed), other)
             }
         }
@@ -117,27 +121,27 @@ impl Servers {
     fn testbed(&self) -> &Testbed {
         match self {
             Self::Region(testbed, _) => testbed,
-            Self::Management(management) => &management.testbed,
+            Self::FakeManagementCluster(management) => &management.testbed,
         }
     }
 
-    fn program(&self) -> Program {
+    fn new_controller(&self) -> Controller {
         match self {
-            Self::Management(management) => {
-                Program::ClusterApi(Box::new(management.driver.clone()))
+            Self::FakeManagementCluster(management) => {
+                Controller::ClusterApi(Box::new(management.driver.clone()))
             }
-            Self::Region(testbed, BackEnd::Palette) => Program::Palette(driver(testbed)),
+            Self::Region(testbed, BackEnd::Palette) => Controller::Palette(palette_driver(testbed)),
             Self::Region(testbed, _) => {
-                Program::Machines(PoolDriver::new(maas(testbed)).watch(watch()))
+                Controller::Machines(PoolDriver::new(maas_client(testbed)).watch(watch_options()))
             }
         }
     }
 
-    fn nothing_is_left(&self) -> Result<(), String> {
+    fn check_no_leftovers(&self) -> Result<(), String> {
         let left = match self {
             Self::Region(testbed, _) => format!("{:?}", testbed.leftovers()),
             // Templates and addons stay; `delete` names them.
-            Self::Management(management) => {
+            Self::FakeManagementCluster(management) => {
                 let objects = management.objects.lock().unwrap();
                 let kinds = objects.all.keys().map(|(kind, _)| kind);
                 let stays = |kind: &&String| ["Cluster", "Machine"].contains(&&***kind);
@@ -151,29 +155,39 @@ impl Servers {
     }
 }
 
-impl Program {
-    async fn begin(&self, task: Task, steps: u64) -> Option<Result<(), Error>> {
+impl Controller {
+    async fn run_task(&self, task: Task, steps: u64) -> Option<Result<(), Error>> {
         let approved = ApplyOptions::new().approve_repave(true);
         match (self, task) {
-            (Self::Palette(driver), Task::Delete) => run(driver.delete("edge-lab"), steps).await,
-            (Self::Palette(driver), _) => run(driver.apply(&cluster(task), &approved), steps).await,
-            (Self::ClusterApi(driver), Task::Delete) => run(driver.delete("edge-lab"), steps).await,
-            (Self::ClusterApi(driver), _) => {
-                let cluster = through_cluster_api(task);
-                run(driver.apply(&cluster, &approved), steps).await
+            (Self::Palette(driver), Task::Delete) => {
+                run_for_polls(driver.delete("edge-lab"), steps).await
             }
-            (Self::Machines(driver), Task::Delete) => run(driver.delete("lab"), steps).await,
-            (Self::Machines(driver), _) => run(driver.apply(&machines(task)), steps).await,
+            (Self::Palette(driver), _) => {
+                run_for_polls(driver.apply(&palette_document(task), &approved), steps).await
+            }
+            (Self::ClusterApi(driver), Task::Delete) => {
+                run_for_polls(driver.delete("edge-lab"), steps).await
+            }
+            (Self::ClusterApi(driver), _) => {
+                let cluster = cluster_api_document(task);
+                run_for_polls(driver.apply(&cluster, &approved), steps).await
+            }
+            (Self::Machines(driver), Task::Delete) => {
+                run_for_polls(driver.delete("lab"), steps).await
+            }
+            (Self::Machines(driver), _) => {
+                run_for_polls(driver.apply(&pools_document(task)), steps).await
+            }
         }
     }
 
     /// The preview, if it says that something is left to do.
-    async fn left(&self, task: Task) -> Result<Option<String>, Error> {
+    async fn pending_work(&self, task: Task) -> Result<Option<String>, Error> {
         let preview = match self {
-            Self::Palette(driver) => driver.preview(&cluster(task)).await?,
-            Self::ClusterApi(driver) => driver.preview(&through_cluster_api(task)).await?,
+            Self::Palette(driver) => driver.preview(&palette_document(task)).await?,
+            Self::ClusterApi(driver) => driver.preview(&cluster_api_document(task)).await?,
             Self::Machines(driver) => {
-                let preview = driver.preview(&machines(task)).await?;
+                let preview = driver.preview(&pools_document(task)).await?;
                 return Ok((!preview.steps.is_empty()).then(|| preview.to_string()));
             }
         };
@@ -183,22 +197,22 @@ impl Program {
 }
 
 /// One program: stopped a few times, and started again each time.
-async fn insist(program: Program, task: Task, seed: u64) -> Result<(), String> {
-    for stop in 0..STOPS {
+async fn run_with_restarts(controller: Controller, task: Task, seed: u64) -> Result<(), String> {
+    for stop in 0..KILLS {
         // Often early, now and then late.
-        let most = 1_u64 << (4 + random((seed, stop)) % 9);
-        let steps = random((seed, stop, "steps")) % most;
-        match program.begin(task, steps).await {
+        let most = 1_u64 << (4 + seeded_random((seed, stop)) % 9);
+        let steps = seeded_random((seed, stop, "steps")) % most;
+        match controller.run_task(task, steps).await {
             None => {}
-            Some(ended) => return outcome(task, ended),
+            Some(ended) => return task_outcome(task, ended),
         }
     }
-    let ended = program.begin(task, u64::MAX).await;
-    outcome(task, ended.expect("it was not stopped"))
+    let ended = controller.run_task(task, u64::MAX).await;
+    task_outcome(task, ended.expect("it was not stopped"))
 }
 
 /// Whoever comes late to a deletion finds nothing: that is as wanted.
-fn outcome(task: Task, ended: Result<(), Error>) -> Result<(), String> {
+fn task_outcome(task: Task, ended: Result<(), Error>) -> Result<(), String> {
     match (task, ended) {
         (Task::Delete, Err(error)) if error.kind() == ErrorKind::NotFound => Ok(()),
         (_, ended) => ended.map_err(|error| error.to_string()),
@@ -206,12 +220,16 @@ fn outcome(task: Task, ended: Result<(), Error>) -> Result<(), String> {
 }
 
 /// All programs want the same at once.
-async fn all_want(servers: &Servers, task: Task, seed: u64) -> Result<(), String> {
-    let mut programs = JoinSet::new();
+async fn run_concurrently(environment: &Environment, task: Task, seed: u64) -> Result<(), String> {
+    let mut controllers = JoinSet::new();
     for number in 0..2 + seed % 4 {
-        programs.spawn(insist(servers.program(), task, random((seed, number))));
+        controllers.spawn(run_with_restarts(
+            environment.new_controller(),
+            task,
+            seeded_random((seed, number)),
+        ));
     }
-    let ended = programs.join_all().await.into_iter();
+    let ended = controllers.join_all().await.into_iter();
     let mut errors: Vec<String> = ended.filter_map(Result::err).collect();
     errors.dedup();
     match errors.is_empty() {
@@ -221,33 +239,33 @@ async fn all_want(servers: &Servers, task: Task, seed: u64) -> Result<(), String
 }
 
 /// A whole life: each task wanted by all programs.
-async fn life(servers: Servers, seed: u64) -> Result<(), String> {
-    let watcher = servers.program();
+async fn run_lifecycle(environment: Environment, seed: u64) -> Result<(), String> {
+    let watcher = environment.new_controller();
     for task in [Task::Create, Task::Change] {
-        all_want(&servers, task, random((seed, task))).await?;
-        let left = watcher.left(task).await;
+        run_concurrently(&environment, task, seeded_random((seed, task))).await?;
+        let left = watcher.pending_work(task).await;
         if let Some(left) = left.map_err(|error| error.to_string())? {
             return Err(format!("{task:?}: something is left: {left}"));
         }
     }
-    all_want(&servers, Task::Delete, seed).await?;
-    servers.nothing_is_left()
+    run_concurrently(&environment, Task::Delete, seed).await?;
+    environment.check_no_leftovers()
 }
 
 /// One program deletes while another one still applies. Whoever deletes has the last word.
-async fn deleted_meanwhile(back_end: BackEnd, seed: u64) -> Result<(), String> {
-    let servers = Servers::start(back_end, seed).await;
-    let (one, other) = (servers.program(), servers.program());
-    one.begin(Task::Create, u64::MAX).await;
+async fn delete_during_apply(back_end: BackEnd, seed: u64) -> Result<(), String> {
+    let environment = Environment::start(back_end, seed).await;
+    let (one, other) = (environment.new_controller(), environment.new_controller());
+    one.run_task(Task::Create, u64::MAX).await;
     let deleting = async {
         // The other one is at work meanwhile.
-        for _ in 0..random(seed) % 8 {
-            drop(other.left(Task::Change).await);
+        for _ in 0..seeded_random(seed) % 8 {
+            drop(other.pending_work(Task::Change).await);
         }
-        other.begin(Task::Delete, u64::MAX).await
+        other.run_task(Task::Delete, u64::MAX).await
     };
-    let (applied, deleted) = tokio::join!(one.begin(Task::Change, u64::MAX), deleting);
-    outcome(Task::Delete, deleted.unwrap()).map_err(|error| format!("delete: {error}"))?;
+    let (applied, deleted) = tokio::join!(one.run_task(Task::Change, u64::MAX), deleting);
+    task_outcome(Task::Delete, deleted.unwrap()).map_err(|error| format!("delete: {error}"))?;
     if let Err(error) = applied.unwrap()
         && !matches!(
             error.kind(),
@@ -259,17 +277,18 @@ async fn deleted_meanwhile(back_end: BackEnd, seed: u64) -> Result<(), String> {
     {
         return Err(format!("apply: {error}"));
     }
-    servers.nothing_is_left()
+    environment.check_no_leftovers()
 }
 
 /// A second MAAS user applies, scales and deletes machine pools that are also named `lab`. Any step may be interrupted or fail.
 async fn act_as_other_user(testbed: &Testbed, seed: u64) {
-    let user = PoolDriver::new(maas_with_key(testbed, testbed.maas_user_api_key())).watch(watch());
-    let mut file = pools(2, "a: 3");
+    let user = PoolDriver::new(maas_client_with_key(testbed, testbed.maas_user_api_key()))
+        .watch(watch_options());
+    let mut file = storage_pool(2, "a: 3");
     let pool = &mut file.document.pools[0];
     (pool.min_size, pool.max_size) = (Some(1), Some(3));
     for step in 0..4 {
-        let random = random((seed, step));
+        let random = seeded_random((seed, step));
         let steps = match random % 3 {
             0 => random % 500,
             _ => u64::MAX,
@@ -279,15 +298,15 @@ async fn act_as_other_user(testbed: &Testbed, seed: u64) {
                 user.scale("lab", None, 1 + u32::from(random.is_multiple_of(2)) * 2)
                     .await,
             ),
-            3 => drop(run(user.delete("lab"), steps).await),
-            _ => drop(run(user.apply(&file), steps).await),
+            3 => drop(run_for_polls(user.delete("lab"), steps).await),
+            _ => drop(run_for_polls(user.apply(&file), steps).await),
         }
     }
     user.apply(&file).await.unwrap();
 }
 
 /// Fails if MAAS has an event of the administrator for a machine that `user1` owned at that time.
-async fn check_admin_left_user_alone(maas: &Client) -> Result<(), String> {
+async fn check_admin_touched_no_user_machine(maas: &Client) -> Result<(), String> {
     let filter = EventFilter::new().level("DEBUG").limit(1000);
     for machine in maas.machines().list(&MachineFilter::new()).await.unwrap() {
         let filter = filter.clone().system_id([machine.system_id]);
@@ -305,29 +324,29 @@ async fn check_admin_left_user_alone(maas: &Client) -> Result<(), String> {
 }
 
 /// The administrator's controllers change, keep and delete their pools while a second user works on pools of the same name.
-async fn life_beside_other_user(seed: u64) -> Result<(), String> {
-    let servers = Servers::start(BackEnd::Machines, seed).await;
-    let (testbed, region) = (servers.testbed(), servers.testbed().region());
+async fn run_lifecycle_beside_other_user(seed: u64) -> Result<(), String> {
+    let environment = Environment::start(BackEnd::Machines, seed).await;
+    let (testbed, region) = (environment.testbed(), environment.testbed().region());
     let members_of = |owner: &str| {
         let mut machines = region.machines_that(|_, it| it.contains_key("palette-maas.node"));
         machines.retain(|machine| machine.owner.as_deref() == Some(owner));
         let state = |it: MachineSummary| (it.hostname, it.status, it.starts);
         machines.into_iter().map(state).collect::<Vec<_>>()
     };
-    all_want(&servers, Task::Create, seed).await?;
+    run_concurrently(&environment, Task::Create, seed).await?;
     let (changed, ()) = tokio::join!(
-        all_want(&servers, Task::Change, seed),
+        run_concurrently(&environment, Task::Change, seed),
         act_as_other_user(testbed, seed)
     );
     changed?;
     let own = members_of("admin");
-    let keep = PoolDriver::new(maas(testbed)).watch(watch());
+    let keep = PoolDriver::new(maas_client(testbed)).watch(watch_options());
     tokio::select! {
-        ended = keep.keep(machines(Task::Change)).finish() => return Err(format!("watch: {ended:?}")),
+        ended = keep.keep(pools_document(Task::Change)).finish() => return Err(format!("watch: {ended:?}")),
         () = act_as_other_user(testbed, seed + 1) => {}
     }
     let theirs = members_of("user1");
-    all_want(&servers, Task::Change, seed + 1).await?;
+    run_concurrently(&environment, Task::Change, seed + 1).await?;
     if own.len() != 4 || members_of("admin") != own {
         return Err(format!("{own:?} became {:?}", members_of("admin")));
     }
@@ -337,10 +356,10 @@ async fn life_beside_other_user(seed: u64) -> Result<(), String> {
     if theirs.is_empty() || members_of("user1") != theirs || !members_of("admin").is_empty() {
         return Err(format!("{theirs:?} became {:?}", members_of("user1")));
     }
-    check_admin_left_user_alone(&maas(testbed)).await
+    check_admin_touched_no_user_machine(&maas_client(testbed)).await
 }
 
-fn seeds() -> u64 {
+fn seed_count() -> u64 {
     match std::env::var_os("PROVE") {
         Some(_) => 50,
         None => 3,
@@ -349,27 +368,30 @@ fn seeds() -> u64 {
 
 #[test]
 fn second_maas_user_neither_loses_machines_nor_causes_losses() {
-    let seeds: Vec<u64> = (0..seeds()).collect();
-    let outcomes = side_by_side(&seeds, async |(): &mut (), seed| {
-        (format!("seed {seed}"), life_beside_other_user(*seed).await)
+    let seeds: Vec<u64> = (0..seed_count()).collect();
+    let outcomes = run_in_parallel(&seeds, async |(): &mut (), seed| {
+        (
+            format!("seed {seed}"),
+            run_lifecycle_beside_other_user(*seed).await,
+        )
     });
-    check_failures(outcomes);
+    assert_all_passed(outcomes);
 }
 
 #[test]
 fn lifecycle_works_on_maas_without_vm_hosts() {
     let back_ends = [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines];
-    let outcomes = side_by_side(&back_ends, async |(): &mut (), back_end| {
-        let servers = Servers::start(*back_end, 0).await;
-        servers.testbed().region().upgrade_to_maas_4();
-        (format!("{back_end:?}"), life(servers, 0).await)
+    let outcomes = run_in_parallel(&back_ends, async |(): &mut (), back_end| {
+        let environment = Environment::start(*back_end, 0).await;
+        environment.testbed().region().upgrade_to_maas_4();
+        (format!("{back_end:?}"), run_lifecycle(environment, 0).await)
     });
-    check_failures(outcomes);
+    assert_all_passed(outcomes);
 }
 
 #[test]
-fn all_end_as_wanted_and_nothing_is_left_over() {
-    let seeds = seeds();
+fn interrupted_concurrent_controllers_converge_without_leftovers() {
+    let seeds = seed_count();
     let mut cases = Vec::new();
     for seed in 0..seeds {
         for back_end in [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines] {
@@ -383,18 +405,18 @@ fn all_end_as_wanted_and_nothing_is_left_over() {
             .filter(|seed| *seed >= seeds)
             .map(|seed| (BackEnd::Machines, seed, true)),
     );
-    let outcomes = side_by_side(
+    let outcomes = run_in_parallel(
         &cases,
         async |(): &mut (), (back_end, seed, is_deletion)| match is_deletion {
             true => {
-                let outcome = deleted_meanwhile(*back_end, *seed).await;
+                let outcome = delete_during_apply(*back_end, *seed).await;
                 (format!("{back_end:?}, deletion {seed}"), outcome)
             }
             false => (
                 format!("{back_end:?}, life {seed}"),
-                life(Servers::start(*back_end, *seed).await, *seed).await,
+                run_lifecycle(Environment::start(*back_end, *seed).await, *seed).await,
             ),
         },
     );
-    check_failures(outcomes);
+    assert_all_passed(outcomes);
 }

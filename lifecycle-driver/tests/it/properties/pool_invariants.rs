@@ -16,14 +16,14 @@ use tokio::sync::broadcast::Receiver;
 use tokio::task::JoinSet;
 
 use crate::support::faults::{fail_next_deploy, inject_fault};
-use crate::support::pools::{driver_of, held, pools, region};
+use crate::support::pools::{allocated_hostnames, driver_and_client, start_region, storage_pool};
 
 const SIZE: u32 = 4;
 const PARALLEL: u32 = 2;
 
 /// Each server is installed anew itself, two at a time, and one disk is kept.
-fn storage(text: &str) -> PoolsFile {
-    let mut file = pools(SIZE, text);
+fn pool_document(text: &str) -> PoolsFile {
+    let mut file = storage_pool(SIZE, text);
     let pool = &mut file.document.pools[0];
     pool.max_parallel = PARALLEL;
     pool.same_machine = true;
@@ -32,15 +32,15 @@ fn storage(text: &str) -> PoolsFile {
 }
 
 /// Follows every machine whose status changes.
-struct Witness {
+struct AvailabilityMonitor {
     changes: Receiver<MachineChange>,
     status: BTreeMap<String, &'static str>,
     /// All were deployed once: from then on a promise holds.
     is_complete: bool,
 }
 
-impl Witness {
-    fn of(testbed: &Testbed) -> Self {
+impl AvailabilityMonitor {
+    fn new(testbed: &Testbed) -> Self {
         Self {
             changes: testbed.region().subscribe(),
             status: BTreeMap::new(),
@@ -70,17 +70,17 @@ impl Witness {
 }
 
 /// Disks that are to be kept hold what was on them.
-async fn check_disks(testbed: &Testbed, machines: &BTreeSet<String>) {
+async fn assert_disks_preserved(testbed: &Testbed, machines: &BTreeSet<String>) {
     for machine in machines {
         let disks = testbed.region().disks(machine).unwrap();
-        let kept = disks.iter().find(|disk| disk.name == "sdb").unwrap();
-        assert!(kept.survived, "{machine}: {disks:?}");
+        let preserved = disks.iter().find(|disk| disk.name == "sdb").unwrap();
+        assert!(preserved.survived, "{machine}: {disks:?}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_program_that_is_stopped_anywhere_keeps_every_promise() {
-    let (testbed, driver, client) = region().await;
+async fn interrupted_rollout_keeps_availability_and_preserved_disks() {
+    let (testbed, driver, client) = start_region().await;
     // A load balancer: it must never serve a machine that is being installed.
     let balanced = Arc::new(Mutex::new(BTreeSet::new()));
     let (joins, leaves) = (balanced.clone(), balanced.clone());
@@ -93,9 +93,9 @@ async fn a_program_that_is_stopped_anywhere_keeps_every_promise() {
             leaves.lock().unwrap().remove(&machine.uid);
             async { Ok(()) }
         });
-    let mut witness = Witness::of(&testbed);
-    driver.apply(&storage("a: 1")).await.unwrap();
-    let first = held(&client).await;
+    let mut monitor = AvailabilityMonitor::new(&testbed);
+    driver.apply(&pool_document("a: 1")).await.unwrap();
+    let first = allocated_hostnames(&client).await;
     for machine in &first {
         testbed.region().fill_disks(machine).unwrap();
     }
@@ -110,16 +110,16 @@ async fn a_program_that_is_stopped_anywhere_keeps_every_promise() {
         // Each run ends one event later than the one before, and begins from nothing.
         for events in 1.. {
             runs += 1;
-            let mut operation = driver.apply(&storage(text));
-            let mut seen = 0;
-            while seen < events && operation.next().await.is_some() {
-                seen += 1;
-                for change in witness.check() {
+            let mut operation = driver.apply(&pool_document(text));
+            let mut count = 0;
+            while count < events && operation.next().await.is_some() {
+                count += 1;
+                for change in monitor.check() {
                     let is_served = balanced.lock().unwrap().contains(&change.system_id);
                     assert!(!is_served || change.from != "Deployed", "{change:?}");
                 }
             }
-            if seen < events {
+            if count < events {
                 operation.finish().await.unwrap();
                 break;
             }
@@ -127,12 +127,12 @@ async fn a_program_that_is_stopped_anywhere_keeps_every_promise() {
         driver.end_maintenance(&alone).await.unwrap();
     }
     assert!(runs > 20, "{runs}");
-    let last = held(&client).await;
+    let last = allocated_hostnames(&client).await;
     assert!(
         last.len() == SIZE as usize && !last.contains(removed),
         "{last:?}"
     );
-    check_disks(&testbed, &first).await;
+    assert_disks_preserved(&testbed, &first).await;
     driver.delete("lab").await.unwrap();
     assert!(balanced.lock().unwrap().is_empty());
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
@@ -140,10 +140,10 @@ async fn a_program_that_is_stopped_anywhere_keeps_every_promise() {
 
 /// Applies until it is done: whoever gets an error calls again, and resumes a rollout that was suspended. The first `stops` programs are stopped after up
 /// to ten minutes, in whatever call they are.
-async fn insist(
+async fn apply_until_done(
     driver: &PoolDriver,
     file: &PoolsFile,
-    witness: &mut Witness,
+    monitor: &mut AvailabilityMonitor,
     clock: &SimClock,
     stops: &mut Vec<u64>,
 ) {
@@ -153,7 +153,7 @@ async fn insist(
         let stop = stops.pop();
         let ended = async {
             while operation.next().await.is_some() {
-                witness.check();
+                monitor.check();
             }
             operation.finish().await
         };
@@ -175,13 +175,13 @@ async fn insist(
     panic!("{errors:#?}");
 }
 
-async fn storm(seed: u64) {
+async fn run_with_random_faults(seed: u64) {
     let testbed = Testbed::builder().speed(3000.0).seed(seed).start();
     let testbed = testbed.await.unwrap();
-    let (driver, client) = driver_of(&testbed);
-    let mut witness = Witness::of(&testbed);
-    driver.apply(&storage("a: 1")).await.unwrap();
-    let first = held(&client).await;
+    let (driver, client) = driver_and_client(&testbed);
+    let mut monitor = AvailabilityMonitor::new(&testbed);
+    driver.apply(&pool_document("a: 1")).await.unwrap();
+    let first = allocated_hostnames(&client).await;
     for machine in &first {
         testbed.region().fill_disks(machine).unwrap();
     }
@@ -202,10 +202,17 @@ async fn storm(seed: u64) {
     let stop = |number: u64| (number * 7919 + seed * 104_729) % 600;
     let mut stops: Vec<u64> = (0..seed % 2 * 40).map(stop).collect();
     let clock = testbed.clock();
-    insist(&driver, &storage("a: 2"), &mut witness, &clock, &mut stops).await;
+    apply_until_done(
+        &driver,
+        &pool_document("a: 2"),
+        &mut monitor,
+        &clock,
+        &mut stops,
+    )
+    .await;
     drop((unavailable, lost));
-    assert_eq!(held(&client).await, first, "seed {seed}");
-    check_disks(&testbed, &first).await;
+    assert_eq!(allocated_hostnames(&client).await, first, "seed {seed}");
+    assert_disks_preserved(&testbed, &first).await;
     driver.delete("lab").await.unwrap();
     assert!(
         testbed.leftovers().is_empty(),
@@ -215,7 +222,7 @@ async fn storm(seed: u64) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn faults_and_interruptions_break_no_promise() {
+async fn rollout_under_random_faults_keeps_availability_and_preserved_disks() {
     let seeds = if std::env::var_os("PROVE").is_some() {
         100
     } else {
@@ -226,7 +233,7 @@ async fn faults_and_interruptions_break_no_promise() {
         if storms.len() == 6 {
             storms.join_next().await.unwrap().unwrap();
         }
-        storms.spawn(storm(seed));
+        storms.spawn(run_with_random_faults(seed));
     }
     while let Some(storm) = storms.join_next().await {
         storm.unwrap();

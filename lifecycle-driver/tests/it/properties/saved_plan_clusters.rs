@@ -8,139 +8,155 @@ use lifecycle_driver::{Agreement, ApplyOptions, Look, NodeSeen, PLAN_CHANGED, TO
 use proptest::prelude::*;
 use sdk_transport::Error;
 
-use crate::support::cases::try_each;
-use crate::support::documents::{document, edge};
-use crate::support::events::pause_at;
-use crate::support::fake_management_cluster::Management;
-use crate::support::palette::{Bench, bench, created};
-use crate::support::requests::changes;
+use crate::support::cases::check_async_property;
+use crate::support::documents::{edge_cluster, example_cluster};
+use crate::support::events::pause_at_event;
+use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::palette::{PaletteFixture, create_cluster, start_palette};
+use crate::support::requests::write_summaries;
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
 
 /// One node in each pool, in a resource pool with machines to spare.
-fn small() -> ClusterDocument {
-    let (mut small, _) = document();
+fn small_cluster() -> ClusterDocument {
+    let (mut small, _) = example_cluster();
     small.control_plane.size = 1;
     small.workers[0].size = 1;
     small.workers[0].machines = small.control_plane.machines.clone();
     small
 }
 
-async fn nodes(bench: &Bench) -> BTreeSet<String> {
-    let look = bench.driver.status("edge-lab").await.unwrap();
+async fn node_uids(fixture: &PaletteFixture) -> BTreeSet<String> {
+    let look = fixture.driver.status("edge-lab").await.unwrap();
     look.nodes.into_iter().map(|node| node.uid).collect()
 }
 
-async fn agreement(bench: &Bench, wanted: &ClusterDocument) -> Agreement {
-    let preview = bench.driver.preview(wanted).await.unwrap();
+async fn saved_plan_for(fixture: &PaletteFixture, wanted: &ClusterDocument) -> Agreement {
+    let preview = fixture.driver.preview(wanted).await.unwrap();
     assert!(preview.feasible, "{preview}");
     preview.agreement.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_keeps_what_came_meanwhile() {
-    let bench = bench().await;
+async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
+    let fixture = start_palette().await;
     let options = ApplyOptions::new();
-    let new = agreement(&bench, &small()).await;
+    let new = saved_plan_for(&fixture, &small_cluster()).await;
     assert_eq!((new.lost.len(), new.taken["workers"]), (0, 1));
-    let created = bench.driver.clone().agreed(&new).apply(&small(), &options);
+    let created = fixture
+        .driver
+        .clone()
+        .agreed(&new)
+        .apply(&small_cluster(), &options);
     created.await.unwrap();
 
-    let mut with_key = small();
+    let mut with_key = small_cluster();
     with_key.ssh_keys.push(KEY.to_owned());
-    let plan = agreement(&bench, &with_key).await;
+    let plan = saved_plan_for(&fixture, &with_key).await;
     assert_eq!((plan.lost.len(), plan.machines_lost()), (2, 2));
-    let deletion = bench.driver.preview_delete("edge-lab").await.unwrap();
+    let deletion = fixture.driver.preview_delete("edge-lab").await.unwrap();
 
     // A colleague needs another node.
-    let mut larger = small();
+    let mut larger = small_cluster();
     larger.workers[0].size = 2;
-    bench.driver.apply(&larger, &options).await.unwrap();
-    let (before, sent) = (nodes(&bench).await, changes(&bench.testbed));
-    let error = bench
+    fixture.driver.apply(&larger, &options).await.unwrap();
+    let (before, sent) = (node_uids(&fixture).await, write_summaries(&fixture.testbed));
+    let error = fixture
         .driver
         .clone()
         .agreed(&plan)
         .apply(&with_key, &options);
     let error = error.await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    let deleting = bench.driver.clone().agreed(&deletion.agreement.unwrap());
+    let deleting = fixture.driver.clone().agreed(&deletion.agreement.unwrap());
     let error = deleting.delete("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    assert_eq!(changes(&bench.testbed), sent);
-    assert_eq!(nodes(&bench).await, before);
+    assert_eq!(write_summaries(&fixture.testbed), sent);
+    assert_eq!(node_uids(&fixture).await, before);
 
     // A node that Palette chooses is counted; and whoever agrees to that needs no other approval.
-    let smaller = agreement(&bench, &with_key).await;
+    let smaller = saved_plan_for(&fixture, &with_key).await;
     assert_eq!(smaller.machines_lost(), 3);
-    let shrinks = agreement(&bench, &small()).await;
+    let shrinks = saved_plan_for(&fixture, &small_cluster()).await;
     assert_eq!((shrinks.lost.len(), shrinks.chosen["workers"]), (0, 1));
-    let limited = bench.driver.clone().max_lost(Pct::Count(0));
-    let error = limited.apply(&small(), &options).await.unwrap_err();
+    let limited = fixture.driver.clone().max_lost(Pct::Count(0));
+    let error = limited.apply(&small_cluster(), &options).await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
-    let agreed = bench.driver.clone().agreed(&smaller);
+    let agreed = fixture.driver.clone().agreed(&smaller);
     agreed.apply(&with_key, &options).await.unwrap();
-    assert!(nodes(&bench).await.is_disjoint(&before));
+    assert!(node_uids(&fixture).await.is_disjoint(&before));
 
     // The same name is another cluster.
-    let plan = agreement(&bench, &small()).await;
-    bench.driver.delete("edge-lab").await.unwrap();
-    let error = bench.driver.clone().agreed(&plan).apply(&small(), &options);
+    let plan = saved_plan_for(&fixture, &small_cluster()).await;
+    fixture.driver.delete("edge-lab").await.unwrap();
+    let error = fixture
+        .driver
+        .clone()
+        .agreed(&plan)
+        .apply(&small_cluster(), &options);
     let error = error.await.unwrap_err();
     assert!(error.message().contains("edge-lab is gone"), "{error}");
-    bench.driver.apply(&with_key, &options).await.unwrap();
-    let error = bench.driver.clone().agreed(&plan).apply(&small(), &options);
+    fixture.driver.apply(&with_key, &options).await.unwrap();
+    let error = fixture
+        .driver
+        .clone()
+        .agreed(&plan)
+        .apply(&small_cluster(), &options);
     let error = error.await.unwrap_err();
     assert!(error.message().contains("another one by now"), "{error}");
 }
 
 /// Stopped after each of its events in turn, with the same agreement each time.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_change_that_was_stopped_goes_on_with_its_agreement() {
-    let bench = bench().await;
+async fn interrupted_update_resumes_with_the_same_saved_plan() {
+    let fixture = start_palette().await;
     let options = ApplyOptions::new();
-    created(&bench, &small()).await;
-    let before = nodes(&bench).await;
-    let mut wanted = small();
+    create_cluster(&fixture, &small_cluster()).await;
+    let before = node_uids(&fixture).await;
+    let mut wanted = small_cluster();
     wanted.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     wanted.kubernetes_version = None;
     wanted.ssh_keys.push(KEY.to_owned());
     wanted.workers[0].machines.min_cpu = 2;
-    let plan = agreement(&bench, &wanted).await;
-    let driver = bench.driver.clone().agreed(&plan);
+    let plan = saved_plan_for(&fixture, &wanted).await;
+    let driver = fixture.driver.clone().agreed(&plan);
     for events in (1..).step_by(3) {
         let mut apply = driver.apply(&wanted, &options);
-        let mut seen = 0;
-        while seen < events && apply.next().await.is_some() {
-            seen += 1;
+        let mut count = 0;
+        while count < events && apply.next().await.is_some() {
+            count += 1;
         }
-        if seen < events {
+        if count < events {
             apply.finish().await.unwrap();
             break;
         }
     }
-    assert!(nodes(&bench).await.is_disjoint(&before));
+    assert!(node_uids(&fixture).await.is_disjoint(&before));
 }
 
 /// A colleague needs another node while the keys are being changed.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_node_that_comes_during_a_change_stays() {
-    let bench = bench().await;
+async fn node_added_during_an_update_is_not_removed() {
+    let fixture = start_palette().await;
     let options = ApplyOptions::new();
-    created(&bench, &small()).await;
-    let mut wanted = small();
+    create_cluster(&fixture, &small_cluster()).await;
+    let mut wanted = small_cluster();
     wanted.ssh_keys.push(KEY.to_owned());
-    let plan = agreement(&bench, &wanted).await;
-    let mut apply = bench.driver.clone().agreed(&plan).apply(&wanted, &options);
+    let plan = saved_plan_for(&fixture, &wanted).await;
+    let mut apply = fixture
+        .driver
+        .clone()
+        .agreed(&plan)
+        .apply(&wanted, &options);
     while let Some(event) = apply.next().await {
         if event.to_string().contains("changing SSH keys") {
             break;
         }
     }
-    let palette = bench.testbed.palette_url();
+    let palette = fixture.testbed.palette_url();
     let palette = palette_client::Client::builder(palette)
-        .api_key(bench.testbed.palette_api_key())
+        .api_key(fixture.testbed.palette_api_key())
         .project("Default")
         .build()
         .unwrap();
@@ -166,11 +182,11 @@ async fn a_node_that_comes_during_a_change_stays() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cluster_api_is_held_to_the_plan_as_well() {
-    let management = Management::running(&edge()).await;
+async fn cluster_api_driver_enforces_the_saved_plan() {
+    let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
     let (driver, objects) = (&management.driver, &management.objects);
     let options = ApplyOptions::new();
-    let mut wanted = edge();
+    let mut wanted = edge_cluster();
     wanted.workers[0].machines.min_cpu += 1;
     let preview = driver.preview(&wanted).await.unwrap();
     let plan = preview.agreement.unwrap();
@@ -178,7 +194,7 @@ async fn cluster_api_is_held_to_the_plan_as_well() {
     let deletion = driver.preview_delete("edge").await.unwrap();
     assert_eq!(deletion.machines.len(), 3, "{deletion}");
 
-    let mut larger = edge();
+    let mut larger = edge_cluster();
     larger.workers[0].size += 1;
     driver.apply(&larger, &options).await.unwrap();
     let (before, written) = {
@@ -198,11 +214,11 @@ async fn cluster_api_is_held_to_the_plan_as_well() {
     let driver = driver.clone().agreed(&plan);
     for events in 1.. {
         let mut apply = driver.apply(&wanted, &options);
-        let mut seen = 0;
-        while seen < events && apply.next().await.is_some() {
-            seen += 1;
+        let mut count = 0;
+        while count < events && apply.next().await.is_some() {
+            count += 1;
         }
-        if seen < events {
+        if count < events {
             apply.finish().await.unwrap();
             break;
         }
@@ -213,23 +229,23 @@ async fn cluster_api_is_held_to_the_plan_as_well() {
 
 /// What a cluster is to be like.
 #[derive(Clone, Copy, Debug)]
-struct Wanted {
+struct DesiredState {
     workers: u32,
     has_key: bool,
     min_cpu: u32,
 }
 
-fn wanted() -> impl Strategy<Value = Wanted> {
+fn desired_states() -> impl Strategy<Value = DesiredState> {
     // The region has two machines to spare.
-    (1..3_u32, any::<bool>(), 1..3_u32).prop_map(|(workers, has_key, min_cpu)| Wanted {
+    (1..3_u32, any::<bool>(), 1..3_u32).prop_map(|(workers, has_key, min_cpu)| DesiredState {
         workers,
         has_key,
         min_cpu,
     })
 }
 
-impl Wanted {
-    fn of(self, mut document: ClusterDocument) -> ClusterDocument {
+impl DesiredState {
+    fn apply_to(self, mut document: ClusterDocument) -> ClusterDocument {
         document.workers[0].size = self.workers;
         document.workers[0].machines.min_cpu = self.min_cpu;
         if self.has_key {
@@ -240,12 +256,16 @@ impl Wanted {
 }
 
 /// What is agreed to, what somebody else makes of the cluster in between, and whether they delete it first.
-fn cases() -> impl Strategy<Value = (Wanted, Wanted, bool)> {
-    (wanted(), wanted(), prop::bool::weighted(0.2))
+fn race_scenarios() -> impl Strategy<Value = (DesiredState, DesiredState, bool)> {
+    (
+        desired_states(),
+        desired_states(),
+        prop::bool::weighted(0.2),
+    )
 }
 
 /// Compares the nodes before and after a call with what was agreed to.
-fn check(plan: &Agreement, before: &Look, after: &Look, outcome: &Result<(), Error>) {
+fn assert_within_plan(plan: &Agreement, before: &Look, after: &Look, outcome: &Result<(), Error>) {
     let is_in = |node: &NodeSeen, look: &Look| look.nodes.iter().any(|it| it.uid == node.uid);
     let gone = before.nodes.iter().filter(|node| !is_in(node, after));
     let named = |node: &&NodeSeen| plan.lost.iter().any(|it| it.uid == node.uid);
@@ -271,40 +291,46 @@ fn check(plan: &Agreement, before: &Look, after: &Look, outcome: &Result<(), Err
 }
 
 #[test]
-fn palette_is_asked_for_nothing_else() {
-    try_each(4, cases(), async |(mine, theirs, is_anew)| {
-        let (bench, approved) = (bench().await, ApplyOptions::new().approve_repave(true));
-        created(&bench, &small()).await;
-        let wanted = mine.of(small());
-        let plan = agreement(&bench, &wanted).await;
+fn palette_changes_never_exceed_the_saved_plan() {
+    check_async_property(4, race_scenarios(), async |(mine, theirs, is_anew)| {
+        let (fixture, approved) = (
+            start_palette().await,
+            ApplyOptions::new().approve_repave(true),
+        );
+        create_cluster(&fixture, &small_cluster()).await;
+        let wanted = mine.apply_to(small_cluster());
+        let plan = saved_plan_for(&fixture, &wanted).await;
         if is_anew {
-            bench.driver.delete("edge-lab").await.unwrap();
+            fixture.driver.delete("edge-lab").await.unwrap();
         }
-        let theirs = theirs.of(small());
-        bench.driver.apply(&theirs, &approved).await.unwrap();
-        let before = bench.driver.status("edge-lab").await.unwrap();
-        let applying = bench.driver.clone().agreed(&plan);
+        let theirs = theirs.apply_to(small_cluster());
+        fixture.driver.apply(&theirs, &approved).await.unwrap();
+        let before = fixture.driver.status("edge-lab").await.unwrap();
+        let applying = fixture.driver.clone().agreed(&plan);
         let outcome = applying
             .apply(&wanted, &ApplyOptions::new())
             .await
             .map(drop);
-        let after = bench.driver.status("edge-lab").await.unwrap();
-        check(&plan, &before, &after, &outcome);
+        let after = fixture.driver.status("edge-lab").await.unwrap();
+        assert_within_plan(&plan, &before, &after, &outcome);
     });
 }
 
 #[test]
-fn cluster_api_is_asked_for_nothing_else() {
-    try_each(6, cases(), async |(mine, theirs, is_anew)| {
+fn cluster_api_changes_never_exceed_the_saved_plan() {
+    check_async_property(6, race_scenarios(), async |(mine, theirs, is_anew)| {
         let approved = ApplyOptions::new().approve_repave(true);
-        let management = Management::running(&edge()).await;
+        let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
         let driver = &management.driver;
-        let wanted = mine.of(edge());
+        let wanted = mine.apply_to(edge_cluster());
         let plan = driver.preview(&wanted).await.unwrap().agreement.unwrap();
         if is_anew {
             driver.delete("edge").await.unwrap();
         }
-        driver.apply(&theirs.of(edge()), &approved).await.unwrap();
+        driver
+            .apply(&theirs.apply_to(edge_cluster()), &approved)
+            .await
+            .unwrap();
         let before = driver.status("edge").await.unwrap();
         let applying = driver.clone().agreed(&plan);
         let outcome = applying
@@ -312,7 +338,7 @@ fn cluster_api_is_asked_for_nothing_else() {
             .await
             .map(drop);
         let after = driver.status("edge").await.unwrap();
-        check(&plan, &before, &after, &outcome);
+        assert_within_plan(&plan, &before, &after, &outcome);
     });
 }
 
@@ -321,29 +347,29 @@ fn cluster_api_is_asked_for_nothing_else() {
 async fn max_lost_counts_nodes_that_are_added_during_an_update() {
     let approved = ApplyOptions::new().approve_repave(true);
 
-    let bench = bench().await;
-    created(&bench, &small()).await;
-    let mut with_key = small();
+    let fixture = start_palette().await;
+    create_cluster(&fixture, &small_cluster()).await;
+    let mut with_key = small_cluster();
     with_key.ssh_keys.push(KEY.to_owned());
-    let limited = bench.driver.clone().max_lost(Pct::Count(2));
+    let limited = fixture.driver.clone().max_lost(Pct::Count(2));
     let mut update = limited.apply(&with_key, &approved);
-    pause_at(&mut update, "are replaced").await;
-    let mut larger = small();
+    pause_at_event(&mut update, "are replaced").await;
+    let mut larger = small_cluster();
     larger.workers[0].size = 2;
-    bench.driver.apply(&larger, &approved).await.unwrap();
-    let before = nodes(&bench).await;
+    fixture.driver.apply(&larger, &approved).await.unwrap();
+    let before = node_uids(&fixture).await;
     let error = update.finish().await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
-    assert_eq!(nodes(&bench).await, before);
+    assert_eq!(node_uids(&fixture).await, before);
 
-    let management = Management::running(&edge()).await;
-    let mut wanted = edge();
+    let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
+    let mut wanted = edge_cluster();
     wanted.control_plane.machines.min_cpu += 1;
     wanted.workers[0].machines.min_cpu += 1;
     let limited = management.driver.clone().max_lost(Pct::Count(3));
     let mut update = limited.apply(&wanted, &approved);
-    pause_at(&mut update, "are replaced").await;
-    let mut larger = edge();
+    pause_at_event(&mut update, "are replaced").await;
+    let mut larger = edge_cluster();
     larger.workers[0].size += 1;
     management.driver.apply(&larger, &approved).await.unwrap();
     let error = update.finish().await.unwrap_err();

@@ -10,58 +10,58 @@ use proptest::prelude::*;
 use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 
-use crate::support::cases::try_each;
+use crate::support::cases::check_async_property;
 use crate::support::faults::fail_next_deploy;
-use crate::support::pools::{held, pools, region};
-use crate::support::requests::changes;
+use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
+use crate::support::requests::{write_requests, write_summaries};
 
-async fn agreement_for(driver: &PoolDriver, file: &PoolsFile) -> Agreement {
+async fn saved_plan_for(driver: &PoolDriver, file: &PoolsFile) -> Agreement {
     let preview = driver.preview(file).await.unwrap();
     preview.agreement.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_colleague_keeps_the_servers_that_came_meanwhile() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(1, "a: 1")).await.unwrap();
-    let agreement = agreement_for(&driver, &pools(2, "a: 1")).await;
+async fn saved_plan_does_not_release_machines_added_after_it_was_saved() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(1, "a: 1")).await.unwrap();
+    let agreement = saved_plan_for(&driver, &storage_pool(2, "a: 1")).await;
     assert_eq!((agreement.lost.len(), agreement.taken["storage"]), (0, 1));
 
-    driver.apply(&pools(5, "a: 1")).await.unwrap();
+    driver.apply(&storage_pool(5, "a: 1")).await.unwrap();
     let mine = driver.clone().agreed(&agreement);
-    let error = mine.apply(&pools(2, "a: 1")).await.unwrap_err();
+    let error = mine.apply(&storage_pool(2, "a: 1")).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert!(error.message().contains("nothing was changed"), "{error}");
     assert_eq!(
         error.details().unwrap()["more"].as_array().unwrap().len(),
         3
     );
-    assert_eq!(held(&client).await.len(), 5);
+    assert_eq!(allocated_hostnames(&client).await.len(), 5);
 
     // What it says is agreed to anew.
-    let agreement = agreement_for(&driver, &pools(2, "a: 1")).await;
+    let agreement = saved_plan_for(&driver, &storage_pool(2, "a: 1")).await;
     assert_eq!(agreement.machines_lost(), 3);
     let mine = driver.agreed(&agreement);
-    mine.apply(&pools(2, "a: 1")).await.unwrap();
-    assert_eq!(held(&client).await.len(), 2);
+    mine.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    assert_eq!(allocated_hostnames(&client).await.len(), 2);
 }
 
 /// The servers that were agreed to are gone, but not by a turn of this plan.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_turn_begins_in_pools_that_were_made_anew() {
-    let (testbed, driver, _) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+async fn saved_plan_is_rejected_after_the_pools_are_recreated() {
+    let (testbed, driver, _) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     // Its turns begin with a new machine.
-    let mut newer = pools(2, "a: 2");
+    let mut newer = storage_pool(2, "a: 2");
     newer.document.pools[0].rolling_update = lifecycle_core::Strategy::ExpandFirst;
-    let agreement = agreement_for(&driver, &newer).await;
+    let agreement = saved_plan_for(&driver, &newer).await;
     driver.delete("lab").await.unwrap();
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     testbed.history().clear();
     let error = driver.agreed(&agreement).apply(&newer).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert!(error.message().contains("nothing was changed"), "{error}");
-    let sent = crate::support::requests::changing(&testbed);
+    let sent = write_requests(&testbed);
     assert!(
         sent.iter().all(|it| it.query.contains("annotations")),
         "{sent:#?}"
@@ -69,10 +69,10 @@ async fn no_turn_begins_in_pools_that_were_made_anew() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_stops_anywhere_goes_on_with_the_same_agreement() {
-    let (testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let document = pools(3, "a: 2");
+async fn interrupted_apply_resumes_with_the_same_saved_plan() {
+    let (testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let document = storage_pool(3, "a: 2");
     let preview = driver.preview(&document).await.unwrap();
     // The first machine that it would take fails, and another one takes its place.
     let mut actions = preview.plan.steps.iter().flat_map(|step| &step.actions);
@@ -85,11 +85,11 @@ async fn whoever_stops_anywhere_goes_on_with_the_same_agreement() {
     let driver = driver.agreed(&agreement);
     for events in 1.. {
         let mut operation = driver.apply(&document);
-        let mut seen = 0;
-        while seen < events && operation.next().await.is_some() {
-            seen += 1;
+        let mut count = 0;
+        while count < events && operation.next().await.is_some() {
+            count += 1;
         }
-        if seen == events {
+        if count == events {
             continue;
         }
         match operation.finish().await {
@@ -101,7 +101,7 @@ async fn whoever_stops_anywhere_goes_on_with_the_same_agreement() {
             Err(error) => panic!("{error}"),
         }
     }
-    assert_eq!(held(&client).await.len(), 3);
+    assert_eq!(allocated_hostnames(&client).await.len(), 3);
     // It is for a document, whatever becomes of the pools.
     let error = driver.delete("lab").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
@@ -110,12 +110,12 @@ async fn whoever_stops_anywhere_goes_on_with_the_same_agreement() {
 
 /// An operator has a server replaced while another one is being added.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_is_to_leave_during_a_run_stays_until_a_new_plan() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let before = held(&client).await;
-    let document = pools(3, "a: 1");
-    let agreement = agreement_for(&driver, &document).await;
+async fn machine_removed_during_a_run_is_not_released_without_a_new_plan() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let before = allocated_hostnames(&client).await;
+    let document = storage_pool(3, "a: 1");
+    let agreement = saved_plan_for(&driver, &document).await;
     let mut apply = driver.clone().agreed(&agreement).apply(&document);
     while let Some(event) = apply.next().await {
         if event.to_string().contains("taking ") {
@@ -127,40 +127,45 @@ async fn a_server_that_is_to_leave_during_a_run_stays_until_a_new_plan() {
     let error = apply.finish().await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert!(error.message().contains(leaving), "{error}");
-    assert!(held(&client).await.is_superset(&before), "{error}");
+    assert!(
+        allocated_hostnames(&client).await.is_superset(&before),
+        "{error}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_deleted_and_serviced_is_agreed_to_as_well() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(1, "a: 1")).await.unwrap();
+async fn delete_and_service_enforce_their_saved_plans() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(1, "a: 1")).await.unwrap();
     let deletion = driver.preview_delete("lab", None).await.unwrap();
     let options = ServiceOptions::new().allow_power_cut(true);
-    let service = driver.preview_service(&pools(1, "a: 1"), &options).await;
+    let service = driver
+        .preview_service(&storage_pool(1, "a: 1"), &options)
+        .await;
     let service = service.unwrap().agreement.unwrap();
     assert_eq!(service.lost.len(), 1);
 
-    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let deleting = driver.clone().agreed(&deletion.agreement.unwrap());
     let error = deleting.delete("lab").await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     let servicing = driver.clone().agreed(&service);
-    let error = servicing.service(&pools(2, "a: 1"), &options).await;
+    let error = servicing.service(&storage_pool(2, "a: 1"), &options).await;
     assert_eq!(error.unwrap_err().code(), PLAN_CHANGED);
-    assert_eq!(held(&client).await.len(), 2);
+    assert_eq!(allocated_hostnames(&client).await.len(), 2);
 
     let deletion = driver.preview_delete("lab", None).await.unwrap();
     assert_eq!(deletion.machines.len(), 2);
     let deleting = driver.agreed(&deletion.agreement.unwrap());
     deleting.delete("lab").await.unwrap();
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_limit_keeps_one_wrong_word_from_costing_a_whole_pool() {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(3, "a: 1")).await.unwrap();
-    let mut wrong = pools(3, "a: 2");
+async fn max_lost_blocks_a_change_that_replaces_the_whole_pool() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    let mut wrong = storage_pool(3, "a: 2");
     wrong.document.max_lost = Some(Pct::Percent(67));
     let preview = driver.preview(&wrong).await.unwrap();
     assert!(
@@ -173,34 +178,38 @@ async fn a_limit_keeps_one_wrong_word_from_costing_a_whole_pool() {
     // What a call says comes first.
     let driver = driver.max_lost(Pct::Count(3));
     driver.apply(&wrong).await.unwrap();
-    assert_eq!(held(&client).await.len(), 3);
+    assert_eq!(allocated_hostnames(&client).await.len(), 3);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_for_something_else_is_refused_with_what_does_not_fit() {
-    let (_testbed, driver, client) = region().await;
-    let plan = agreement_for(&driver, &pools(1, "a: 1")).await;
+async fn mismatched_or_tampered_saved_plan_is_rejected() {
+    let (_testbed, driver, client) = start_region().await;
+    let plan = saved_plan_for(&driver, &storage_pool(1, "a: 1")).await;
     let refused = async |plan: &Agreement, file: &PoolsFile| {
         let error = driver.clone().agreed(plan).apply(file).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput);
         error.message().to_owned()
     };
-    let other = refused(&plan, &pools(1, "a: 2")).await;
+    let other = refused(&plan, &storage_pool(1, "a: 2")).await;
     assert!(other.contains("another document"), "{other}");
     let edited = |pointer: &str, value: Value| -> Agreement {
         let mut plan = serde_json::to_value(&plan).unwrap();
         *plan.pointer_mut(pointer).unwrap() = value;
         serde_json::from_value(plan).unwrap()
     };
-    let changed = refused(&edited("/taken/storage", json!(9)), &pools(1, "a: 1")).await;
+    let changed = refused(
+        &edited("/taken/storage", json!(9)),
+        &storage_pool(1, "a: 1"),
+    )
+    .await;
     assert!(changed.contains("was changed"), "{changed}");
-    let newer = refused(&edited("/version", json!(2)), &pools(1, "a: 1")).await;
+    let newer = refused(&edited("/version", json!(2)), &storage_pool(1, "a: 1")).await;
     assert!(newer.contains("version 2"), "{newer}");
-    assert!(held(&client).await.is_empty());
+    assert!(allocated_hostnames(&client).await.is_empty());
 }
 
 /// What is deployed by now, with its installation.
-async fn serving(client: &Client) -> BTreeMap<String, Option<i64>> {
+async fn deployed_installations(client: &Client) -> BTreeMap<String, Option<i64>> {
     let deployed = MachineFilter::new().status([NodeStatus::Deployed]);
     let machines = client.machines().list(&deployed).await.unwrap();
     let machines = machines.iter();
@@ -211,95 +220,104 @@ async fn serving(client: &Client) -> BTreeMap<String, Option<i64>> {
 
 /// What somebody does between the plan and its deed.
 #[derive(Clone, Debug)]
-enum Meanwhile {
+enum Interference {
     Applies { size: u32, text: u32 },
     DeletesAndApplies { size: u32 },
     Breaks { machine: usize },
     Nothing,
 }
 
-fn meanwhile() -> impl Strategy<Value = Meanwhile> {
+fn interferences() -> impl Strategy<Value = Interference> {
     prop_oneof![
-        (0..5_u32, 1..4_u32).prop_map(|(size, text)| Meanwhile::Applies { size, text }),
-        (1..4_u32).prop_map(|size| Meanwhile::DeletesAndApplies { size }),
-        (0..3_usize).prop_map(|machine| Meanwhile::Breaks { machine }),
-        Just(Meanwhile::Nothing),
+        (0..5_u32, 1..4_u32).prop_map(|(size, text)| Interference::Applies { size, text }),
+        (1..4_u32).prop_map(|size| Interference::DeletesAndApplies { size }),
+        (0..3_usize).prop_map(|machine| Interference::Breaks { machine }),
+        Just(Interference::Nothing),
     ]
 }
 
 #[test]
-fn nothing_is_taken_or_lost_that_was_not_agreed_to() {
+fn allocations_and_releases_never_exceed_the_saved_plan() {
     let sizes = (1..4_u32, 0..5_u32, 1..3_u32);
-    try_each(
+    check_async_property(
         12,
-        (sizes, meanwhile()),
-        async |((before, size, text), meanwhile)| {
-            keeps_to_it(before, size, text, &meanwhile).await;
+        (sizes, interferences()),
+        async |((before, size, text), interference)| {
+            assert_apply_stays_within_plan(before, size, text, &interference).await;
         },
     );
 }
 
 #[test]
-fn no_other_server_is_switched_off() {
-    try_each(6, (1..4_u32, meanwhile()), async |(before, meanwhile)| {
-        let (testbed, driver, client) = region().await;
-        let file = pools(before, "a: 1");
-        driver.apply(&file).await.unwrap();
-        let options = ServiceOptions::new().allow_power_cut(true);
-        let plan = driver.preview_service(&file, &options).await.unwrap();
-        let plan = plan.agreement.unwrap();
-        happen(&driver, &client, &meanwhile).await;
-        let sent = changes(&testbed).len();
-        let servicing = driver.agreed(&plan).service(&file, &options).await;
-        for change in &changes(&testbed)[sent..] {
-            let mut named = plan.lost.iter();
-            let is_named = named.any(|it| change.contains(&format!("/machines/{}/", it.uid)));
-            assert!(is_named, "{change}: {servicing:?}");
-        }
-    });
+fn service_touches_only_the_machines_in_the_saved_plan() {
+    check_async_property(
+        6,
+        (1..4_u32, interferences()),
+        async |(before, interference)| {
+            let (testbed, driver, client) = start_region().await;
+            let file = storage_pool(before, "a: 1");
+            driver.apply(&file).await.unwrap();
+            let options = ServiceOptions::new().allow_power_cut(true);
+            let plan = driver.preview_service(&file, &options).await.unwrap();
+            let plan = plan.agreement.unwrap();
+            interfere(&driver, &client, &interference).await;
+            let sent = write_summaries(&testbed).len();
+            let servicing = driver.agreed(&plan).service(&file, &options).await;
+            for change in &write_summaries(&testbed)[sent..] {
+                let mut named = plan.lost.iter();
+                let is_named = named.any(|it| change.contains(&format!("/machines/{}/", it.uid)));
+                assert!(is_named, "{change}: {servicing:?}");
+            }
+        },
+    );
 }
 
 /// Somebody else is at work.
-async fn happen(driver: &PoolDriver, client: &Client, meanwhile: &Meanwhile) {
-    match meanwhile {
-        Meanwhile::Applies { size, text } => {
-            let theirs = pools(*size, &format!("a: {text}"));
+async fn interfere(driver: &PoolDriver, client: &Client, interference: &Interference) {
+    match interference {
+        Interference::Applies { size, text } => {
+            let theirs = storage_pool(*size, &format!("a: {text}"));
             driver.apply(&theirs).await.unwrap();
         }
-        Meanwhile::DeletesAndApplies { size } => {
+        Interference::DeletesAndApplies { size } => {
             driver.delete("lab").await.unwrap();
-            driver.apply(&pools(*size, "a: 1")).await.unwrap();
+            driver.apply(&storage_pool(*size, "a: 1")).await.unwrap();
         }
-        Meanwhile::Breaks { machine } => {
-            let ours = MachineFilter::new().agent_name(["palette-maas.lab"]);
-            let ours = client.machines().list(&ours).await.unwrap();
-            let broken = client.machine(&ours[machine % ours.len()].system_id);
+        Interference::Breaks { machine } => {
+            let members = MachineFilter::new().agent_name(["palette-maas.lab"]);
+            let members = client.machines().list(&members).await.unwrap();
+            let broken = client.machine(&members[machine % members.len()].system_id);
             broken.mark_broken(None).await.unwrap();
         }
-        Meanwhile::Nothing => {}
+        Interference::Nothing => {}
     }
 }
 
-async fn keeps_to_it(before: u32, size: u32, text: u32, meanwhile: &Meanwhile) {
-    let (_testbed, driver, client) = region().await;
-    driver.apply(&pools(before, "a: 1")).await.unwrap();
-    let wanted = pools(size, &format!("a: {text}"));
-    let agreement = agreement_for(&driver, &wanted).await;
-    happen(&driver, &client, meanwhile).await;
-    let there = serving(&client).await;
+async fn assert_apply_stays_within_plan(
+    before: u32,
+    size: u32,
+    text: u32,
+    interference: &Interference,
+) {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(before, "a: 1")).await.unwrap();
+    let wanted = storage_pool(size, &format!("a: {text}"));
+    let agreement = saved_plan_for(&driver, &wanted).await;
+    interfere(&driver, &client, interference).await;
+    let initial = deployed_installations(&client).await;
     let outcome = driver.clone().agreed(&agreement).apply(&wanted).await;
-    let now = serving(&client).await;
+    let now = deployed_installations(&client).await;
     let named = |id: &String| {
         let mut lost = agreement.lost.iter();
-        lost.any(|it| it.uid == *id && it.installation == there[id])
+        lost.any(|it| it.uid == *id && it.installation == initial[id])
     };
-    for (id, installation) in &there {
+    for (id, installation) in &initial {
         let stays = now.get(id) == Some(installation);
         assert!(stays || named(id), "{id} is lost: {outcome:?}");
     }
     let taken = now
         .iter()
-        .filter(|(id, it)| there.get(*id) != Some(*it))
+        .filter(|(id, it)| initial.get(*id) != Some(*it))
         .count();
     let agreed: u32 = agreement.taken.values().sum();
     assert!(
@@ -307,7 +325,7 @@ async fn keeps_to_it(before: u32, size: u32, text: u32, meanwhile: &Meanwhile) {
         "{taken} are taken instead of {agreed}: {outcome:?}"
     );
     match outcome {
-        Ok(_) => assert_eq!(held(&client).await.len(), size as usize),
+        Ok(_) => assert_eq!(allocated_hostnames(&client).await.len(), size as usize),
         Err(error) => assert_eq!(error.code(), PLAN_CHANGED, "{error}"),
     }
 }

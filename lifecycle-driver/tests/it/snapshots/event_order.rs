@@ -9,12 +9,12 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{ApplyOptions, EventKind, Operation};
 
-use crate::support::cases::side_by_side;
-use crate::support::documents::document;
-use crate::support::events::told;
-use crate::support::fake_management_cluster::Management;
-use crate::support::pools::pools;
-use crate::support::simulated_time::{builder, driver, maas, watch};
+use crate::support::cases::run_in_parallel;
+use crate::support::documents::example_cluster;
+use crate::support::events::run_with_events;
+use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::pools::storage_pool;
+use crate::support::simulated_time::{maas_client, palette_driver, testbed_builder, watch_options};
 
 #[derive(Clone, Copy)]
 enum BackEnd {
@@ -32,7 +32,7 @@ struct Recorder {
 
 impl Recorder {
     async fn record<T>(&mut self, operation: Operation<T>) {
-        let (ended, events) = told(operation).await;
+        let (ended, events) = run_with_events(operation).await;
         let lines: Vec<String> = events.iter().map(ToString::to_string).collect();
         let mut text = lines.join("\n");
         if let Err(error) = ended {
@@ -56,25 +56,25 @@ impl Recorder {
 }
 
 /// One node in each pool.
-fn small() -> ClusterDocument {
-    let (mut small, _) = document();
+fn small_cluster() -> ClusterDocument {
+    let (mut small, _) = example_cluster();
     small.control_plane.size = 1;
     small.workers[0].size = 1;
     small
 }
 
 /// What is told of a creation, a change that replaces all nodes, and a deletion.
-async fn life(back_end: BackEnd) -> Vec<String> {
+async fn record_lifecycle(back_end: BackEnd) -> Vec<String> {
     let mut recorder = Recorder::default();
     let approved = ApplyOptions::new().approve_repave(true);
-    let mut cluster = small();
-    let mut newer = small();
+    let mut cluster = small_cluster();
+    let mut newer = small_cluster();
     newer.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     newer.kubernetes_version = "1.33.4".parse().ok();
     match back_end {
         BackEnd::Palette => {
-            let testbed = builder().start().await.unwrap();
-            let driver = driver(&testbed);
+            let testbed = testbed_builder().start().await.unwrap();
+            let driver = palette_driver(&testbed);
             recorder.record(driver.apply(&cluster, &approved)).await;
             recorder.record(driver.apply(&newer, &approved)).await;
             recorder.record(driver.delete(&cluster.name)).await;
@@ -85,17 +85,21 @@ async fn life(back_end: BackEnd) -> Vec<String> {
                 document.control_plane.machines.availability_zones.clear();
                 document.workers[0].machines.availability_zones.clear();
             }
-            let management = Management::start(cluster.image.as_deref().unwrap()).await;
+            let management = FakeManagementCluster::start(cluster.image.as_deref().unwrap()).await;
             let driver = &management.driver;
             recorder.record(driver.apply(&cluster, &approved)).await;
             recorder.record(driver.apply(&newer, &approved)).await;
             recorder.record(driver.delete(&cluster.name)).await;
         }
         BackEnd::Machines => {
-            let testbed = builder().start().await.unwrap();
-            let driver = PoolDriver::new(maas(&testbed)).watch(watch());
-            recorder.record(driver.apply(&pools(2, "a: 1"))).await;
-            recorder.record(driver.apply(&pools(2, "a: 2"))).await;
+            let testbed = testbed_builder().start().await.unwrap();
+            let driver = PoolDriver::new(maas_client(&testbed)).watch(watch_options());
+            recorder
+                .record(driver.apply(&storage_pool(2, "a: 1")))
+                .await;
+            recorder
+                .record(driver.apply(&storage_pool(2, "a: 2")))
+                .await;
             recorder.record(driver.delete("lab")).await;
         }
     }
@@ -103,19 +107,19 @@ async fn life(back_end: BackEnd) -> Vec<String> {
 }
 
 #[test]
-fn events_are_told_in_this_order() {
+fn event_order_matches_the_snapshots() {
     let back_ends = [
         ("Palette", BackEnd::Palette),
         ("Cluster API", BackEnd::ClusterApi),
         ("Machine pools", BackEnd::Machines),
     ];
-    let lives = side_by_side(&back_ends, async |(): &mut (), (name, back_end)| {
-        (*name, life(*back_end).await)
+    let lifecycles = run_in_parallel(&back_ends, async |(): &mut (), (name, back_end)| {
+        (*name, record_lifecycle(*back_end).await)
     });
     for (phase, called) in ["creation", "replacement", "deletion"].iter().enumerate() {
-        let told = lives
+        let sections = lifecycles
             .iter()
             .map(|(name, phases)| format!("## {name}\n{}\n", phases[phase]));
-        assert_snapshot!(*called, told.collect::<Vec<_>>().join("\n"));
+        assert_snapshot!(*called, sections.collect::<Vec<_>>().join("\n"));
     }
 }

@@ -10,7 +10,7 @@ use proptest::test_runner::TestRunner;
 
 /// Runs a test for each case, as many at a time as there are processors, and gives the results in the order of the cases. A test may leave something to the
 /// next one of its thread.
-pub(crate) fn side_by_side<C: Sync, S: Default, R: Send>(
+pub(crate) fn run_in_parallel<C: Sync, S: Default, R: Send>(
     cases: &[C],
     test: impl AsyncFn(&mut S, &C) -> R + Sync,
 ) -> Vec<R> {
@@ -39,14 +39,18 @@ pub(crate) fn side_by_side<C: Sync, S: Default, R: Send>(
 }
 
 /// Any number, always the same for the same.
-pub(crate) fn random(of: impl Hash) -> u64 {
+pub(crate) fn seeded_random(of: impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     of.hash(&mut hasher);
     hasher.finish()
 }
 
 /// Tries something with so many random values.
-pub(crate) fn try_each<S: Strategy>(cases: u32, values: S, try_one: impl AsyncFn(S::Value)) {
+pub(crate) fn check_async_property<S: Strategy>(
+    cases: u32,
+    values: S,
+    try_one: impl AsyncFn(S::Value),
+) {
     let mut runtime = tokio::runtime::Builder::new_multi_thread();
     let runtime = runtime.enable_all().build().unwrap();
     let config = ProptestConfig {
@@ -62,7 +66,7 @@ pub(crate) fn try_each<S: Strategy>(cases: u32, values: S, try_one: impl AsyncFn
 }
 
 /// Panics with the name and error of every case that failed.
-pub(crate) fn check_failures(outcomes: Vec<(String, Result<(), String>)>) {
+pub(crate) fn assert_all_passed(outcomes: Vec<(String, Result<(), String>)>) {
     let failures: Vec<String> = outcomes
         .into_iter()
         .filter_map(|(name, outcome)| outcome.err().map(|error| format!("{name}: {error}")))

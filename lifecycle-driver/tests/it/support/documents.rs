@@ -10,19 +10,19 @@ use serde_json::Value;
 
 pub(crate) const EXAMPLE: &str = include_str!("../../../../examples/cluster.yaml");
 
-pub(crate) fn document() -> (ClusterDocument, Positions) {
+pub(crate) fn example_cluster() -> (ClusterDocument, Positions) {
     read_cluster(EXAMPLE).unwrap()
 }
 
 /// The example with one place changed.
-pub(crate) fn changed(from: &str, to: &str) -> (ClusterDocument, Positions) {
+pub(crate) fn example_cluster_with(from: &str, to: &str) -> (ClusterDocument, Positions) {
     assert!(EXAMPLE.contains(from), "{from}");
     read_cluster(&EXAMPLE.replacen(from, to, 1)).unwrap()
 }
 
 /// A small cluster on any machine.
-pub(crate) fn small(name: &str, workers: u32) -> ClusterDocument {
-    let (mut small, _) = document();
+pub(crate) fn small_cluster_api_cluster(name: &str, workers: u32) -> ClusterDocument {
+    let (mut small, _) = example_cluster();
     small.name = name.to_owned();
     small.managed_by = ManagedBy::ClusterApi;
     small.control_plane.size = 1;
@@ -33,8 +33,8 @@ pub(crate) fn small(name: &str, workers: u32) -> ClusterDocument {
     small
 }
 
-pub(crate) fn edge() -> ClusterDocument {
-    let (mut edge, _) = document();
+pub(crate) fn edge_cluster() -> ClusterDocument {
+    let (mut edge, _) = example_cluster();
     edge.name = "edge".to_owned();
     edge.managed_by = ManagedBy::ClusterApi;
     edge.control_plane.size = 1;
@@ -43,18 +43,18 @@ pub(crate) fn edge() -> ClusterDocument {
     edge
 }
 
-pub(crate) fn fields_of(schema: &str) -> BTreeSet<String> {
+pub(crate) fn schema_field_paths(schema: &str) -> BTreeSet<String> {
     let schema: Value = serde_json::from_str(schema).unwrap();
     let mut found = BTreeSet::new();
-    fields(&schema, &schema, "", &mut found);
+    collect_field_paths(&schema, &schema, "", &mut found);
     found
 }
 
 /// The pointers of all fields below `schema`, with `*` for any place in a list. A list of plain values is one field, and so is a map.
-fn fields(root: &Value, schema: &Value, path: &str, found: &mut BTreeSet<String>) {
+fn collect_field_paths(root: &Value, schema: &Value, path: &str, found: &mut BTreeSet<String>) {
     if let Some(name) = schema["$ref"].as_str() {
         let definition = root.pointer(name.trim_start_matches('#')).unwrap();
-        return fields(root, definition, path, found);
+        return collect_field_paths(root, definition, path, found);
     }
     let before = found.len();
     for choice in ["anyOf", "oneOf"]
@@ -63,14 +63,14 @@ fn fields(root: &Value, schema: &Value, path: &str, found: &mut BTreeSet<String>
         .flatten()
         .filter(|choice| choice["type"] != "null")
     {
-        fields(root, choice, path, found);
+        collect_field_paths(root, choice, path, found);
     }
     for (name, field) in schema["properties"].as_object().into_iter().flatten() {
-        fields(root, field, &format!("{path}/{name}"), found);
+        collect_field_paths(root, field, &format!("{path}/{name}"), found);
     }
     if schema["items"].is_object() {
         let mut items = BTreeSet::new();
-        fields(root, &schema["items"], &format!("{path}/*"), &mut items);
+        collect_field_paths(root, &schema["items"], &format!("{path}/*"), &mut items);
         items.remove(&format!("{path}/*"));
         found.extend(items);
     }

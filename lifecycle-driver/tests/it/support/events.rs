@@ -4,7 +4,9 @@ use lifecycle_driver::{EventKind, Operation};
 use sdk_transport::Error;
 
 /// Runs an operation and keeps what it told.
-pub(crate) async fn told<T>(mut operation: Operation<T>) -> (Result<T, Error>, Vec<EventKind>) {
+pub(crate) async fn run_with_events<T>(
+    mut operation: Operation<T>,
+) -> (Result<T, Error>, Vec<EventKind>) {
     let mut events = Vec::new();
     while let Some(event) = operation.next().await {
         events.push(event.kind);
@@ -12,25 +14,25 @@ pub(crate) async fn told<T>(mut operation: Operation<T>) -> (Result<T, Error>, V
     (operation.finish().await, events)
 }
 
-pub(crate) fn texts(events: &[EventKind]) -> String {
+pub(crate) fn format_events(events: &[EventKind]) -> String {
     let lines: Vec<String> = events.iter().map(ToString::to_string).collect();
     lines.join("\n")
 }
 
 /// Goes on until an event says this; what was told until then.
-pub(crate) async fn until(operation: &mut Operation<()>, words: &str) -> Vec<String> {
-    let mut told = Vec::new();
+pub(crate) async fn read_events_until(operation: &mut Operation<()>, needle: &str) -> Vec<String> {
+    let mut log = Vec::new();
     while let Some(event) = operation.next().await {
-        told.push(event.to_string());
-        if told.last().unwrap().contains(words) {
-            return told;
+        log.push(event.to_string());
+        if log.last().unwrap().contains(needle) {
+            return log;
         }
     }
-    panic!("{words}: {told:#?}")
+    panic!("{needle}: {log:#?}")
 }
 
 /// Reads events until one contains this text, and returns it. The announced step has not been taken yet.
-pub(crate) async fn pause_at<T>(operation: &mut Operation<T>, text: &str) -> String {
+pub(crate) async fn pause_at_event<T>(operation: &mut Operation<T>, text: &str) -> String {
     while let Some(event) = operation.next().await {
         if event.to_string().contains(text) {
             return event.to_string();

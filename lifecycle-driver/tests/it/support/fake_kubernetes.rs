@@ -30,7 +30,7 @@ pub(crate) struct State {
     pub(crate) nodes: BTreeMap<String, Value>,
     pub(crate) pods: BTreeMap<String, Value>,
     /// So many pods of `shop/web` have to run.
-    pub(crate) least: usize,
+    pub(crate) min_available: usize,
     /// Nodes whose kubelet hangs until their server starts anew.
     pub(crate) hung: BTreeSet<String>,
     /// Events that were written.
@@ -40,17 +40,17 @@ pub(crate) struct State {
     pub(crate) is_expired: bool,
     pub(crate) is_down: bool,
     /// The rights that were used, as a role names them: `list storage.k8s.io/volumeattachments`.
-    pub(crate) used: BTreeSet<String>,
+    pub(crate) used_permissions: BTreeSet<String>,
     /// Whether one may ask without credentials.
-    pub(crate) is_open: bool,
+    pub(crate) allows_anonymous: bool,
     /// Pods that ended by an eviction, by a deletion, and with their machine.
     pub(crate) evicted: usize,
     pub(crate) deleted: usize,
     pub(crate) lost: Vec<String>,
     /// The pods that were evicted, as `namespace/name`.
-    pub(crate) left: Vec<String>,
+    pub(crate) evicted_pods: Vec<String>,
     /// A pod with two disruption budgets.
-    pub(crate) guarded_twice: Option<String>,
+    pub(crate) pod_with_two_budgets: Option<String>,
     /// The labels of namespaces that have more than their name.
     pub(crate) namespaces: BTreeMap<String, Value>,
     /// PersistentVolumes, and the VolumeAttachments of the drivers.
@@ -60,18 +60,18 @@ pub(crate) struct State {
 }
 
 #[derive(Clone)]
-pub(crate) struct Kubernetes {
+pub(crate) struct FakeKubernetes {
     state: Arc<Mutex<State>>,
     server: Arc<MockServer>,
 }
 
-impl Kubernetes {
+impl FakeKubernetes {
     pub(crate) async fn start() -> Self {
         let state = Arc::new(Mutex::new(State::default()));
         let server = MockServer::start().await;
-        let answers = Answers(state.clone());
+        let responder = Responder(state.clone());
         Mock::given(any())
-            .respond_with(answers)
+            .respond_with(responder)
             .mount(&server)
             .await;
         Self {
@@ -85,10 +85,10 @@ impl Kubernetes {
     }
 
     /// Nodes fall silent while their machines are off, and come back with a new start.
-    pub(crate) fn follow_power(&self, testbed: &Testbed) {
+    pub(crate) fn sync_with_power_state(&self, testbed: &Testbed) {
         let (region, clock, kubernetes) = (testbed.region(), testbed.clock(), self.clone());
-        let of = |machine: &MachineSummary| (machine.hostname.clone(), machine.starts);
-        let mut starts: BTreeMap<String, u32> = region.machines().iter().map(of).collect();
+        let boot_count = |machine: &MachineSummary| (machine.hostname.clone(), machine.starts);
+        let mut starts: BTreeMap<String, u32> = region.machines().iter().map(boot_count).collect();
         tokio::spawn(async move {
             loop {
                 clock.sleep(Duration::from_secs(20)).await;
@@ -102,13 +102,13 @@ impl Kubernetes {
                     let before = starts.insert(machine.hostname.clone(), machine.starts);
                     let has_started = before != Some(machine.starts);
                     if is_up && (!is_on || has_started) {
-                        state.fall_silent(&machine.hostname);
+                        state.mark_unreachable(&machine.hostname);
                     }
                     let is_hung = state.hung.contains(&machine.hostname) && !has_started;
                     if is_on && !is_hung && (!is_up || has_started) && machine.status == "Deployed"
                     {
                         state.hung.remove(&machine.hostname);
-                        state.join(&machine.hostname, &machine.system_id);
+                        state.register_node(&machine.hostname, &machine.system_id);
                     }
                 }
             }
@@ -116,7 +116,7 @@ impl Kubernetes {
     }
 
     /// Machines join when they are deployed, as their user data would have them, and fall silent when they are given back.
-    pub(crate) fn follow(&self, testbed: &Testbed) {
+    pub(crate) fn sync_with_deployments(&self, testbed: &Testbed) {
         let (region, kubernetes) = (testbed.region(), self.clone());
         let mut changes = region.subscribe();
         tokio::spawn(async move {
@@ -124,9 +124,9 @@ impl Kubernetes {
                 let machine = region.machine(&change.system_id).unwrap();
                 let mut state = kubernetes.state();
                 if change.to == "Deployed" {
-                    state.join(&machine.hostname, &change.system_id);
+                    state.register_node(&machine.hostname, &change.system_id);
                 } else if change.from == "Deployed" {
-                    state.fall_silent(&machine.hostname);
+                    state.mark_unreachable(&machine.hostname);
                 }
             }
         });
@@ -144,14 +144,14 @@ impl Kubernetes {
 }
 
 /// Pairs of a certificate and its key, in PEM.
-fn certificate(name: &str, authority: &CertifiedIssuer<'_, KeyPair>) -> (String, String) {
+fn issue_certificate(name: &str, authority: &CertifiedIssuer<'_, KeyPair>) -> (String, String) {
     let key = KeyPair::generate().unwrap();
     let certificate = CertificateParams::new(vec![name.to_owned()]).unwrap();
     let certificate = certificate.signed_by(&key, authority).unwrap();
     (certificate.pem(), key.serialize_pem())
 }
 
-impl Kubernetes {
+impl FakeKubernetes {
     /// Serves the same by TLS to whoever has a certificate, as `kubeadm` sets clusters up, and writes its `admin.conf`; in `program.conf`, a program
     /// gives this certificate.
     pub(crate) async fn write_admin_conf(&self, folder: &Path) {
@@ -160,7 +160,7 @@ impl Kubernetes {
         authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate().unwrap());
         let authority = authority.unwrap();
-        let (own, own_key) = certificate("localhost", &authority);
+        let (own, own_key) = issue_certificate("localhost", &authority);
         let mut roots = RootCertStore::empty();
         roots.add(authority.der().clone()).unwrap();
         let clients = WebPkiClientVerifier::builder(Arc::new(roots));
@@ -184,7 +184,7 @@ impl Kubernetes {
                 });
             }
         });
-        let (user, user_key) = certificate("kubernetes-admin", &authority);
+        let (user, user_key) = issue_certificate("kubernetes-admin", &authority);
         std::fs::write(folder.join("admin.crt"), &user).unwrap();
         let issued = folder.join("issued.json");
         let status = json!({"clientCertificateData": user, "clientKeyData": user_key});
@@ -203,11 +203,11 @@ impl Kubernetes {
             format!("{rest}exec: {program}\n"),
         )
         .unwrap();
-        self.state().is_open = true;
+        self.state().allows_anonymous = true;
     }
 }
 
-fn object(kind: &str, namespace: &str, name: &str, number: usize) -> Value {
+fn new_object(kind: &str, namespace: &str, name: &str, number: usize) -> Value {
     let mut object = json!({
         "apiVersion": "v1", "kind": kind,
         "metadata": {"name": name, "uid": format!("00000000-0000-0000-0000-{number:012}"), "labels": {}, "annotations": {}},
@@ -224,16 +224,16 @@ fn is_ready(node: &Value) -> bool {
 }
 
 impl State {
-    fn number(&mut self) -> usize {
+    fn next_serial(&mut self) -> usize {
         self.count += 1;
         self.count
     }
 
     /// A kubelet registers. A node that is there already keeps what was said of it.
-    pub(crate) fn join(&mut self, name: &str, system_id: &str) {
-        let number = self.number();
+    pub(crate) fn register_node(&mut self, name: &str, system_id: &str) {
+        let number = self.next_serial();
         let node = self.nodes.entry(name.to_owned()).or_insert_with(|| {
-            let mut node = object("Node", "", name, number);
+            let mut node = new_object("Node", "", name, number);
             node["spec"]["providerID"] = format!("maas:///default/{system_id}").into();
             node
         });
@@ -243,14 +243,14 @@ impl State {
             "nodeInfo": {"bootID": format!("boot-{number}")},
         });
         let agent = json!([{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "agent", "controller": true}]);
-        self.run("kube-system", &format!("agent-{name}"), &agent, Some(name));
+        self.add_pod("kube-system", &format!("agent-{name}"), &agent, Some(name));
         let node = json!([{"apiVersion": "v1", "kind": "Node", "name": name, "uid": name, "controller": true}]);
-        let proxy = self.run("kube-system", &format!("proxy-{name}"), &node, Some(name));
+        let proxy = self.add_pod("kube-system", &format!("proxy-{name}"), &node, Some(name));
         proxy["metadata"]["annotations"]["kubernetes.io/config.mirror"] = "hash".into();
-        self.schedule();
+        self.schedule_pods();
     }
 
-    pub(crate) fn fall_silent(&mut self, name: &str) {
+    pub(crate) fn mark_unreachable(&mut self, name: &str) {
         let Some(node) = self.nodes.get_mut(name) else {
             return;
         };
@@ -266,9 +266,15 @@ impl State {
         self.lost.extend(lost.collect::<Vec<_>>());
     }
 
-    fn run(&mut self, namespace: &str, name: &str, owner: &Value, on: Option<&str>) -> &mut Value {
-        let number = self.number();
-        let mut pod = object("Pod", namespace, name, number);
+    fn add_pod(
+        &mut self,
+        namespace: &str,
+        name: &str,
+        owner: &Value,
+        on: Option<&str>,
+    ) -> &mut Value {
+        let number = self.next_serial();
+        let mut pod = new_object("Pod", namespace, name, number);
         pod["metadata"]["ownerReferences"] = owner.clone();
         pod["spec"]["containers"] = json!([{"name": "main", "image": "main"}]);
         pod["status"]["phase"] = "Pending".into();
@@ -282,10 +288,10 @@ impl State {
     }
 
     /// A pod of the system on this node; `drain` is what Cluster API is to do with it. Its full name.
-    pub(crate) fn place(&mut self, name: &str, node: &str, drain: Option<&str>) -> String {
-        let name = format!("{name}-{}", self.number());
+    pub(crate) fn add_system_pod(&mut self, name: &str, node: &str, drain: Option<&str>) -> String {
+        let name = format!("{name}-{}", self.next_serial());
         let owner = json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "system", "uid": "system", "controller": true}]);
-        let pod = self.run("kube-system", &name, &owner, Some(node));
+        let pod = self.add_pod("kube-system", &name, &owner, Some(node));
         if let Some(drain) = drain {
             pod["metadata"]["labels"]["cluster.x-k8s.io/drain"] = drain.into();
         }
@@ -293,21 +299,21 @@ impl State {
     }
 
     /// One more pod of `shop/web`.
-    pub(crate) fn serve(&mut self) {
-        let name = format!("web-{}", self.number());
+    pub(crate) fn add_web_pod(&mut self) {
+        let name = format!("web-{}", self.next_serial());
         let owner = json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "web", "controller": true}]);
-        self.run("shop", &name, &owner, None);
-        self.schedule();
+        self.add_pod("shop", &name, &owner, None);
+        self.schedule_pods();
     }
 
     /// A volume of a driver on this node, for a claim in `kube-system`.
-    pub(crate) fn attach(&mut self, claim: &str, node: &str) {
-        let mut volume = object("PersistentVolume", "", &format!("pv-{claim}"), 0);
+    pub(crate) fn attach_volume(&mut self, claim: &str, node: &str) {
+        let mut volume = new_object("PersistentVolume", "", &format!("pv-{claim}"), 0);
         volume["spec"] = json!({
             "csi": {"driver": "disks", "volumeHandle": claim},
             "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "kube-system", "name": claim},
         });
-        let mut attachment = object("VolumeAttachment", "", &format!("csi-{claim}"), 0);
+        let mut attachment = new_object("VolumeAttachment", "", &format!("csi-{claim}"), 0);
         let source = json!({"persistentVolumeName": volume["metadata"]["name"]});
         attachment["spec"] = json!({"attacher": "disks", "nodeName": node, "source": source});
         attachment["status"] = json!({"attached": true});
@@ -322,7 +328,7 @@ impl State {
             .push(json!({"name": format!("kubernetes.io/csi/disks^{claim}"), "devicePath": ""}));
     }
 
-    fn schedule(&mut self) {
+    fn schedule_pods(&mut self) {
         let takes = |node: &&Value| is_ready(node) && node["spec"]["unschedulable"] != true;
         let nodes = self.nodes.values().filter(takes);
         let nodes: Vec<Value> = nodes.map(|node| node["metadata"]["name"].clone()).collect();
@@ -349,7 +355,7 @@ impl State {
     }
 
     /// How many pods of `shop/web` run.
-    pub(crate) fn serving(&self) -> usize {
+    pub(crate) fn count_running_web_pods(&self) -> usize {
         let runs = |pod: &&Value| {
             let node = pod["spec"]["nodeName"]
                 .as_str()
@@ -359,16 +365,16 @@ impl State {
         self.pods.values().filter(runs).count()
     }
 
-    fn evict(&mut self, key: &str) -> ResponseTemplate {
+    fn evict_pod(&mut self, key: &str) -> ResponseTemplate {
         if !self.pods.contains_key(key) {
-            return status(404, "NotFound", "pods not found");
+            return status_response(404, "NotFound", "pods not found");
         }
-        if key.starts_with("shop/") && self.serving() <= self.least {
-            let (least, serving) = (self.least, self.serving());
+        if key.starts_with("shop/") && self.count_running_web_pods() <= self.min_available {
+            let (min_available, serving) = (self.min_available, self.count_running_web_pods());
             let message = format!(
-                "The disruption budget web needs {least} healthy pods and has {serving} currently"
+                "The disruption budget web needs {min_available} healthy pods and has {serving} currently"
             );
-            return answer(
+            return json_response(
                 429,
                 &json!({
                     "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "reason": "TooManyRequests", "code": 429,
@@ -378,56 +384,59 @@ impl State {
             );
         }
         // As Kubernetes answers it: `pkg/registry/core/pod/storage/eviction.go`.
-        if self.guarded_twice.as_deref() == Some(key) {
+        if self.pod_with_two_budgets.as_deref() == Some(key) {
             let message = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.";
             let refusal = json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "message": message, "code": 500});
-            return answer(201, &refusal);
+            return json_response(201, &refusal);
         }
         self.evicted += 1;
-        self.left.push(key.to_owned());
-        self.end(key);
-        answer(
+        self.evicted_pods.push(key.to_owned());
+        self.terminate_pod(key);
+        json_response(
             201,
             &json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "code": 201}),
         )
     }
 
     /// A pod ends, and its controller starts another one.
-    fn end(&mut self, key: &str) {
+    fn terminate_pod(&mut self, key: &str) {
         let pod = self.pods.remove(key);
         // It tolerates every taint.
         if key.starts_with("kube-system/operator-")
             && let Some(node) = pod.as_ref().and_then(|it| it["spec"]["nodeName"].as_str())
         {
-            self.place("operator", node, None);
+            self.add_system_pod("operator", node, None);
         }
         if key.starts_with("shop/") {
-            self.serve();
+            self.add_web_pod();
         }
     }
 
-    fn answer(&mut self, request: &Request) -> ResponseTemplate {
+    fn handle_request(&mut self, request: &Request) -> ResponseTemplate {
         if self.is_down {
             return ResponseTemplate::new(503);
         }
         let token = request.headers.get("authorization");
-        let is_open = self.is_open && token.is_none();
-        if self.is_expired || !is_open && token.is_none_or(|it| it != &format!("Bearer {TOKEN}")) {
-            return status(401, "Unauthorized", "Unauthorized");
+        let allows_anonymous = self.allows_anonymous && token.is_none();
+        if self.is_expired
+            || !allows_anonymous && token.is_none_or(|it| it != &format!("Bearer {TOKEN}"))
+        {
+            return status_response(401, "Unauthorized", "Unauthorized");
         }
         let body: Value = serde_json::from_slice(&request.body).unwrap_or_default();
         let path: Vec<&str> = request.url.path().trim_matches('/').split('/').collect();
-        let of_node = request
+        let node_filter = request
             .url
             .query_pairs()
             .find(|(name, _)| name == "fieldSelector");
-        let of_node =
-            of_node.and_then(|(_, it)| Some(it.strip_prefix("spec.nodeName=")?.to_owned()));
+        let node_filter =
+            node_filter.and_then(|(_, it)| Some(it.strip_prefix("spec.nodeName=")?.to_owned()));
         let uid = &body["preconditions"]["uid"];
-        self.used.extend(right(request.method.as_str(), &path));
+        self.used_permissions
+            .extend(required_permission(request.method.as_str(), &path));
         let kind = path.last().copied().unwrap_or_default();
         if request.method.as_str() == "GET" && self.forbidden.contains(&format!("list {kind}")) {
-            return status(403, "Forbidden", &format!("{kind} is forbidden"));
+            return status_response(403, "Forbidden", &format!("{kind} is forbidden"));
         }
         match (request.method.as_str(), &*path) {
             ("GET", ["api", "v1", "namespaces"]) => {
@@ -435,63 +444,64 @@ impl State {
                 let names = pods.filter_map(|pod| pod["metadata"]["namespace"].as_str());
                 let names: BTreeSet<&str> = names.collect();
                 let namespaces = names.into_iter().map(|name| {
-                    let mut namespace = object("Namespace", "", name, 0);
+                    let mut namespace = new_object("Namespace", "", name, 0);
                     let labels = self.namespaces.get(name).cloned();
                     namespace["metadata"]["labels"] = labels.unwrap_or_else(|| json!({}));
                     namespace["metadata"]["labels"]["kubernetes.io/metadata.name"] = name.into();
                     namespace
                 });
-                list("NamespaceList", namespaces.collect::<Vec<_>>().iter())
+                list_response("NamespaceList", namespaces.collect::<Vec<_>>().iter())
             }
             ("GET", ["api", "v1", "persistentvolumes"]) => {
-                list("PersistentVolumeList", self.volumes.iter())
+                list_response("PersistentVolumeList", self.volumes.iter())
             }
             ("GET", ["apis", "storage.k8s.io", "v1", "volumeattachments"]) => {
-                list("VolumeAttachmentList", self.attachments.iter())
+                list_response("VolumeAttachmentList", self.attachments.iter())
             }
-            ("GET", ["api", "v1", "nodes"]) => list("NodeList", self.nodes.values()),
-            ("GET", ["api", "v1", "nodes", name]) => found(self.nodes.get(*name)),
+            ("GET", ["api", "v1", "nodes"]) => list_response("NodeList", self.nodes.values()),
+            ("GET", ["api", "v1", "nodes", name]) => object_response(self.nodes.get(*name)),
             ("PATCH", ["api", "v1", "nodes", name]) => {
                 let node = self.nodes.get_mut(*name);
                 let node = node.map(|node| {
-                    merge(node, &body);
+                    merge_patch(node, &body);
                     &*node
                 });
-                let answer = found(node);
-                self.schedule();
-                answer
+                let response = object_response(node);
+                self.schedule_pods();
+                response
             }
             ("DELETE", ["api", "v1", "nodes", name]) => {
                 let node = self.nodes.get(*name);
                 if node.is_some_and(|node| node["metadata"]["uid"] != *uid) {
-                    return status(
+                    return status_response(
                         409,
                         "Conflict",
                         "the UID in the precondition does not match",
                     );
                 }
-                let answer = found(node);
+                let response = object_response(node);
                 self.nodes.remove(*name);
                 self.pods.retain(|_, pod| pod["spec"]["nodeName"] != *name);
-                answer
+                response
             }
             ("GET", ["api", "v1", "pods"]) => {
-                let is_on = |pod: &&Value| of_node.iter().all(|it| pod["spec"]["nodeName"] == **it);
-                list("PodList", self.pods.values().filter(is_on))
+                let is_on =
+                    |pod: &&Value| node_filter.iter().all(|it| pod["spec"]["nodeName"] == **it);
+                list_response("PodList", self.pods.values().filter(is_on))
             }
             ("GET", ["api", "v1", "namespaces", namespace, "pods", name]) => {
-                found(self.pods.get(&format!("{namespace}/{name}")))
+                object_response(self.pods.get(&format!("{namespace}/{name}")))
             }
             ("DELETE", ["api", "v1", "namespaces", namespace, "pods", name]) => {
                 let key = format!("{namespace}/{name}");
-                let answer = found(self.pods.get(&key));
+                let response = object_response(self.pods.get(&key));
                 self.deleted += 1;
-                self.end(&key);
-                answer
+                self.terminate_pod(&key);
+                response
             }
             ("POST", ["api", "v1", "namespaces", "default", "events"]) => {
                 self.events.push(body.clone());
-                answer(201, &body)
+                json_response(201, &body)
             }
             (
                 "POST",
@@ -504,7 +514,7 @@ impl State {
                     name,
                     "eviction",
                 ],
-            ) => self.evict(&format!("{namespace}/{name}")),
+            ) => self.evict_pod(&format!("{namespace}/{name}")),
             (
                 "POST",
                 [
@@ -514,9 +524,9 @@ impl State {
                     "selfsubjectaccessreviews",
                 ],
             ) => {
-                let asked = &body["spec"]["resourceAttributes"];
-                let text = |name: &str| asked[name].as_str().unwrap_or_default();
-                let asked = format!(
+                let requested = &body["spec"]["resourceAttributes"];
+                let text = |name: &str| requested[name].as_str().unwrap_or_default();
+                let requested = format!(
                     "{} {}/{}",
                     text("verb"),
                     text("resource"),
@@ -527,11 +537,11 @@ impl State {
                     "poddisruptionbudgets" => "policy",
                     _ => "",
                 };
-                let is_allowed =
-                    !self.forbidden.contains(asked.trim_end_matches('/')) && text("group") == group;
+                let is_allowed = !self.forbidden.contains(requested.trim_end_matches('/'))
+                    && text("group") == group;
                 let mut review = body;
                 review["status"] = json!({"allowed": is_allowed});
-                answer(201, &review)
+                json_response(201, &review)
             }
             (
                 "GET",
@@ -545,26 +555,26 @@ impl State {
                     name,
                 ],
             ) => {
-                let mut set = object("DaemonSet", namespace, name, 0);
+                let mut set = new_object("DaemonSet", namespace, name, 0);
                 set["apiVersion"] = "apps/v1".into();
-                answer(200, &set)
+                json_response(200, &set)
             }
             ("GET", ["apis", "policy", "v1", "poddisruptionbudgets"]) => {
-                let mut budget = object("PodDisruptionBudget", "shop", "web", 0);
-                let (least, serving) = (self.least, self.serving());
+                let mut budget = new_object("PodDisruptionBudget", "shop", "web", 0);
+                let (min_available, serving) = (self.min_available, self.count_running_web_pods());
                 budget["status"] = json!({
-                    "disruptionsAllowed": serving.saturating_sub(least), "expectedPods": serving, "desiredHealthy": least,
+                    "disruptionsAllowed": serving.saturating_sub(min_available), "expectedPods": serving, "desiredHealthy": min_available,
                 });
-                list("PodDisruptionBudgetList", std::iter::once(&budget))
+                list_response("PodDisruptionBudgetList", std::iter::once(&budget))
             }
-            ("GET", path) => discovery(path),
-            _ => status(405, "MethodNotAllowed", "the stand-in has no such call"),
+            ("GET", path) => discovery_response(path),
+            _ => status_response(405, "MethodNotAllowed", "the stand-in has no such call"),
         }
     }
 }
 
 /// What a role has to allow for a request.
-fn right(method: &str, path: &[&str]) -> Option<String> {
+fn required_permission(method: &str, path: &[&str]) -> Option<String> {
     let (group, path) = match path {
         ["api", "v1", path @ ..] => ("", path),
         ["apis", group, "v1", path @ ..] => (*group, path),
@@ -587,7 +597,7 @@ fn right(method: &str, path: &[&str]) -> Option<String> {
 }
 
 /// What `kubectl` asks first.
-fn discovery(path: &[&str]) -> ResponseTemplate {
+fn discovery_response(path: &[&str]) -> ResponseTemplate {
     let group = |name: &str| {
         let version = json!({"groupVersion": format!("{name}/v1"), "version": "v1"});
         json!({"name": name, "versions": [version], "preferredVersion": version})
@@ -619,18 +629,18 @@ fn discovery(path: &[&str]) -> ResponseTemplate {
         ),
         ["apis", "policy", "v1"] => resources("policy/v1", json!([])),
         _ => {
-            return status(
+            return status_response(
                 404,
                 "NotFound",
                 "the server could not find the requested resource",
             );
         }
     };
-    answer(200, &found)
+    json_response(200, &found)
 }
 
 /// RFC 7386.
-fn merge(object: &mut Value, change: &Value) {
+fn merge_patch(object: &mut Value, change: &Value) {
     let Value::Object(fields) = change else {
         *object = change.clone();
         return;
@@ -639,41 +649,41 @@ fn merge(object: &mut Value, change: &Value) {
         if value.is_null() {
             object.as_object_mut().unwrap().remove(name);
         } else {
-            merge(&mut object[name], value);
+            merge_patch(&mut object[name], value);
         }
     }
 }
 
-fn answer(number: u16, body: &Value) -> ResponseTemplate {
+fn json_response(number: u16, body: &Value) -> ResponseTemplate {
     ResponseTemplate::new(number).set_body_json(body)
 }
 
-fn found(object: Option<&Value>) -> ResponseTemplate {
+fn object_response(object: Option<&Value>) -> ResponseTemplate {
     object.map_or_else(
-        || status(404, "NotFound", "not found"),
-        |object| answer(200, object),
+        || status_response(404, "NotFound", "not found"),
+        |object| json_response(200, object),
     )
 }
 
-fn list<'a>(kind: &str, items: impl Iterator<Item = &'a Value>) -> ResponseTemplate {
+fn list_response<'a>(kind: &str, items: impl Iterator<Item = &'a Value>) -> ResponseTemplate {
     let items: Vec<&Value> = items.collect();
-    answer(
+    json_response(
         200,
         &json!({"kind": kind, "apiVersion": "v1", "metadata": {"resourceVersion": "1"}, "items": items}),
     )
 }
 
-fn status(number: u16, reason: &str, message: &str) -> ResponseTemplate {
+fn status_response(number: u16, reason: &str, message: &str) -> ResponseTemplate {
     let body = json!({
         "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "reason": reason, "message": message, "code": number,
     });
-    answer(number, &body)
+    json_response(number, &body)
 }
 
-struct Answers(Arc<Mutex<State>>);
+struct Responder(Arc<Mutex<State>>);
 
-impl Respond for Answers {
+impl Respond for Responder {
     fn respond(&self, request: &Request) -> ResponseTemplate {
-        self.0.lock().unwrap().answer(request)
+        self.0.lock().unwrap().handle_request(request)
     }
 }

@@ -15,9 +15,9 @@ use testbed::{SimClock, Testbed};
 use wiremock::matchers::any;
 use wiremock::{Mock, MockServer, Request, Respond, ResponseTemplate};
 
-use crate::support::documents::edge;
-use crate::support::fake_kubernetes::Kubernetes;
-use crate::support::simulated_time::{builder, maas, watch};
+use crate::support::documents::edge_cluster;
+use crate::support::fake_kubernetes::FakeKubernetes;
+use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
 
 const CREATED: &str = include_str!("../../../../tests/fixtures/cluster-api/created.json");
 const CLUSTER_NAME: &str = "/metadata/labels/cluster.x-k8s.io~1cluster-name";
@@ -31,23 +31,23 @@ pub(crate) struct Objects {
     pub(crate) all: BTreeMap<(String, String), Value>,
     pub(crate) written: Vec<Value>,
     /// How a list of drain rules is refused: 403, or 404 where there is no such kind.
-    pub(crate) no_drain_rules: Option<u16>,
+    pub(crate) drain_rule_error: Option<u16>,
     /// What was applied last, by kind and name: fields that are missing the next time go.
     applied: BTreeMap<(String, String), Value>,
     /// Ids and names of machines that nobody has had.
-    free: Vec<(String, String)>,
+    unused_machines: Vec<(String, String)>,
     count: usize,
     removed: usize,
 }
 
 /// `null` takes a field away, as in a merge patch.
-fn merge(into: &mut Value, from: &Value) {
+fn merge_patch(into: &mut Value, from: &Value) {
     match (into, from) {
         (Value::Object(into), Value::Object(from)) => {
             for (name, value) in from {
                 match into.get_mut(name) {
                     _ if value.is_null() => drop(into.remove(name)),
-                    Some(there) => merge(there, value),
+                    Some(existing) => merge_patch(existing, value),
                     None => drop(into.insert(name.clone(), value.clone())),
                 }
             }
@@ -57,38 +57,41 @@ fn merge(into: &mut Value, from: &Value) {
 }
 
 /// Takes away what was applied earlier and no longer is.
-fn prune(there: &mut Value, earlier: &Value, now: &Value) {
-    let (Some(there), Some(earlier)) = (there.as_object_mut(), earlier.as_object()) else {
+fn prune_omitted_fields(existing: &mut Value, earlier: &Value, now: &Value) {
+    let (Some(existing), Some(earlier)) = (existing.as_object_mut(), earlier.as_object()) else {
         return;
     };
     for (name, earlier) in earlier {
-        match (there.get_mut(name), now.get(name)) {
-            (Some(_), None) => drop(there.remove(name)),
-            (Some(there), Some(now)) => prune(there, earlier, now),
+        match (existing.get_mut(name), now.get(name)) {
+            (Some(_), None) => drop(existing.remove(name)),
+            (Some(existing), Some(now)) => prune_omitted_fields(existing, earlier, now),
             (None, _) => {}
         }
     }
 }
 
-fn text<'v>(value: &'v Value, pointer: &str) -> &'v str {
+fn string_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
     let found = value.pointer(pointer).and_then(Value::as_str);
     found.unwrap_or_default()
 }
 
-fn key(object: &Value) -> (String, String) {
-    let (kind, name) = (text(object, "/kind"), text(object, "/metadata/name"));
+fn object_key(object: &Value) -> (String, String) {
+    let (kind, name) = (
+        string_at(object, "/kind"),
+        string_at(object, "/metadata/name"),
+    );
     (kind.to_owned(), name.to_owned())
 }
 
 /// The recorded objects of a cluster that runs.
-fn recorded() -> Vec<Value> {
+fn recorded_objects() -> Vec<Value> {
     let created: Value = serde_json::from_str(CREATED).unwrap();
     created["objects"].as_array().unwrap().clone()
 }
 
 /// The label with the owner of a machine, and what a change of replaces the machine.
-fn of_owner(owner: &Value) -> Option<(&'static str, String, String)> {
-    let (label, parts) = match text(owner, "/kind") {
+fn machine_owner_spec(owner: &Value) -> Option<(&'static str, String, String)> {
+    let (label, parts) = match string_at(owner, "/kind") {
         "KubeadmControlPlane" => (
             "cluster.x-k8s.io/control-plane-name",
             [
@@ -107,19 +110,19 @@ fn of_owner(owner: &Value) -> Option<(&'static str, String, String)> {
         ),
         _ => return None,
     };
-    let template = text(owner, parts[0]).to_owned();
+    let template = string_at(owner, parts[0]).to_owned();
     let made_from = parts.map(|part| owner.pointer(part).cloned().unwrap_or_default());
     Some((label, template, json!(made_from).to_string()))
 }
 
 impl Objects {
     /// What would become of an object; without `is_applied` the change is merged.
-    fn changed(&self, key: &(String, String), change: &Value, is_applied: bool) -> Value {
+    fn patched(&self, key: &(String, String), change: &Value, is_applied: bool) -> Value {
         let mut object = self.all.get(key).cloned().unwrap_or_else(|| {
             // Its controller is content with it at once.
-            let recorded = recorded();
-            let alike = recorded.iter().find(|it| it["kind"] == *key.0);
-            let status = alike.map_or(Value::Null, |it| it["status"].clone());
+            let recorded = recorded_objects();
+            let similar = recorded.iter().find(|it| it["kind"] == *key.0);
+            let status = similar.map_or(Value::Null, |it| it["status"].clone());
             // One that is made again is another one.
             let uid = format!("uid-{}-of-{}-{}", self.removed, key.0, key.1);
             json!({
@@ -129,21 +132,21 @@ impl Objects {
         });
         if is_applied {
             if let Some(earlier) = self.applied.get(key) {
-                prune(&mut object, earlier, change);
+                prune_omitted_fields(&mut object, earlier, change);
             }
             object["metadata"]["managedFields"] = json!([{"manager": "palette-maas"}]);
         }
-        merge(&mut object, change);
+        merge_patch(&mut object, change);
         object
     }
 
     pub(crate) fn put(&mut self, key: (String, String), change: &Value, is_applied: bool) -> Value {
-        let object = self.changed(&key, change, is_applied);
+        let object = self.patched(&key, change, is_applied);
         if is_applied {
             self.applied.insert(key.clone(), change.clone());
         }
         self.all.insert(key, object.clone());
-        self.control();
+        self.run_controllers();
         object
     }
 
@@ -152,24 +155,25 @@ impl Objects {
         let removed = self.all.remove(key);
         self.applied.remove(key);
         if removed.is_some() && key.0 == "Cluster" {
-            self.all.retain(|_, it| text(it, CLUSTER_NAME) != key.1);
+            self.all
+                .retain(|_, it| string_at(it, CLUSTER_NAME) != key.1);
         }
-        self.control();
+        self.run_controllers();
     }
 
     /// Does what the controllers would do.
-    fn control(&mut self) {
+    fn run_controllers(&mut self) {
         let owners: Vec<Value> = self.all.values().cloned().collect();
         let mut owned = BTreeSet::new();
         for owner in &owners {
-            let Some((label, template, made_from)) = of_owner(owner) else {
+            let Some((label, template, made_from)) = machine_owner_spec(owner) else {
                 continue;
             };
             let size = owner["spec"]["replicas"].as_u64().unwrap_or(1);
-            let name = text(owner, "/metadata/name");
+            let name = string_at(owner, "/metadata/name");
             let machines = self.all.values().filter(|it| it["kind"] == "Machine");
             let machines = machines.filter(|it| it["metadata"]["labels"][label] == name);
-            let stay = text(owner, "/spec/rollout/strategy/type") == "OnDelete";
+            let stay = string_at(owner, "/spec/rollout/strategy/type") == "OnDelete";
             let is_current =
                 |it: &&Value| stay || it["metadata"]["annotations"][MADE_FROM] == *made_from;
             let mut current: Vec<&Value> = machines.filter(is_current).collect();
@@ -181,7 +185,7 @@ impl Objects {
             let current = current
                 .into_iter()
                 .take(size)
-                .map(|it| text(it, "/metadata/name").to_owned());
+                .map(|it| string_at(it, "/metadata/name").to_owned());
             let current: Vec<String> = current.collect();
             let missing = size - current.len();
             for name in &current {
@@ -199,7 +203,7 @@ impl Objects {
             for _ in 0..missing {
                 owned.insert(self.make_machine(owner, label, &template, &made_from));
             }
-            let status = &mut self.all.get_mut(&key(owner)).unwrap()["status"];
+            let status = &mut self.all.get_mut(&object_key(owner)).unwrap()["status"];
             for count in [
                 "replicas",
                 "availableReplicas",
@@ -222,13 +226,13 @@ impl Objects {
         made_from: &str,
     ) -> String {
         self.count += 1;
-        let (id, host) = self.free.remove(0);
-        let name = format!("{}-{}", text(owner, "/metadata/name"), self.count);
-        let recorded = recorded();
+        let (id, host) = self.unused_machines.remove(0);
+        let name = format!("{}-{}", string_at(owner, "/metadata/name"), self.count);
+        let recorded = recorded_objects();
         for kind in ["Machine", "MaasMachine"] {
             let of_kind = recorded.iter().filter(|it| it["kind"] == kind);
-            let mut alike = of_kind.filter(|it| !it["metadata"]["labels"][label].is_null());
-            let mut machine = alike.next().unwrap().clone();
+            let mut similar = of_kind.filter(|it| !it["metadata"]["labels"][label].is_null());
+            let mut machine = similar.next().unwrap().clone();
             let annotations =
                 json!({MADE_FROM: made_from, "cluster.x-k8s.io/cloned-from-name": template});
             let metadata = &mut machine["metadata"];
@@ -246,7 +250,7 @@ impl Objects {
             metadata["labels"]["palette-maas/pool"] =
                 owner["metadata"]["labels"]["palette-maas/pool"].clone();
             let versions = ["/spec/version", "/spec/template/spec/version"];
-            let version: String = versions.iter().map(|at| text(owner, at)).collect();
+            let version: String = versions.iter().map(|at| string_at(owner, at)).collect();
             let spec = &mut machine["spec"];
             spec["providerID"] = format!("maas:///default/{id}").into();
             if kind == "Machine" {
@@ -266,13 +270,13 @@ impl Objects {
     pub(crate) fn machines(&self) -> BTreeSet<String> {
         let machines = self.all.iter().filter(|((kind, _), _)| kind == "Machine");
         machines
-            .map(|(_, it)| text(it, "/metadata/uid").to_owned())
+            .map(|(_, it)| string_at(it, "/metadata/uid").to_owned())
             .collect()
     }
 }
 
 /// Answers with the simulated time.
-struct Answers(Arc<Mutex<Objects>>, SimClock);
+struct Responder(Arc<Mutex<Objects>>, SimClock);
 
 /// The kind that a path is about: `maasmachinetemplates` holds each `MaasMachineTemplate`.
 const KINDS: [&str; 14] = [
@@ -292,36 +296,37 @@ const KINDS: [&str; 14] = [
     "Secret",
 ];
 
-fn answer(body: &Value) -> ResponseTemplate {
+fn ok_response(body: &Value) -> ResponseTemplate {
     ResponseTemplate::new(200).set_body_json(body)
 }
 
-fn refusal(code: u16) -> ResponseTemplate {
+fn error_response(code: u16) -> ResponseTemplate {
     let status = json!({"kind": "Status", "status": "Failure", "message": "refused", "code": code});
     ResponseTemplate::new(code).set_body_json(status)
 }
 
 fn not_found() -> ResponseTemplate {
-    refusal(404)
+    error_response(404)
 }
 
-impl Respond for Answers {
+impl Respond for Responder {
     fn respond(&self, request: &Request) -> ResponseTemplate {
         let now = DateTimePrinter::new().timestamp_to_rfc9110_string(&self.1.now());
-        self.answer(request).insert_header("date", now.unwrap())
+        self.handle_request(request)
+            .insert_header("date", now.unwrap())
     }
 }
 
-impl Answers {
-    fn answer(&self, request: &Request) -> ResponseTemplate {
+impl Responder {
+    fn handle_request(&self, request: &Request) -> ResponseTemplate {
         let mut objects = self.0.lock().unwrap();
         let path: Vec<&str> = request.url.path().trim_matches('/').split('/').collect();
         let Some(at) = path.iter().position(|part| *part == "namespaces") else {
             let kinds = KINDS.map(|kind| json!({"name": format!("{}s", kind.to_lowercase())}));
-            return answer(&json!({"resources": kinds, "items": [], "metadata": {}}));
+            return ok_response(&json!({"resources": kinds, "items": [], "metadata": {}}));
         };
         let [plural, name @ ..] = &path[at + 2..] else {
-            return answer(&json!({"metadata": {"name": path[at + 1]}}));
+            return ok_response(&json!({"metadata": {"name": path[at + 1]}}));
         };
         let kind = KINDS
             .iter()
@@ -330,56 +335,57 @@ impl Answers {
             return not_found();
         };
         if let Some(code) = objects
-            .no_drain_rules
+            .drain_rule_error
             .filter(|_| *kind == "MachineDrainRule")
         {
-            return refusal(code);
+            return error_response(code);
         }
         let query: BTreeMap<_, _> = request.url.query_pairs().into_owned().collect();
         let Some(name) = name.first() else {
-            let of = query.get("labelSelector").and_then(|it| it.split_once('='));
+            let selector = query.get("labelSelector").and_then(|it| it.split_once('='));
             let items = objects.all.iter().filter(|((it, _), object)| {
                 it == kind
-                    && of.is_none_or(|(label, value)| object["metadata"]["labels"][label] == value)
+                    && selector
+                        .is_none_or(|(label, value)| object["metadata"]["labels"][label] == value)
             });
             let items: Vec<&Value> = items.map(|(_, object)| object).collect();
-            return answer(&json!({"items": items, "metadata": {}}));
+            return ok_response(&json!({"items": items, "metadata": {}}));
         };
         let key = ((*kind).to_owned(), (*name).to_owned());
-        let there = objects.all.get(&key).cloned();
+        let existing = objects.all.get(&key).cloned();
         if request.method.as_str() == "GET" {
-            return there.map_or_else(not_found, |object| answer(&object));
+            return existing.map_or_else(not_found, |object| ok_response(&object));
         }
         let change: Value = request.body_json().unwrap();
-        let is_trial = query.contains_key("dryRun");
-        if !is_trial {
+        let is_dry_run = query.contains_key("dryRun");
+        if !is_dry_run {
             objects.written.push(change.clone());
         }
         if request.method.as_str() == "DELETE" {
             objects.remove(&key);
-            return there.map_or_else(not_found, |object| answer(&object));
+            return existing.map_or_else(not_found, |object| ok_response(&object));
         }
         let kind_of_patch = request.headers.get("content-type").unwrap();
         let is_applied = kind_of_patch.to_str().unwrap().contains("apply-patch");
-        if there.is_none() && !is_applied {
+        if existing.is_none() && !is_applied {
             return not_found();
         }
-        answer(&match is_trial {
-            true => objects.changed(&key, &change, is_applied),
+        ok_response(&match is_dry_run {
+            true => objects.patched(&key, &change, is_applied),
             false => objects.put(key, &change, is_applied),
         })
     }
 }
 
 /// A management cluster, and a driver for it.
-pub(crate) struct Management {
+pub(crate) struct FakeManagementCluster {
     pub(crate) objects: Arc<Mutex<Objects>>,
     pub(crate) driver: ClusterApiDriver,
     server: MockServer,
     pub(crate) testbed: Testbed,
 }
 
-fn driver_for(server: &MockServer, client: maas_client::Client) -> ClusterApiDriver {
+fn driver_for_server(server: &MockServer, client: maas_client::Client) -> ClusterApiDriver {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("management.kubeconfig");
     let kubeconfig = json!({
@@ -390,29 +396,32 @@ fn driver_for(server: &MockServer, client: maas_client::Client) -> ClusterApiDri
     });
     std::fs::write(&file, kubeconfig.to_string()).unwrap();
     let place = ManagementCluster::new().kubeconfig(&file).namespace("lab");
-    Driver::cluster_api(place, client).unwrap().watch(watch())
+    Driver::cluster_api(place, client)
+        .unwrap()
+        .watch(watch_options())
 }
 
-impl Management {
+impl FakeManagementCluster {
     /// The same, whose time passes by itself: a call that watches its own time would move the clock for ever.
-    pub(crate) fn in_running_time(mut self) -> Self {
+    pub(crate) fn with_running_clock(mut self) -> Self {
         let clock = self.testbed.clock();
         clock.set_speed(600.0).unwrap();
         clock.resume();
-        let client = crate::support::scaled_time::maas(&self.testbed, self.testbed.maas_api_key());
-        self.driver = driver_for(&self.server, client);
+        let client =
+            crate::support::scaled_time::maas_client(&self.testbed, self.testbed.maas_api_key());
+        self.driver = driver_for_server(&self.server, client);
         self
     }
 
     /// A client of the region that has the machines.
     pub(crate) fn maas(&self) -> maas_client::Client {
-        maas(&self.testbed)
+        maas_client(&self.testbed)
     }
 
     /// One without clusters; MAAS has this image.
     pub(crate) async fn start(image_name: &str) -> Self {
-        let testbed = builder().start().await.unwrap();
-        let client = maas(&testbed);
+        let testbed = testbed_builder().start().await.unwrap();
+        let client = maas_client(&testbed);
         let image = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(image.path(), "an image").unwrap();
         let path = image.path().to_str().unwrap();
@@ -421,28 +430,30 @@ impl Management {
         uploaded.await.unwrap();
 
         let machines = testbed.region().machines().into_iter();
-        let free = machines.filter(|machine| machine.status == "Ready");
+        let unused_machines = machines.filter(|machine| machine.status == "Ready");
         let objects = Objects {
-            free: free.map(|it| (it.system_id, it.hostname)).collect(),
+            unused_machines: unused_machines
+                .map(|it| (it.system_id, it.hostname))
+                .collect(),
             ..Objects::default()
         };
         let objects = Arc::new(Mutex::new(objects));
         let server = MockServer::start().await;
-        let answers = Answers(Arc::clone(&objects), testbed.clock());
+        let responder = Responder(Arc::clone(&objects), testbed.clock());
         Mock::given(any())
-            .respond_with(answers)
+            .respond_with(responder)
             .mount(&server)
             .await;
         Self {
             objects,
-            driver: driver_for(&server, client),
+            driver: driver_for_server(&server, client),
             server,
             testbed,
         }
     }
 
     /// One with a cluster that runs as this document describes it.
-    pub(crate) async fn running(document: &ClusterDocument) -> Self {
+    pub(crate) async fn start_with_cluster(document: &ClusterDocument) -> Self {
         let management = Self::start(document.image.as_deref().unwrap()).await;
         management
             .driver
@@ -455,11 +466,12 @@ impl Management {
 }
 
 /// A running cluster with one worker, and the host name of that.
-pub(crate) async fn with_worker() -> (Management, Kubernetes, String) {
-    let mut wanted = edge();
+pub(crate) async fn start_cluster_with_one_worker()
+-> (FakeManagementCluster, FakeKubernetes, String) {
+    let mut wanted = edge_cluster();
     wanted.workers[0].size = 1;
-    let management = Management::running(&wanted).await;
-    let kubernetes = Kubernetes::start().await;
+    let management = FakeManagementCluster::start_with_cluster(&wanted).await;
+    let kubernetes = FakeKubernetes::start().await;
     let region = management.testbed.region();
     let nodes = management.driver.status("edge").await.unwrap().nodes;
     let folder = tempfile::tempdir().unwrap();
@@ -473,12 +485,12 @@ pub(crate) async fn with_worker() -> (Management, Kubernetes, String) {
         let system_id = region.machine_named(&node.name).unwrap().system_id;
         region.allocate(&system_id, "admin", "").unwrap();
         region.deploy(&system_id, "").unwrap();
-        kubernetes.state().join(&node.name, &system_id);
+        kubernetes.state().register_node(&node.name, &system_id);
     }
     let hour = std::time::Duration::from_secs(3600);
     management.testbed.clock().advance(hour).await;
-    kubernetes.follow_power(&management.testbed);
+    kubernetes.sync_with_power_state(&management.testbed);
     let worker = nodes.iter().find(|node| node.pool != "control-plane");
     let hostname = worker.unwrap().name.clone();
-    (management.in_running_time(), kubernetes, hostname)
+    (management.with_running_clock(), kubernetes, hostname)
 }

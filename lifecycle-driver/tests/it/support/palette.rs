@@ -7,59 +7,63 @@ use lifecycle_core::spec::tree::Positions;
 use lifecycle_driver::{Driver, WatchOptions};
 use testbed::{Testbed, TestbedBuilder};
 
-use crate::support::scaled_time::{clock, maas};
+use crate::support::scaled_time::{maas_client, scaled_clock};
 use crate::support::simulated_time;
 
-pub(crate) struct Bench {
+pub(crate) struct PaletteFixture {
     pub(crate) testbed: Testbed,
     pub(crate) driver: Driver,
 }
 
 /// Fast enough that a deployment passes in a blink.
-pub(crate) async fn bench() -> Bench {
-    bench_of(Testbed::builder()).await
+pub(crate) async fn start_palette() -> PaletteFixture {
+    start_palette_with(Testbed::builder()).await
 }
 
-pub(crate) async fn bench_of(builder: TestbedBuilder) -> Bench {
+pub(crate) async fn start_palette_with(builder: TestbedBuilder) -> PaletteFixture {
     let testbed = builder.speed(1500.0).seed(5).start().await.unwrap();
     let key = testbed.maas_api_key().to_owned();
     let palette = testbed.palette_api_key();
-    let driver = driver(&testbed, &key, &palette);
-    Bench { testbed, driver }
+    let driver = driver_with_keys(&testbed, &key, &palette);
+    PaletteFixture { testbed, driver }
 }
 
-pub(crate) fn driver(testbed: &Testbed, maas_key: &str, palette_key: &str) -> Driver {
-    without_account(testbed, maas_key, palette_key)
+pub(crate) fn driver_with_keys(testbed: &Testbed, maas_key: &str, palette_key: &str) -> Driver {
+    driver_without_account_credentials(testbed, maas_key, palette_key)
         .account_credentials(testbed.maas_url(), testbed.maas_api_key())
 }
 
 /// A driver that does not know with which key a gateway reaches MAAS.
-pub(crate) fn without_account(testbed: &Testbed, maas_key: &str, palette_key: &str) -> Driver {
-    let maas = maas(testbed, maas_key);
+pub(crate) fn driver_without_account_credentials(
+    testbed: &Testbed,
+    maas_key: &str,
+    palette_key: &str,
+) -> Driver {
+    let maas = maas_client(testbed, maas_key);
     let palette = palette_client::Client::builder(testbed.palette_url())
         .api_key(palette_key)
         .project(testbed.palette().project_name())
         .no_rate_limits()
-        .clock(clock(testbed))
+        .clock(scaled_clock(testbed))
         .build()
         .unwrap();
     Driver::new(maas, palette).watch(WatchOptions::new().interval(Duration::from_secs(20)))
 }
 
 /// A cluster that runs before a test begins. Nobody watches it come: the clock jumps from one poll to the next.
-pub(crate) async fn created(bench: &Bench, document: &ClusterDocument) {
-    let seldom = simulated_time::watch().interval(Duration::from_secs(900));
-    let driver = simulated_time::driver(&bench.testbed).watch(seldom);
+pub(crate) async fn create_cluster(fixture: &PaletteFixture, document: &ClusterDocument) {
+    let seldom = simulated_time::watch_options().interval(Duration::from_secs(900));
+    let driver = simulated_time::palette_driver(&fixture.testbed).watch(seldom);
     let created = driver.create(document, &Positions::default());
     created.await.unwrap();
 }
 
-pub(crate) fn palette(bench: &Bench) -> palette_client::Client {
-    palette_client::Client::builder(bench.testbed.palette_url())
-        .api_key(bench.testbed.palette_api_key())
-        .project(bench.testbed.palette().project_name())
+pub(crate) fn project_client(fixture: &PaletteFixture) -> palette_client::Client {
+    palette_client::Client::builder(fixture.testbed.palette_url())
+        .api_key(fixture.testbed.palette_api_key())
+        .project(fixture.testbed.palette().project_name())
         .no_rate_limits()
-        .clock(clock(&bench.testbed))
+        .clock(scaled_clock(&fixture.testbed))
         .build()
         .unwrap()
 }

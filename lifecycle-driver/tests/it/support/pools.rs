@@ -10,14 +10,16 @@ use maas_client::{AllocateOptions, Client, Machine, MachineFilter, MachineUpdate
 use sdk_transport::Clock;
 use testbed::{Testbed, Timings};
 
-use crate::support::simulated_time::{builder, maas, maas_with_key, watch};
+use crate::support::simulated_time::{
+    maas_client, maas_client_with_key, testbed_builder, watch_options,
+};
 
 pub(crate) const HOUR: Duration = Duration::from_secs(3600);
 
 /// Deployed machines by hostname, each with the ID of its installation, which changes when it is redeployed.
 pub(crate) type Installations = BTreeMap<String, Option<i64>>;
 
-pub(crate) struct Fixture {
+pub(crate) struct PoolsFixture {
     pub(crate) testbed: Testbed,
     pub(crate) maas: Client,
     pub(crate) admin: PoolDriver,
@@ -26,21 +28,21 @@ pub(crate) struct Fixture {
 }
 
 /// The document `lab` with one pool, `web`. `fields` are added to the pool in YAML flow style.
-pub(crate) fn lab(size: u32, series: &str, fields: &str) -> PoolsFile {
+pub(crate) fn lab_document(size: u32, series: &str, fields: &str) -> PoolsFile {
     let text = format!(
         "schema_version: 1\nname: lab\npools:\n  - {{name: web, size: {size}, image: ubuntu/{series}, {fields}}}\n"
     );
     PoolsFile::parse(&text, "pools.yaml").unwrap()
 }
 
-impl Fixture {
+impl PoolsFixture {
     pub(crate) async fn start() -> Self {
-        let testbed = builder().start().await.unwrap();
-        let user = maas_with_key(&testbed, testbed.maas_user_api_key());
+        let testbed = testbed_builder().start().await.unwrap();
+        let user = maas_client_with_key(&testbed, testbed.maas_user_api_key());
         Self {
-            maas: maas(&testbed),
-            admin: PoolDriver::new(maas(&testbed)).watch(watch()),
-            user: PoolDriver::new(user).watch(watch()),
+            maas: maas_client(&testbed),
+            admin: PoolDriver::new(maas_client(&testbed)).watch(watch_options()),
+            user: PoolDriver::new(user).watch(watch_options()),
             testbed,
         }
     }
@@ -50,10 +52,13 @@ impl Fixture {
     pub(crate) async fn start_running() -> Self {
         let mut timings = Timings::default();
         (timings.deploy, timings.power_query) = (Duration::from_secs(240), Duration::MAX);
-        let builder = builder().timings(timings).paused(false).speed(2000.0);
+        let builder = testbed_builder()
+            .timings(timings)
+            .paused(false)
+            .speed(2000.0);
         let testbed = builder.start().await.unwrap();
-        let (admin, maas) = driver_with(&testbed, testbed.maas_api_key());
-        let (user, _) = driver_with(&testbed, testbed.maas_user_api_key());
+        let (admin, maas) = driver_and_client_with_key(&testbed, testbed.maas_api_key());
+        let (user, _) = driver_and_client_with_key(&testbed, testbed.maas_user_api_key());
         Self {
             testbed,
             maas,
@@ -76,7 +81,7 @@ impl Fixture {
     }
 
     /// The system ID of a machine.
-    pub(crate) fn id(&self, hostname: &str) -> String {
+    pub(crate) fn system_id(&self, hostname: &str) -> String {
         let machine = self.testbed.region().machine_named(hostname);
         machine.unwrap().system_id
     }
@@ -90,7 +95,7 @@ impl Fixture {
         spares
     }
 
-    pub(crate) fn free(&self, system_ids: &[String]) {
+    pub(crate) fn release_machines(&self, system_ids: &[String]) {
         for system_id in system_ids {
             self.testbed.region().release(system_id, false).unwrap();
         }
@@ -114,24 +119,24 @@ impl Fixture {
     }
 
     /// How many requests with this `op` MAAS has received since the history was last cleared.
-    pub(crate) fn requests(&self, op: &str) -> usize {
+    pub(crate) fn count_requests(&self, op: &str) -> usize {
         let requests = self.testbed.history().requests().into_iter();
         requests.filter(|it| it.query == format!("op={op}")).count()
     }
 }
 
-pub(crate) async fn region() -> (Testbed, PoolDriver, Client) {
+pub(crate) async fn start_region() -> (Testbed, PoolDriver, Client) {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
-    let (driver, client) = driver_of(&testbed);
+    let (driver, client) = driver_and_client(&testbed);
     (testbed, driver, client)
 }
 
-pub(crate) fn driver_of(testbed: &Testbed) -> (PoolDriver, Client) {
-    driver_with(testbed, testbed.maas_api_key())
+pub(crate) fn driver_and_client(testbed: &Testbed) -> (PoolDriver, Client) {
+    driver_and_client_with_key(testbed, testbed.maas_api_key())
 }
 
 /// The same with the key of any user.
-pub(crate) fn driver_with(testbed: &Testbed, key: &str) -> (PoolDriver, Client) {
+pub(crate) fn driver_and_client_with_key(testbed: &Testbed, key: &str) -> (PoolDriver, Client) {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     let clock = Clock::new(
         move || now.now(),
@@ -149,7 +154,7 @@ pub(crate) fn driver_with(testbed: &Testbed, key: &str) -> (PoolDriver, Client) 
     (PoolDriver::new(client.clone()).watch(watch), client)
 }
 
-pub(crate) fn pools(storage: u32, user_data: &str) -> PoolsFile {
+pub(crate) fn storage_pool(storage: u32, user_data: &str) -> PoolsFile {
     let text = format!(
         "schema_version: 1\nname: lab\npools:\n  - name: storage\n    size: {storage}\n    machines: {{resource_pool: pool-a}}\n    \
          image: ubuntu/jammy\n    rolling_update: contract_first\n    user_data: |\n      #cloud-config\n      {user_data}\n"
@@ -158,9 +163,9 @@ pub(crate) fn pools(storage: u32, user_data: &str) -> PoolsFile {
 }
 
 /// The machines that the region says are ours.
-pub(crate) async fn held(client: &Client) -> BTreeSet<String> {
-    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let machines = client.machines().list(&ours).await.unwrap();
+pub(crate) async fn allocated_hostnames(client: &Client) -> BTreeSet<String> {
+    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&members).await.unwrap();
     machines
         .iter()
         .map(|machine| machine.hostname.clone())
@@ -168,8 +173,8 @@ pub(crate) async fn held(client: &Client) -> BTreeSet<String> {
 }
 
 /// A pool with this image text whose servers stay, with a disk that is kept.
-pub(crate) fn keeping(size: u32, text: &str, disk: &str) -> PoolsFile {
-    let mut file = pools(size, text);
+pub(crate) fn disk_preserving_pool(size: u32, text: &str, disk: &str) -> PoolsFile {
+    let mut file = storage_pool(size, text);
     let pool = &mut file.document.pools[0];
     pool.same_machine = true;
     pool.keep_disks = vec![disk.to_owned()];
@@ -178,7 +183,7 @@ pub(crate) fn keeping(size: u32, text: &str, disk: &str) -> PoolsFile {
 }
 
 /// The free machines of a resource pool of their own, which has as many as these.
-pub(crate) async fn store(client: &Client, count: usize) -> Vec<Machine> {
+pub(crate) async fn create_store_resource_pool(client: &Client, count: usize) -> Vec<Machine> {
     client
         .resource_pools()
         .create("store", &Default::default())

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use testbed::Testbed;
 use tokio::sync::{Mutex, MutexGuard};
 
-use crate::support::scaled_time::maas;
+use crate::support::scaled_time::maas_client;
 
 /// Seconds of the region that pass in one of the controllers.
 const SPEED: f64 = 600.0;
@@ -18,27 +18,27 @@ const SPEED: f64 = 600.0;
 static ONE_AT_A_TIME: Mutex<()> = Mutex::const_new(());
 
 /// A management cluster whose provider uses a simulated region.
-pub(crate) struct Management {
+pub(crate) struct RealManagementCluster {
     pub(crate) testbed: Testbed,
     pub(crate) kubeconfig: PathBuf,
-    _turn: MutexGuard<'static, ()>,
+    _lock: MutexGuard<'static, ()>,
 }
 
-fn program(arguments: &[&str]) -> Output {
+fn run_script(arguments: &[&str]) -> Output {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/management-cluster");
     let mut command = Command::new(format!("{folder}/management-cluster"));
     command.args(arguments).output().unwrap()
 }
 
-fn text(output: &Output) -> String {
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "{said}");
+fn stdout_text(output: &Output) -> String {
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{stderr}");
     String::from_utf8_lossy(&output.stdout).trim().to_owned()
 }
 
-impl Management {
+impl RealManagementCluster {
     pub(crate) async fn start() -> Self {
-        let turn = ONE_AT_A_TIME.lock().await;
+        let lock = ONE_AT_A_TIME.lock().await;
         let testbed = Testbed::builder()
             .speed(SPEED)
             .machines(80)
@@ -48,8 +48,8 @@ impl Management {
         let (url, key) = (testbed.maas_url(), testbed.maas_api_key().to_owned());
         let started = tokio::task::spawn_blocking(move || {
             // A test that failed may have left some of it.
-            text(&program(&["stop"]));
-            text(&program(&[
+            stdout_text(&run_script(&["stop"]));
+            stdout_text(&run_script(&[
                 "start",
                 "--maas-url",
                 &url,
@@ -62,7 +62,7 @@ impl Management {
         Self {
             testbed,
             kubeconfig,
-            _turn: turn,
+            _lock: lock,
         }
     }
 
@@ -75,17 +75,17 @@ impl Management {
         let watch = WatchOptions::new()
             .interval(Duration::from_secs_f64(SPEED))
             .timeout(Duration::from_secs(60 * 24 * 3600));
-        let driver = Driver::cluster_api(management, maas(&self.testbed, &key));
+        let driver = Driver::cluster_api(management, maas_client(&self.testbed, &key));
         driver.unwrap().watch(watch)
     }
 
     /// The answer of the API server.
     pub(crate) async fn call(&self, method: &str, path: &str, body: Option<Value>) -> Value {
-        self.call_of(None, method, path, body).await
+        self.call_cluster(None, method, path, body).await
     }
 
     /// The answer of a workload cluster's API server: `NAMESPACE-NAME`.
-    pub(crate) async fn call_of(
+    pub(crate) async fn call_cluster(
         &self,
         cluster: Option<&str>,
         method: &str,
@@ -95,11 +95,11 @@ impl Management {
         let mut arguments = vec!["call".to_owned(), method.to_owned(), path.to_owned()];
         arguments.extend(body.map(|body| body.to_string()));
         arguments.extend(cluster.map(|cluster| format!("--cluster={cluster}")));
-        let answer = tokio::task::spawn_blocking(move || {
+        let response = tokio::task::spawn_blocking(move || {
             let arguments: Vec<&str> = arguments.iter().map(|it| &**it).collect();
-            text(&program(&arguments))
+            stdout_text(&run_script(&arguments))
         });
-        serde_json::from_str(&answer.await.unwrap()).unwrap()
+        serde_json::from_str(&response.await.unwrap()).unwrap()
     }
 
     /// Makes a namespace. It stays until its finalizers are gone.
@@ -120,7 +120,7 @@ impl Management {
     }
 
     /// The names of all objects of a kind in a namespace.
-    pub(crate) async fn names(&self, api: &str, namespace: &str, kind: &str) -> Vec<String> {
+    pub(crate) async fn list_names(&self, api: &str, namespace: &str, kind: &str) -> Vec<String> {
         let path = format!("/apis/{api}/namespaces/{namespace}/{kind}");
         let list = self.call("GET", &path, None).await;
         let items = list["items"].as_array().unwrap().iter();
@@ -132,14 +132,14 @@ impl Management {
     pub(crate) async fn restart(&self, controller: &str, pause: &str) {
         let (controller, pause) = (controller.to_owned(), pause.to_owned());
         let restarted = tokio::task::spawn_blocking(move || {
-            text(&program(&["restart", &controller, "--pause", &pause]))
+            stdout_text(&run_script(&["restart", &controller, "--pause", &pause]))
         });
         restarted.await.unwrap();
     }
 }
 
-impl Drop for Management {
+impl Drop for RealManagementCluster {
     fn drop(&mut self) {
-        program(&["stop"]);
+        run_script(&["stop"]);
     }
 }

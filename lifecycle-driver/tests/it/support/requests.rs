@@ -7,7 +7,7 @@ use sdk_transport::Error;
 use testbed::{SeenRequest, Testbed};
 
 /// Requests that changed, or tried to change, something.
-pub(crate) fn changing(testbed: &Testbed) -> Vec<SeenRequest> {
+pub(crate) fn write_requests(testbed: &Testbed) -> Vec<SeenRequest> {
     let reads = [
         "/search",
         "/validate",
@@ -15,32 +15,33 @@ pub(crate) fn changing(testbed: &Testbed) -> Vec<SeenRequest> {
         "/validate/repave",
     ];
     let mut requests = testbed.history().requests();
-    requests
-        .retain(|seen| seen.method != "GET" && !reads.iter().any(|end| seen.path.ends_with(end)));
+    requests.retain(|request| {
+        request.method != "GET" && !reads.iter().any(|end| request.path.ends_with(end))
+    });
     requests
 }
 
 /// The same in short.
-pub(crate) fn changes(testbed: &Testbed) -> Vec<String> {
-    let requests = changing(testbed).into_iter();
+pub(crate) fn write_summaries(testbed: &Testbed) -> Vec<String> {
+    let requests = write_requests(testbed).into_iter();
     requests
-        .map(|seen| format!("{} {}", seen.method, seen.path))
+        .map(|request| format!("{} {}", request.method, request.path))
         .collect()
 }
 
 /// The host names of machines whose running systems have lost their power.
-pub(crate) fn power_cuts(testbed: &Testbed) -> Vec<String> {
+pub(crate) fn power_cut_hostnames(testbed: &Testbed) -> Vec<String> {
     let requests = testbed.history().requests().into_iter();
     requests.filter_map(|request| request.power_cut).collect()
 }
 
 /// Whoever services servers has their systems shut down first.
-pub(crate) fn check_power(testbed: &Testbed) {
-    assert_eq!(power_cuts(testbed), Vec::<String>::new());
+pub(crate) fn assert_no_power_cuts(testbed: &Testbed) {
+    assert_eq!(power_cut_hostnames(testbed), Vec::<String>::new());
 }
 
 /// Shuts systems down from inside, as a hook of a program does by `ssh … poweroff`.
-pub(crate) fn powers_off(
+pub(crate) fn shut_down_hook(
     testbed: &Testbed,
 ) -> impl Fn(NodeSeen) -> Ready<Result<(), Error>> + Send + Sync + 'static {
     let region = testbed.region();

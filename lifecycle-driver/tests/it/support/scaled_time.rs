@@ -3,7 +3,7 @@
 use sdk_transport::Clock;
 use testbed::Testbed;
 
-pub(crate) fn clock(testbed: &Testbed) -> Clock {
+pub(crate) fn scaled_clock(testbed: &Testbed) -> Clock {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Clock::new(
         move || now.now(),
@@ -14,10 +14,10 @@ pub(crate) fn clock(testbed: &Testbed) -> Clock {
     )
 }
 
-pub(crate) fn maas(testbed: &Testbed, key: &str) -> maas_client::Client {
+pub(crate) fn maas_client(testbed: &Testbed, key: &str) -> maas_client::Client {
     maas_client::Client::builder(testbed.maas_url())
         .api_key(key.parse().unwrap())
-        .clock(clock(testbed))
+        .clock(scaled_clock(testbed))
         .build()
         .unwrap()
 }

@@ -7,12 +7,12 @@ use sdk_transport::{Clock, RetryPolicy};
 use testbed::{Testbed, TestbedBuilder, Timings};
 
 /// The longest an operation may take.
-const LONGEST: Duration = Duration::from_secs(5 * 3600);
+const OPERATION_TIMEOUT: Duration = Duration::from_secs(5 * 3600);
 /// The time between two polls.
-const INTERVAL: Duration = Duration::from_secs(60);
+const POLL_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Servers on which a machine is deployed within minutes, so that fewer polls are needed. The recorded machines that fail are repaired.
-pub(crate) fn builder() -> TestbedBuilder {
+pub(crate) fn testbed_builder() -> TestbedBuilder {
     let mut timings = Timings::default();
     timings.deploy = Duration::from_secs(240);
     let began = "2026-03-02T10:00:00Z".parse().unwrap();
@@ -22,7 +22,7 @@ pub(crate) fn builder() -> TestbedBuilder {
 }
 
 /// Whoever sleeps by this clock moves it.
-pub(crate) fn clock(testbed: &Testbed) -> Clock {
+pub(crate) fn advancing_clock(testbed: &Testbed) -> Clock {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Clock::new(
         move || now.now(),
@@ -33,37 +33,41 @@ pub(crate) fn clock(testbed: &Testbed) -> Clock {
     )
 }
 
-pub(crate) fn watch() -> WatchOptions {
-    WatchOptions::new().interval(INTERVAL).timeout(LONGEST)
+pub(crate) fn watch_options() -> WatchOptions {
+    WatchOptions::new()
+        .interval(POLL_INTERVAL)
+        .timeout(OPERATION_TIMEOUT)
 }
 
-pub(crate) fn maas(testbed: &Testbed) -> maas_client::Client {
-    maas_with_key(testbed, testbed.maas_api_key())
+pub(crate) fn maas_client(testbed: &Testbed) -> maas_client::Client {
+    maas_client_with_key(testbed, testbed.maas_api_key())
 }
 
-pub(crate) fn maas_with_key(testbed: &Testbed, key: &str) -> maas_client::Client {
+pub(crate) fn maas_client_with_key(testbed: &Testbed, key: &str) -> maas_client::Client {
     let client = maas_client::Client::builder(testbed.maas_url());
     let client = client.api_key(key.parse().unwrap());
-    let client = client.clock(clock(testbed)).retry(at_once());
+    let client = client
+        .clock(advancing_clock(testbed))
+        .retry(immediate_retries());
     client.build().unwrap()
 }
 
 /// Pauses before another attempt take real time.
-fn at_once() -> RetryPolicy {
+fn immediate_retries() -> RetryPolicy {
     RetryPolicy::default().base_delay(Duration::from_millis(1))
 }
 
-pub(crate) fn palette(testbed: &Testbed) -> palette_client::Client {
+pub(crate) fn palette_client(testbed: &Testbed) -> palette_client::Client {
     let client = palette_client::Client::builder(testbed.palette_url());
     let client = client.api_key(testbed.palette_api_key());
     let client = client.project(testbed.palette().project_name());
-    let client = client.no_rate_limits().clock(clock(testbed));
-    let client = client.retry(at_once());
+    let client = client.no_rate_limits().clock(advancing_clock(testbed));
+    let client = client.retry(immediate_retries());
     client.build().unwrap()
 }
 
-pub(crate) fn driver(testbed: &Testbed) -> Driver {
-    Driver::new(maas(testbed), palette(testbed))
+pub(crate) fn palette_driver(testbed: &Testbed) -> Driver {
+    Driver::new(maas_client(testbed), palette_client(testbed))
         .account_credentials(testbed.maas_url(), testbed.maas_api_key())
-        .watch(watch())
+        .watch(watch_options())
 }

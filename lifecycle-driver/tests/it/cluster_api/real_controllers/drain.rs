@@ -8,25 +8,25 @@ use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::pools::ServiceOptions;
 use serde_json::{Value, json};
 
-use crate::support::documents::small;
-use crate::support::events::{texts, told};
-use crate::support::real_management_cluster::Management;
-use crate::support::requests::powers_off;
+use crate::support::documents::small_cluster_api_cluster;
+use crate::support::events::{format_events, run_with_events};
+use crate::support::real_management_cluster::RealManagementCluster;
+use crate::support::requests::shut_down_hook;
 
 /// Cluster API looks at a drain every 20 seconds.
-const LONGEST: Duration = Duration::from_secs(120);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(120);
 const PODS: &str = "/api/v1/namespaces/shop/pods";
 const BUDGETS: &str = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
 const ATTACHMENTS: &str = "/apis/storage.k8s.io/v1/volumeattachments";
 
 /// The cluster `drained` in the namespace `lab`, and one of its workers.
 struct Worker<'m> {
-    management: &'m Management,
+    management: &'m RealManagementCluster,
     hostname: String,
 }
 
 /// Rules of the management cluster, by name.
-fn rules() -> Vec<(&'static str, Value)> {
+fn drain_rules() -> Vec<(&'static str, Value)> {
     let of = |app: &str| json!([{"selector": {"matchLabels": {"app": app}}}]);
     let mut of_shop = of("batch");
     of_shop[0]["namespaceSelector"] = json!({"matchLabels": {"team": "web"}});
@@ -58,11 +58,13 @@ fn rules() -> Vec<(&'static str, Value)> {
 impl Worker<'_> {
     async fn call(&self, method: &str, path: &str, body: Option<Value>) -> Value {
         let cluster = Some("lab-drained");
-        self.management.call_of(cluster, method, path, body).await
+        self.management
+            .call_cluster(cluster, method, path, body)
+            .await
     }
 
     /// A pod that runs there, with this label for drains and this claim.
-    async fn run(&self, app: &str, label: Option<&str>, claim: Option<&str>) {
+    async fn create_pod(&self, app: &str, label: Option<&str>, claim: Option<&str>) {
         let mut labels = json!({"app": app});
         if let Some(label) = label {
             labels["cluster.x-k8s.io/drain"] = label.into();
@@ -77,14 +79,16 @@ impl Worker<'_> {
     }
 
     /// Pods of every kind, two budgets for one of them, and two volumes, one of which belongs to a pod that stays.
-    async fn fill(&self) {
-        self.run("agent", None, None).await;
-        self.run("daemon", Some("skip"), Some("of-daemon")).await;
-        self.run("api", None, None).await;
-        self.run("web", None, None).await;
-        self.run("batch", None, None).await;
-        self.run("report", Some("wait-completed"), None).await;
-        self.run("db", None, Some("of-db")).await;
+    async fn create_workloads(&self) {
+        self.create_pod("agent", None, None).await;
+        self.create_pod("daemon", Some("skip"), Some("of-daemon"))
+            .await;
+        self.create_pod("api", None, None).await;
+        self.create_pod("web", None, None).await;
+        self.create_pod("batch", None, None).await;
+        self.create_pod("report", Some("wait-completed"), None)
+            .await;
+        self.create_pod("db", None, Some("of-db")).await;
         for name in ["one", "two"] {
             let selector = json!({"matchLabels": {"app": "web"}});
             let budget = json!({"metadata": {"name": name}, "spec": {"selector": selector}, "status": {"disruptionsAllowed": 1}});
@@ -102,17 +106,17 @@ impl Worker<'_> {
                 json!({"name": format!("kubernetes.io/csi/disks^{claim}"), "devicePath": ""}),
             );
         }
-        self.attach(json!(attached)).await;
+        self.set_attached_volumes(json!(attached)).await;
     }
 
-    async fn attach(&self, volumes: Value) {
+    async fn set_attached_volumes(&self, volumes: Value) {
         let path = format!("/api/v1/nodes/{}", self.hostname);
         let change = json!({"status": {"volumesAttached": volumes}});
         self.call("PATCH", &path, Some(change)).await;
     }
 
     /// Waits until only these pods are left there, which another drainer would leave, too.
-    async fn left(&self, expected: &[&str]) {
+    async fn wait_for_remaining_pods(&self, expected: &[&str]) {
         let began = std::time::Instant::now();
         loop {
             let pods = self.call("GET", PODS, None).await;
@@ -124,33 +128,39 @@ impl Worker<'_> {
             if names.len() == expected.len() {
                 return;
             }
-            assert!(began.elapsed() < LONGEST, "{names:?}, and not {expected:?}");
+            assert!(
+                began.elapsed() < DRAIN_TIMEOUT,
+                "{names:?}, and not {expected:?}"
+            );
             tokio::time::sleep(Duration::from_millis(300)).await;
         }
     }
 
     /// Takes away what keeps the pods there, one after the other. Then only a volume does.
-    async fn let_go(&self) {
-        self.left(&["agent", "batch", "daemon", "db", "report", "web"])
+    async fn unblock_evictions(&self) {
+        self.wait_for_remaining_pods(&["agent", "batch", "daemon", "db", "report", "web"])
             .await;
         for pod in ["batch", "report"] {
             self.call("DELETE", &format!("{PODS}/{pod}"), None).await;
         }
         // The database waits for whoever leaves before it.
         tokio::time::sleep(Duration::from_secs(4)).await;
-        self.left(&["agent", "daemon", "db", "web"]).await;
+        self.wait_for_remaining_pods(&["agent", "daemon", "db", "web"])
+            .await;
         self.call("DELETE", &format!("{BUDGETS}/two"), None).await;
-        self.left(&["agent", "daemon"]).await;
+        self.wait_for_remaining_pods(&["agent", "daemon"]).await;
     }
 
-    async fn detach(&self) {
-        self.attach(json!([{"name": "kubernetes.io/csi/disks^of-daemon", "devicePath": ""}]))
-            .await;
+    async fn detach_database_volume(&self) {
+        self.set_attached_volumes(
+            json!([{"name": "kubernetes.io/csi/disks^of-daemon", "devicePath": ""}]),
+        )
+        .await;
         self.call("DELETE", &format!("{ATTACHMENTS}/of-db"), None)
             .await;
     }
 
-    async fn started(&self) -> Value {
+    async fn boot_id(&self) -> Value {
         let node = self
             .call("GET", &format!("/api/v1/nodes/{}", self.hostname), None)
             .await;
@@ -160,16 +170,16 @@ impl Worker<'_> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 #[ignore = "needs the programs that `make cluster-api` builds"]
-async fn pods_leave_a_serviced_server_as_with_the_real_controllers() {
-    let management = Management::start().await;
+async fn service_drains_pods_in_the_same_order_as_the_real_controllers() {
+    let management = RealManagementCluster::start().await;
     let driver = management.driver("lab");
-    let mut wanted = small("drained", 1);
+    let mut wanted = small_cluster_api_cluster("drained", 1);
     // An hour lasts six seconds for the driver. Cluster API knows no deadline that does not force pods.
     let pool = &mut wanted.workers[0];
     (pool.drain_deadline_s, pool.on_drain_deadline) = (10_000_000, OnDrainDeadline::Force);
     let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
     let api = "/apis/cluster.x-k8s.io/v1beta2/namespaces/lab";
-    for (name, spec) in rules() {
+    for (name, spec) in drain_rules() {
         let rule = json!({"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "MachineDrainRule", "metadata": {"name": name}, "spec": spec});
         management
             .call("POST", &format!("{api}/machinedrainrules"), Some(rule))
@@ -194,40 +204,40 @@ async fn pods_leave_a_serviced_server_as_with_the_real_controllers() {
             .await;
     }
 
-    worker.fill().await;
-    let before = worker.started().await;
+    worker.create_workloads().await;
+    let before = worker.boot_id().await;
     let workers = driver.workers("drained");
-    let workers = workers.shut_down(powers_off(&management.testbed));
-    let service = told(workers.service(&ServiceOptions::new()));
+    let workers = workers.shut_down(shut_down_hook(&management.testbed));
+    let service = run_with_events(workers.service(&ServiceOptions::new()));
     let helping = async {
-        worker.let_go().await;
+        worker.unblock_evictions().await;
         // So many polls that it would have been restarted.
         tokio::time::sleep(Duration::from_secs(4)).await;
-        assert_eq!(worker.started().await, before, "it keeps its power");
-        worker.detach().await;
+        assert_eq!(worker.boot_id().await, before, "it keeps its power");
+        worker.detach_database_volume().await;
     };
     let ((serviced, events), ()) = tokio::join!(service, helping);
-    let events = texts(&events);
+    let events = format_events(&events);
     println!("{events}");
     assert_eq!(
         serviced.unwrap().machines,
         std::slice::from_ref(&worker.hostname),
         "{events}"
     );
-    assert_ne!(worker.started().await, before, "{events}");
-    for told in [
+    assert_ne!(worker.boot_id().await, before, "{events}");
+    for expected in [
         "more than one PodDisruptionBudget",
         "the MachineDrainRule b-batch",
         "a volume is still attached",
     ] {
-        assert!(events.contains(told), "{told}: {events}");
+        assert!(events.contains(expected), "{expected}: {events}");
     }
 
     // The same once more, and Cluster API gives the server back.
     for path in [PODS, BUDGETS, ATTACHMENTS] {
         worker.call("DELETE", path, None).await;
     }
-    worker.fill().await;
+    worker.create_workloads().await;
     let machines = management
         .call("GET", &format!("{api}/machines"), None)
         .await;
@@ -236,7 +246,7 @@ async fn pods_leave_a_serviced_server_as_with_the_real_controllers() {
     let name = machine.unwrap()["metadata"]["name"].as_str().unwrap();
     let path = format!("{api}/machines/{name}");
     management.call("DELETE", &path, None).await;
-    worker.let_go().await;
+    worker.unblock_evictions().await;
     loop {
         let machine = management.call("GET", &path, None).await;
         if machine.to_string().contains("WaitingForVolumeDetach") {
@@ -244,7 +254,7 @@ async fn pods_leave_a_serviced_server_as_with_the_real_controllers() {
         }
         tokio::time::sleep(Duration::from_millis(300)).await;
     }
-    worker.detach().await;
+    worker.detach_database_volume().await;
     let deleted = driver.delete("drained").await.unwrap();
     assert!(deleted.leftovers.is_empty(), "{deleted}");
 }

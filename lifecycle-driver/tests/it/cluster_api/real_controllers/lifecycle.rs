@@ -11,36 +11,39 @@ use maas_client::{MachineFilter, NodeStatus, UploadOptions};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
-use crate::support::documents::small;
-use crate::support::events::{texts, told};
-use crate::support::pools::{driver_of, held, pools};
-use crate::support::real_management_cluster::Management;
-use crate::support::requests::{check_power, powers_off};
-use crate::support::scaled_time::maas;
+use crate::support::documents::small_cluster_api_cluster;
+use crate::support::events::{format_events, run_with_events};
+use crate::support::pools::{allocated_hostnames, driver_and_client, storage_pool};
+use crate::support::real_management_cluster::RealManagementCluster;
+use crate::support::requests::{assert_no_power_cuts, shut_down_hook};
+use crate::support::scaled_time::maas_client;
 
 async fn apply(driver: &ClusterApiDriver, document: &ClusterDocument) -> AppliedCluster {
     driver.apply(document, &ApplyOptions::new()).await.unwrap()
 }
 
 /// The same where machines are replaced, which somebody has to approve.
-async fn replace(driver: &ClusterApiDriver, document: &ClusterDocument) -> AppliedCluster {
+async fn apply_with_approval(
+    driver: &ClusterApiDriver,
+    document: &ClusterDocument,
+) -> AppliedCluster {
     let refused = driver.apply(document, &ApplyOptions::new()).await;
     assert_eq!(refused.unwrap_err().code(), APPROVAL_NEEDED);
     let approved = ApplyOptions::new().approve_repave(true);
     driver.apply(document, &approved).await.unwrap()
 }
 
-fn uids(cluster: &AppliedCluster) -> BTreeSet<String> {
+fn ready_node_uids(cluster: &AppliedCluster) -> BTreeSet<String> {
     let nodes = cluster.look.nodes.iter();
     assert!(nodes.clone().all(|node| node.ready), "{cluster}");
     nodes.map(|node| node.uid.clone()).collect()
 }
 
 /// Created, applied again, grown, rolled, upgraded over several minor versions, and deleted.
-async fn a_whole_life(management: &Management) {
+async fn check_full_lifecycle(management: &RealManagementCluster) {
     let driver = management.driver("life");
     let key = management.testbed.maas_api_key().to_owned();
-    let maas = maas(&management.testbed, &key);
+    let maas = maas_client(&management.testbed, &key);
     let mut image = tempfile::NamedTempFile::new().unwrap();
     for name in ["custom/u-2204-0-k-1335-0", "custom/u-2204-0-k-1341-0"] {
         image.write_all(name.as_bytes()).unwrap();
@@ -49,7 +52,7 @@ async fn a_whole_life(management: &Management) {
         let uploaded = images.upload(name, "amd64/generic", path, &options);
         uploaded.await.unwrap();
     }
-    let mut wanted = small("edge", 2);
+    let mut wanted = small_cluster_api_cluster("edge", 2);
     let addon = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "plugin", "namespace": "default"}});
     wanted.addons = vec![format!("---\n{addon}\n")];
     let preview = driver.preview(&wanted).await.unwrap();
@@ -59,7 +62,7 @@ async fn a_whole_life(management: &Management) {
     );
     let created = apply(&driver, &wanted).await;
     assert!(created.is_new && created.look.is_running_and_healthy());
-    let first = uids(&created);
+    let first = ready_node_uids(&created);
     assert_eq!(first.len(), 3);
 
     let path =
@@ -72,7 +75,7 @@ async fn a_whole_life(management: &Management) {
     for same in [wanted.clone(), driver.describe("edge").await.unwrap()] {
         let preview = driver.preview(&same).await.unwrap();
         assert!(preview.feasible && preview.changes.is_empty(), "{preview}");
-        assert_eq!(uids(&apply(&driver, &same).await), first);
+        assert_eq!(ready_node_uids(&apply(&driver, &same).await), first);
     }
 
     wanted.workers[0].size = 3;
@@ -83,24 +86,24 @@ async fn a_whole_life(management: &Management) {
     let preview = driver.preview(&wanted).await.unwrap();
     assert!(preview.replaces.is_empty(), "{preview}");
     let grown = apply(&driver, &wanted).await;
-    assert!(uids(&grown).is_superset(&first) && grown.look.nodes.len() == 5);
+    assert!(ready_node_uids(&grown).is_superset(&first) && grown.look.nodes.len() == 5);
 
     // Another template for the workers: their machines are replaced, the control plane stays.
     wanted.workers[0].machines.min_cpu += 1;
     let preview = driver.preview(&wanted).await.unwrap();
     assert_eq!(preview.replaces.len(), 3, "{preview}");
     assert!(preview.plan.duration_p50_s > 600, "{preview}");
-    let rolled = uids(&replace(&driver, &wanted).await);
-    assert_eq!(rolled.intersection(&uids(&grown)).count(), 2);
+    let rolled = ready_node_uids(&apply_with_approval(&driver, &wanted).await);
+    assert_eq!(rolled.intersection(&ready_node_uids(&grown)).count(), 2);
 
     // Two minor versions further, over the one between.
     wanted.kubernetes_version = "1.34.1".parse().ok();
     wanted.image = Some("custom/u-2204-0-k-1341-0".to_owned());
     let approved = ApplyOptions::new().approve_repave(true);
-    let (upgraded, events) = told(driver.apply(&wanted, &approved)).await;
+    let (upgraded, events) = run_with_events(driver.apply(&wanted, &approved)).await;
     let upgraded = upgraded.unwrap();
-    assert!(uids(&upgraded).is_disjoint(&rolled));
-    let steps = texts(&events);
+    assert!(ready_node_uids(&upgraded).is_disjoint(&rolled));
+    let steps = format_events(&events);
     let order = [
         "machines, with Kubernetes 1.33.5",
         "machines, with Kubernetes 1.34.1",
@@ -121,7 +124,7 @@ async fn a_whole_life(management: &Management) {
         preview.contains(&format!("without {}", named.name)),
         "{preview}"
     );
-    let smaller = uids(&apply(&driver, &wanted).await);
+    let smaller = ready_node_uids(&apply(&driver, &wanted).await);
     assert!(smaller.len() == 4 && !smaller.contains(&named.uid));
 
     let kubeconfig = driver.kubeconfig("edge").await.unwrap();
@@ -130,25 +133,32 @@ async fn a_whole_life(management: &Management) {
     assert!(deleted.leftovers.is_empty(), "{deleted}");
     assert!(deleted.machines.iter().all(|machine| machine.back));
     let kinds = ("infrastructure.cluster.x-k8s.io/v1beta1", "maasmachines");
-    assert!(management.names(kinds.0, "life", kinds.1).await.is_empty());
+    assert!(
+        management
+            .list_names(kinds.0, "life", kinds.1)
+            .await
+            .is_empty()
+    );
     let error = driver.delete("edge").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
 /// Without a free machine a cluster waits, says why, and goes on after an interruption.
-async fn no_spare_machine(management: &Management) {
+async fn check_wait_for_free_machine(management: &RealManagementCluster) {
     let driver = management.driver("spare");
-    let mut wanted = small("large", 1);
+    let mut wanted = small_cluster_api_cluster("large", 1);
     wanted.workers[0].machines.min_cpu = 500;
-    let error = refusal(driver.apply(&wanted, &ApplyOptions::new()).await);
+    let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
     assert!(
         error.contains("1 missing. Cluster API would wait"),
         "{error}"
     );
     let mut waiting = driver.apply(&wanted, &ApplyOptions::new().despite_blockers(true));
-    let mut said = String::new();
-    while !said.contains("no machine with 500 CPUs and 8192 MiB is free in resource pool default") {
-        said = waiting.next().await.expect("it waits").to_string();
+    let mut last_event = String::new();
+    while !last_event
+        .contains("no machine with 500 CPUs and 8192 MiB is free in resource pool default")
+    {
+        last_event = waiting.next().await.expect("it waits").to_string();
     }
     let left = waiting.left().to_string();
     assert!(left.contains("`apply` again waits for large"), "{left}");
@@ -157,14 +167,14 @@ async fn no_spare_machine(management: &Management) {
     wanted.workers[0].machines.min_cpu = 2;
     let applied = apply(&driver, &wanted).await;
     assert!(!applied.is_new);
-    assert_eq!(uids(&applied).len(), 2);
+    assert_eq!(ready_node_uids(&applied).len(), 2);
     driver.delete("large").await.unwrap();
 }
 
 /// An image that MAAS lacks would have machines taken and released without end: nothing is applied.
-async fn a_missing_image(management: &Management) {
+async fn check_missing_image_is_rejected(management: &RealManagementCluster) {
     let driver = management.driver("image");
-    let mut wanted = small("blind", 1);
+    let mut wanted = small_cluster_api_cluster("blind", 1);
     wanted.image = Some("ubuntu/jamy".to_owned());
     let error = driver.apply(&wanted, &ApplyOptions::new()).await;
     let error = error.unwrap_err();
@@ -178,39 +188,39 @@ async fn a_missing_image(management: &Management) {
     );
     assert!(
         management
-            .names("cluster.x-k8s.io/v1beta2", "image", "clusters")
+            .list_names("cluster.x-k8s.io/v1beta2", "image", "clusters")
             .await
             .is_empty()
     );
 }
 
 /// While a controller restarts, writes of its kinds fail; they are repeated.
-async fn a_controller_restarts(management: &Management) {
+async fn check_controller_restart_is_survived(management: &RealManagementCluster) {
     let driver = management.driver("restart");
-    let wanted = small("patient", 1);
+    let wanted = small_cluster_api_cluster("patient", 1);
     let (applied, ()) = tokio::join!(
         driver.apply(&wanted, &ApplyOptions::new()),
         management.restart("controlplane", "5"),
     );
-    assert_eq!(uids(&applied.unwrap()).len(), 2);
+    assert_eq!(ready_node_uids(&applied.unwrap()).len(), 2);
     driver.delete("patient").await.unwrap();
 }
 
-fn refusal(outcome: Result<AppliedCluster, Error>) -> String {
+fn error_message(outcome: Result<AppliedCluster, Error>) -> String {
     outcome.unwrap_err().to_string()
 }
 
 /// What belongs to others is neither overwritten nor deleted.
-async fn things_of_others(management: &Management) {
+async fn check_foreign_objects_are_untouched(management: &RealManagementCluster) {
     let driver = management.driver("others");
-    let mut wanted = small("shared", 1);
+    let mut wanted = small_cluster_api_cluster("shared", 1);
     apply(&driver, &wanted).await;
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/others";
     let pool = format!("{path}/machinedeployments/shared-workers?fieldManager=somebody");
     let change = json!({"spec": {"replicas": 2}});
     management.call("PATCH", &pool, Some(change)).await;
     wanted.workers[0].size = 3;
-    let error = refusal(driver.apply(&wanted, &ApplyOptions::new()).await);
+    let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
     assert!(
         error.contains("MachineDeployment shared-workers: somebody keeps spec.replicas"),
         "{error}"
@@ -228,7 +238,11 @@ async fn things_of_others(management: &Management) {
     management
         .call("POST", &format!("{path}/clusters"), Some(cluster))
         .await;
-    let error = refusal(driver.apply(&small("other", 1), &ApplyOptions::new()).await);
+    let error = error_message(
+        driver
+            .apply(&small_cluster_api_cluster("other", 1), &ApplyOptions::new())
+            .await,
+    );
     assert!(error.contains("another cluster named other"), "{error}");
     let error = driver.delete("other").await.unwrap_err();
     assert!(
@@ -239,8 +253,8 @@ async fn things_of_others(management: &Management) {
 }
 
 /// A cluster as Argo CD makes it from the manifests in a repository.
-async fn made_by_argo(management: &Management) -> ClusterDocument {
-    let mut wanted = small("kept", 0);
+async fn create_as_argo_cd(management: &RealManagementCluster) -> ClusterDocument {
+    let mut wanted = small_cluster_api_cluster("kept", 0);
     wanted.workers.clear();
     management.create_namespace("followed", json!([])).await;
     let options = cluster_api::Options::new().namespace("followed");
@@ -252,16 +266,19 @@ async fn made_by_argo(management: &Management) -> ClusterDocument {
 }
 
 /// What Argo CD keeps as its repository says is not deleted, and nothing of it is overwritten.
-async fn what_argo_keeps(management: &Management, mut wanted: ClusterDocument) {
+async fn check_argo_cd_cluster_is_untouched(
+    management: &RealManagementCluster,
+    mut wanted: ClusterDocument,
+) {
     let driver = management.driver("followed");
     let error = driver.delete("kept").await.unwrap_err().to_string();
     assert!(error.contains("Argo CD keeps kept"), "{error}");
     let applied = apply(&driver, &wanted).await;
     assert!(!applied.is_new && applied.changes.is_empty(), "{applied}");
     wanted.control_plane.machines.min_cpu += 1;
-    let error = refusal(driver.apply(&wanted, &ApplyOptions::new()).await);
-    let kept = "argocd-controller keeps spec.machineTemplate.spec.infrastructureRef.name";
-    assert!(error.contains(kept), "{error}");
+    let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
+    let conflict = "argocd-controller keeps spec.machineTemplate.spec.infrastructureRef.name";
+    assert!(error.contains(conflict), "{error}");
     // Whoever deletes it there has `delete` wait for the machines.
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/followed/clusters/kept";
     management.call("DELETE", path, None).await;
@@ -270,26 +287,30 @@ async fn what_argo_keeps(management: &Management, mut wanted: ClusterDocument) {
 }
 
 /// Nothing is applied into a namespace that is being deleted.
-async fn a_namespace_that_goes(management: &Management) {
+async fn check_terminating_namespace_is_rejected(management: &RealManagementCluster) {
     let finalizers = json!(["example.com/waits"]);
     management.create_namespace("going", finalizers).await;
     let path = "/api/v1/namespaces/going";
     management.call("DELETE", path, None).await;
     let driver = management.driver("going");
-    let error = refusal(driver.apply(&small("late", 1), &ApplyOptions::new()).await);
+    let error = error_message(
+        driver
+            .apply(&small_cluster_api_cluster("late", 1), &ApplyOptions::new())
+            .await,
+    );
     assert!(
         error.contains("the namespace going is being deleted"),
         "{error}"
     );
-    let clusters = management.names("cluster.x-k8s.io/v1beta2", "going", "clusters");
+    let clusters = management.list_names("cluster.x-k8s.io/v1beta2", "going", "clusters");
     assert!(clusters.await.is_empty());
 }
 
 /// Machine pools whose workers are nodes of this API server: cordoned, drained and deleted.
-async fn workers_of_machine_pools(management: &Management) {
-    let (driver, client) = driver_of(&management.testbed);
+async fn check_machine_pool_drain(management: &RealManagementCluster) {
+    let (driver, client) = driver_and_client(&management.testbed);
     let workers = |size: u32| {
-        let mut file = pools(size, "a: 1");
+        let mut file = storage_pool(size, "a: 1");
         file.document.kubernetes = Some(KubernetesWorkers {
             kubeconfig: management.kubeconfig.display().to_string(),
             context: None,
@@ -299,7 +320,7 @@ async fn workers_of_machine_pools(management: &Management) {
     };
     let joining = async {
         loop {
-            let Some(host) = held(&client).await.into_iter().next() else {
+            let Some(host) = allocated_hostnames(&client).await.into_iter().next() else {
                 tokio::time::sleep(Duration::from_millis(200)).await;
                 continue;
             };
@@ -320,11 +341,11 @@ async fn workers_of_machine_pools(management: &Management) {
     applied.unwrap();
     let path = format!("/api/v1/nodes/{host}");
     let node = management.call("GET", &path, None).await;
-    let whose = node["metadata"]["annotations"].to_string();
-    assert!(whose.contains("lab/storage/"), "{node}");
-    let (applied, events) = told(driver.apply(&workers(0))).await;
+    let annotations = node["metadata"]["annotations"].to_string();
+    assert!(annotations.contains("lab/storage/"), "{node}");
+    let (applied, events) = run_with_events(driver.apply(&workers(0))).await;
     applied.unwrap();
-    let events = texts(&events);
+    let events = format_events(&events);
     let drained = format!("cordoning and draining {host}");
     assert!(events.contains(&drained), "{events}");
     let nodes = management.call("GET", "/api/v1/nodes", None).await;
@@ -332,9 +353,9 @@ async fn workers_of_machine_pools(management: &Management) {
 }
 
 /// Workers are away for longer than their health check allows, and none is replaced.
-async fn servers_out_of_service(management: &Management) {
+async fn check_serviced_workers_are_not_replaced(management: &RealManagementCluster) {
     let driver = management.driver("tended");
-    let before = uids(&apply(&driver, &small("tended", 2)).await);
+    let before = ready_node_uids(&apply(&driver, &small_cluster_api_cluster("tended", 2)).await);
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/tended/machinehealthchecks";
     let lost = ["False", "Unknown"]
         .map(|status| json!({"type": "Ready", "status": status, "timeoutSeconds": 1}));
@@ -343,7 +364,7 @@ async fn servers_out_of_service(management: &Management) {
     management.call("PATCH", &path, Some(change)).await;
 
     let workers = driver.workers("tended");
-    let workers = workers.shut_down(powers_off(&management.testbed));
+    let workers = workers.shut_down(shut_down_hook(&management.testbed));
     let restart = ServiceOptions::new();
     management.testbed.history().clear();
     let preview = workers.preview_service(&restart).await.unwrap();
@@ -364,11 +385,16 @@ async fn servers_out_of_service(management: &Management) {
     }
     // Somebody thinks it over, while the others look after the cluster.
     tokio::time::sleep(Duration::from_secs(5)).await;
-    let (tested, events) = told(workers.service(&test)).await;
-    assert_eq!(tested.unwrap().machines.len(), 2, "{}", texts(&events));
+    let (tested, events) = run_with_events(workers.service(&test)).await;
+    assert_eq!(
+        tested.unwrap().machines.len(),
+        2,
+        "{}",
+        format_events(&events)
+    );
     let after = driver.status("tended").await.unwrap();
     let after: BTreeSet<String> = after.nodes.iter().map(|node| node.uid.clone()).collect();
-    assert_eq!(after, before, "{}", texts(&events));
+    assert_eq!(after, before, "{}", format_events(&events));
     let path = "/apis/infrastructure.cluster.x-k8s.io/v1beta1/namespaces/tended/maasmachines";
     let left = management.call("GET", path, None).await.to_string();
     assert!(!left.contains("cluster.x-k8s.io/paused"), "{left}");
@@ -407,14 +433,14 @@ async fn servers_out_of_service(management: &Management) {
     let first = &restarted.machines[0];
     region.fail_test(first, "memtester", message, None);
     workers.service(&test).await.unwrap_err();
-    check_power(&management.testbed);
+    assert_no_power_cuts(&management.testbed);
     let deleted = driver.delete("tended").await.unwrap();
     assert!(deleted.leftovers.is_empty(), "{deleted}");
     region.pass_tests(first);
 }
 
 /// The machines that somebody uses.
-async fn in_use(maas: &maas_client::Client) -> BTreeSet<String> {
+async fn hostnames_in_use(maas: &maas_client::Client) -> BTreeSet<String> {
     let used = [
         NodeStatus::Allocated,
         NodeStatus::Deploying,
@@ -427,24 +453,24 @@ async fn in_use(maas: &maas_client::Client) -> BTreeSet<String> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 #[ignore = "needs the programs that `make cluster-api` builds"]
-async fn clusters_live_with_the_real_controllers() {
-    let management = Management::start().await;
+async fn cluster_lifecycle_scenarios_pass_with_the_real_controllers() {
+    let management = RealManagementCluster::start().await;
     let key = management.testbed.maas_api_key().to_owned();
-    let maas = maas(&management.testbed, &key);
-    let before = in_use(&maas).await;
+    let maas = maas_client(&management.testbed, &key);
+    let before = hostnames_in_use(&maas).await;
     // Before a controller restarts, which others would have to wait for.
-    let followed = made_by_argo(&management).await;
+    let followed = create_as_argo_cd(&management).await;
     tokio::join!(
-        a_whole_life(&management),
-        no_spare_machine(&management),
-        a_missing_image(&management),
-        a_controller_restarts(&management),
-        things_of_others(&management),
-        what_argo_keeps(&management, followed),
-        a_namespace_that_goes(&management),
-        workers_of_machine_pools(&management),
+        check_full_lifecycle(&management),
+        check_wait_for_free_machine(&management),
+        check_missing_image_is_rejected(&management),
+        check_controller_restart_is_survived(&management),
+        check_foreign_objects_are_untouched(&management),
+        check_argo_cd_cluster_is_untouched(&management, followed),
+        check_terminating_namespace_is_rejected(&management),
+        check_machine_pool_drain(&management),
     );
     // By itself: an hour lasts six seconds here, and the stand-in for the provider needs some of them for many machines.
-    servers_out_of_service(&management).await;
-    assert_eq!(in_use(&maas).await, before);
+    check_serviced_workers_are_not_replaced(&management).await;
+    assert_eq!(hostnames_in_use(&maas).await, before);
 }

@@ -7,18 +7,18 @@ use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::pools::RepairOptions;
 use serde_json::{Value, json};
 
-use crate::support::documents::small;
-use crate::support::real_management_cluster::Management;
+use crate::support::documents::small_cluster_api_cluster;
+use crate::support::real_management_cluster::RealManagementCluster;
 
 /// So long one of these takes at most.
-const LONGEST: Duration = Duration::from_secs(180);
+const REPAIR_TIMEOUT: Duration = Duration::from_secs(180);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 #[ignore = "needs the programs that `make cluster-api` builds"]
-async fn labels_are_answered_while_the_real_controllers_run() {
-    let management = Management::start().await;
+async fn node_labels_trigger_restart_and_replacement_with_the_real_controllers() {
+    let management = RealManagementCluster::start().await;
     let driver = management.driver("lab");
-    let wanted = small("mended", 1);
+    let wanted = small_cluster_api_cluster("mended", 1);
     let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
     let mut nodes = applied.look.nodes.iter();
     let name = &nodes
@@ -28,7 +28,7 @@ async fn labels_are_answered_while_the_real_controllers_run() {
     let path = format!("/api/v1/nodes/{name}");
     let of_cluster = async |method: &str, path: &str, body: Option<Value>| {
         management
-            .call_of(Some("lab-mended"), method, path, body)
+            .call_cluster(Some("lab-mended"), method, path, body)
             .await
     };
     let label = async |key: &str| {
@@ -39,7 +39,7 @@ async fn labels_are_answered_while_the_real_controllers_run() {
     let mut options = RepairOptions::new().allowed(Repair::new().power_cycle_after_s(1_000_000));
     options.watch = true;
     let mut repair = driver.workers("mended").repair(&options);
-    let mut told = String::new();
+    let mut log = String::new();
 
     let before = of_cluster("GET", &path, None).await["status"]["nodeInfo"]["bootID"].clone();
     label("nke.nvidia.com/reboot").await;
@@ -47,12 +47,12 @@ async fn labels_are_answered_while_the_real_controllers_run() {
     loop {
         let node = of_cluster("GET", &path, None).await;
         if node["metadata"]["labels"]["nke.nvidia.com/reboot"].is_null() {
-            assert_ne!(node["status"]["nodeInfo"]["bootID"], before, "{told}");
+            assert_ne!(node["status"]["nodeInfo"]["bootID"], before, "{log}");
             break;
         }
-        assert!(began.elapsed() < LONGEST, "{told}: {node}");
+        assert!(began.elapsed() < REPAIR_TIMEOUT, "{log}: {node}");
         tokio::select! {
-            Some(event) = repair.next() => told.push_str(&format!("{event}\n")),
+            Some(event) = repair.next() => log.push_str(&format!("{event}\n")),
             () = tokio::time::sleep(Duration::from_millis(300)) => {}
         }
     }
@@ -65,14 +65,14 @@ async fn labels_are_answered_while_the_real_controllers_run() {
         if machine.status == "Broken" && !machine.pool.starts_with("palette-maas-repairs_") {
             break;
         }
-        assert!(began.elapsed() < LONGEST, "{told}: {machine:?}");
+        assert!(began.elapsed() < REPAIR_TIMEOUT, "{log}: {machine:?}");
         tokio::select! {
-            Some(event) = repair.next() => told.push_str(&format!("{event}\n")),
+            Some(event) = repair.next() => log.push_str(&format!("{event}\n")),
             () = tokio::time::sleep(Duration::from_millis(300)) => {}
         }
     }
     drop(repair);
-    println!("{told}");
+    println!("{log}");
     // Another server has come in its place, and nothing is left to be done.
     let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
     assert!(

@@ -5,12 +5,12 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use serde_json::{Value, json};
 
-fn some(items: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
+fn shuffled_subset(items: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
     subsequence(items, 0..=items.len()).prop_shuffle()
 }
 
-fn machines() -> impl Strategy<Value = Value> {
-    let zones = some(&["default", "zone-a", "zone-b"]);
+fn machine_requirements() -> impl Strategy<Value = Value> {
+    let zones = shuffled_subset(&["default", "zone-a", "zone-b"]);
     (zones, 1..64_u32, 1..64_u32, subsequence(vec!["gpu", "ssd"], 0..=1)).prop_map(|(zones, cpu, gib, tags)| {
         json!({
             "resource_pool": "default", "availability_zones": zones, "min_cpu": cpu, "min_memory_mib": gib * 1024, "tags": tags,
@@ -18,10 +18,10 @@ fn machines() -> impl Strategy<Value = Value> {
     })
 }
 
-fn of_nodes() -> impl Strategy<Value = (Value, Value)> {
+fn labels_and_taints() -> impl Strategy<Value = (Value, Value)> {
     let keys = vec!["lab.test/tier", "node.cluster.x-k8s.io/tier", "tier"];
     let labels = btree_map(select(keys), select(&["yes", "1.30", "012"][..]), 0..3);
-    let taints = some(&["lab.test/gpu", "dear", "slow"]);
+    let taints = shuffled_subset(&["lab.test/gpu", "dear", "slow"]);
     (labels, taints).prop_map(|(labels, taints)| {
         let taints = taints.into_iter();
         let taints = taints.map(|key| json!({"key": key, "value": "yes", "effect": "NoSchedule"}));
@@ -30,7 +30,7 @@ fn of_nodes() -> impl Strategy<Value = (Value, Value)> {
 }
 
 /// The values of a pack, as a value.
-fn pack() -> impl Strategy<Value = String> {
+fn pack_values() -> impl Strategy<Value = String> {
     let mode = select(&["true", "\"true\"", "null", "1480", "1.5", "text"][..]);
     (mode, 1..9000_u32, any::<bool>()).prop_map(|(mode, mtu, audits)| {
         format!(
@@ -41,11 +41,11 @@ fn pack() -> impl Strategy<Value = String> {
 }
 
 /// A document that Palette and Cluster API both carry out.
-pub(crate) fn clusters() -> impl Strategy<Value = Value> {
-    let keys = some(&["ssh-ed25519 AAAA", "ssh-rsa BBBB", "ssh-ed25519 CCCC"]);
-    let servers = some(&["ntp1.lab.test", "ntp2.lab.test", "10.0.0.1"]);
-    let packs = (pack(), pack());
-    let pool = || (machines(), of_nodes());
+pub(crate) fn cluster_documents() -> impl Strategy<Value = Value> {
+    let keys = shuffled_subset(&["ssh-ed25519 AAAA", "ssh-rsa BBBB", "ssh-ed25519 CCCC"]);
+    let servers = shuffled_subset(&["ntp1.lab.test", "ntp2.lab.test", "10.0.0.1"]);
+    let packs = (pack_values(), pack_values());
+    let pool = || (machine_requirements(), labels_and_taints());
     (keys, servers, packs, pool(), pool(), any::<bool>()).prop_map(
         |(keys, servers, (kubernetes, network), control_plane, workers, allows)| {
             json!({
@@ -67,7 +67,7 @@ pub(crate) fn clusters() -> impl Strategy<Value = Value> {
 }
 
 /// A document of machine pools that says its user data itself.
-pub(crate) fn pools() -> impl Strategy<Value = Value> {
+pub(crate) fn pools_documents() -> impl Strategy<Value = Value> {
     let text = select(
         &[
             "#cloud-config\npackages: [jq]\n",
@@ -75,7 +75,7 @@ pub(crate) fn pools() -> impl Strategy<Value = Value> {
             "#cloud-config\nruncmd:\n- |\n  echo 'a: b'\n",
         ][..],
     );
-    (machines(), text, 0..9_u32).prop_map(|(machines, text, size)| {
+    (machine_requirements(), text, 0..9_u32).prop_map(|(machines, text, size)| {
         json!({
             "schema_version": 1, "name": "lab",
             "pools": [

@@ -3,9 +3,9 @@
 use serde_json::{Map, Value};
 
 /// Choices that follow from a number: the same one gives the same text.
-pub(crate) struct Choices(pub(crate) u64);
+pub(crate) struct StyleRng(pub(crate) u64);
 
-impl Choices {
+impl StyleRng {
     /// A number below `count` (splitmix64).
     pub(crate) fn below(&mut self, count: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -27,7 +27,7 @@ impl Choices {
 }
 
 /// A text with line ends, a byte order mark and a last line end as editors have them.
-pub(crate) fn text(text: &str, choices: &mut Choices) -> String {
+pub(crate) fn vary_line_endings(text: &str, choices: &mut StyleRng) -> String {
     let mut text = text.to_owned();
     if choices.one_in(3) {
         text.truncate(text.trim_end().len());
@@ -42,17 +42,19 @@ pub(crate) fn text(text: &str, choices: &mut Choices) -> String {
 }
 
 /// The same lists in another order, other comments behind SSH keys, and values of packs written anew.
-pub(crate) fn respelled(value: &Value, name: &str, choices: &mut Choices) -> Value {
+pub(crate) fn equivalent_value(value: &Value, name: &str, choices: &mut StyleRng) -> Value {
     match value {
         Value::Object(fields) => {
             let fields = fields.iter();
             let fields =
-                fields.map(|(name, value)| (name.clone(), respelled(value, name, choices)));
+                fields.map(|(name, value)| (name.clone(), equivalent_value(value, name, choices)));
             Value::Object(fields.collect::<Map<_, _>>())
         }
         Value::Array(items) => {
             let items = items.iter();
-            let mut items: Vec<Value> = items.map(|it| respelled(it, name, choices)).collect();
+            let mut items: Vec<Value> = items
+                .map(|it| equivalent_value(it, name, choices))
+                .collect();
             let unordered = [
                 "ssh_keys",
                 "ntp_servers",
@@ -77,34 +79,34 @@ pub(crate) fn respelled(value: &Value, name: &str, choices: &mut Choices) -> Val
             let tree = lifecycle_driver::document::read_tree(values)
                 .unwrap()
                 .to_json();
-            let mut again = yaml(&tree, choices);
+            let mut again = format_yaml(&tree, choices);
             if choices.one_in(2) {
-                again = text(&again, choices);
+                again = vary_line_endings(&again, choices);
             }
             Value::from(again)
         }
-        Value::String(data) if name == "user_data" => Value::from(text(data, choices)),
+        Value::String(data) if name == "user_data" => Value::from(vary_line_endings(data, choices)),
         value => value.clone(),
     }
 }
 
 /// YAML in some style: order of fields, quotes, notations of numbers, lists in lines or brackets, and comments.
-pub(crate) fn yaml(value: &Value, choices: &mut Choices) -> String {
+pub(crate) fn format_yaml(value: &Value, choices: &mut StyleRng) -> String {
     let mut text = String::new();
-    block(value, 0, &mut text, choices);
+    write_block(value, 0, &mut text, choices);
     text
 }
 
-fn shuffled<'v>(
+fn shuffled_fields<'v>(
     fields: &'v Map<String, Value>,
-    choices: &mut Choices,
+    choices: &mut StyleRng,
 ) -> Vec<(&'v String, &'v Value)> {
     let mut fields: Vec<(&String, &Value)> = fields.iter().collect();
     choices.shuffle(&mut fields);
     fields
 }
 
-fn block(value: &Value, indent: usize, text: &mut String, choices: &mut Choices) {
+fn write_block(value: &Value, indent: usize, text: &mut String, choices: &mut StyleRng) {
     let margin = " ".repeat(indent);
     let mut comment = |text: &mut String| {
         if choices.one_in(4) {
@@ -114,33 +116,33 @@ fn block(value: &Value, indent: usize, text: &mut String, choices: &mut Choices)
     match value {
         Value::Object(fields) if !fields.is_empty() => {
             comment(text);
-            for (name, value) in shuffled(fields, choices) {
+            for (name, value) in shuffled_fields(fields, choices) {
                 text.push_str(&format!(
                     "{margin}{}:",
-                    scalar(&Value::from(name.as_str()), choices)
+                    format_scalar(&Value::from(name.as_str()), choices)
                 ));
-                behind(value, indent, text, choices);
+                write_nested_value(value, indent, text, choices);
             }
         }
         Value::Array(items) if !items.is_empty() => {
             comment(text);
             for item in items {
                 text.push_str(&format!("{margin}-"));
-                behind(item, indent, text, choices);
+                write_nested_value(item, indent, text, choices);
             }
         }
-        value => text.push_str(&format!("{margin}{}\n", flow(value, choices))),
+        value => text.push_str(&format!("{margin}{}\n", format_flow(value, choices))),
     }
 }
 
 /// A value behind its name or its dash.
-fn behind(value: &Value, indent: usize, text: &mut String, choices: &mut Choices) {
+fn write_nested_value(value: &Value, indent: usize, text: &mut String, choices: &mut StyleRng) {
     let is_nested = match value {
         Value::Object(fields) => !fields.is_empty(),
         Value::Array(items) => !items.is_empty(),
         _ => false,
     };
-    let lines = value.as_str().filter(|text| is_literal(text));
+    let lines = value.as_str().filter(|text| fits_literal_block(text));
     if let Some(lines) = lines.filter(|_| choices.one_in(2)) {
         text.push_str(" |\n");
         for line in lines.lines() {
@@ -148,15 +150,15 @@ fn behind(value: &Value, indent: usize, text: &mut String, choices: &mut Choices
         }
     } else if is_nested && !choices.one_in(4) {
         text.push('\n');
-        block(value, indent + 2 + 2 * choices.below(2), text, choices);
+        write_block(value, indent + 2 + 2 * choices.below(2), text, choices);
     } else {
-        text.push_str(&format!(" {}", flow(value, choices)));
+        text.push_str(&format!(" {}", format_flow(value, choices)));
         text.push_str(["\n", " # as before\n"][choices.below(2)]);
     }
 }
 
 /// Whether it can be written line by line.
-fn is_literal(text: &str) -> bool {
+fn fits_literal_block(text: &str) -> bool {
     let is_plain = |letter: char| letter == '\n' || (' '..='~').contains(&letter);
     text.ends_with('\n')
         && !text.ends_with("\n\n")
@@ -164,24 +166,26 @@ fn is_literal(text: &str) -> bool {
         && text.chars().all(is_plain)
 }
 
-fn flow(value: &Value, choices: &mut Choices) -> String {
+fn format_flow(value: &Value, choices: &mut StyleRng) -> String {
     match value {
         Value::Object(fields) => {
-            let fields = shuffled(fields, choices).into_iter().map(|(name, value)| {
-                let name = scalar(&Value::from(name.as_str()), choices);
-                format!("{name}: {}", flow(value, choices))
-            });
+            let fields = shuffled_fields(fields, choices)
+                .into_iter()
+                .map(|(name, value)| {
+                    let name = format_scalar(&Value::from(name.as_str()), choices);
+                    format!("{name}: {}", format_flow(value, choices))
+                });
             format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
         }
         Value::Array(items) => {
-            let items = items.iter().map(|item| flow(item, choices));
+            let items = items.iter().map(|item| format_flow(item, choices));
             format!("[{}]", items.collect::<Vec<_>>().join(", "))
         }
-        value => scalar(value, choices),
+        value => format_scalar(value, choices),
     }
 }
 
-fn scalar(value: &Value, choices: &mut Choices) -> String {
+fn format_scalar(value: &Value, choices: &mut StyleRng) -> String {
     match value {
         Value::Null => ["null", "~", "Null"][choices.below(3)].to_owned(),
         Value::Bool(value) => {

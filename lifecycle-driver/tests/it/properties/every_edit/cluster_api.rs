@@ -6,31 +6,34 @@ use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Look};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
-use super::cluster_edits::{A_WORKER, NEWER_PROFILE, read, whole};
-use super::edit::{Before, Edit, change};
-use super::judge::{BackEnd, judge};
-use crate::support::fake_management_cluster::Management;
+use super::cluster_edits::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
+use super::edit::{Baseline, Edit, apply_patch};
+use super::verify::{BackEnd, verify_edit};
+use crate::support::fake_management_cluster::FakeManagementCluster;
 
 /// A cluster that is as its document says.
-pub(crate) struct Running {
-    management: Management,
+pub(crate) struct EditFixture {
+    management: FakeManagementCluster,
     document: Value,
-    before: Before,
+    before: Baseline,
 }
 
-impl Running {
-    async fn start(before: &Before) -> Self {
-        let mut document = whole();
-        change(
+impl EditFixture {
+    async fn start(before: &Baseline) -> Self {
+        let mut document = full_document();
+        apply_patch(
             &mut document,
             &json!({"/managed_by": "cluster_api", "/control_plane/machines/availability_zones": []}),
         );
-        change(&mut document, &before.created);
-        let management = Management::running(&read(&document)).await;
+        apply_patch(&mut document, &before.created);
+        let management = FakeManagementCluster::start_with_cluster(&parse_cluster(&document)).await;
         if let Some(changes) = &before.changed {
-            change(&mut document, changes);
+            apply_patch(&mut document, changes);
             let approved = ApplyOptions::new().approve_repave(true);
-            let changed = management.driver.apply(&read(&document), &approved).await;
+            let changed = management
+                .driver
+                .apply(&parse_cluster(&document), &approved)
+                .await;
             changed.unwrap();
             management.objects.lock().unwrap().written.clear();
         }
@@ -42,29 +45,29 @@ impl Running {
     }
 
     /// The one that an earlier edit has left as it was, or a new one.
-    pub(crate) async fn with(before: &Before, left: &mut Option<Self>) -> Self {
-        match left.take() {
-            Some(left) if left.before == *before && left.sent() == 0 => left,
+    pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
+        match previous.take() {
+            Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
             _ => Self::start(before).await,
         }
     }
 
     /// Edits the cluster; the error says what is not as announced.
-    pub(crate) async fn judge(&mut self, edit: &Edit) -> Result<(), String> {
+    pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
         let look = self.status().await;
         let worker = look.pool("workers").last().map(|node| node.name.clone());
         let changes = edit.change.to_string();
-        let changes = changes.replace(A_WORKER, &worker.unwrap_or_default());
+        let changes = changes.replace(WORKER_PLACEHOLDER, &worker.unwrap_or_default());
         let mut document = self.document.clone();
-        change(
+        apply_patch(
             &mut document,
             &changes.replace(NEWER_PROFILE, "none").parse().unwrap(),
         );
-        judge(self, edit, &read(&document)).await
+        verify_edit(self, edit, &parse_cluster(&document)).await
     }
 }
 
-impl BackEnd for Running {
+impl BackEnd for EditFixture {
     const MANAGED_BY: ManagedBy = ManagedBy::ClusterApi;
     const CLUSTER: &'static str = "edge-lab";
 
@@ -88,7 +91,7 @@ impl BackEnd for Running {
         self.management.driver.status(Self::CLUSTER).await.unwrap()
     }
 
-    fn sent(&self) -> usize {
+    fn write_count(&self) -> usize {
         self.management.objects.lock().unwrap().written.len()
     }
 }

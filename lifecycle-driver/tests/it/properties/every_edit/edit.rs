@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use serde_json::{Value, json};
 
-use crate::support::cases::random;
+use crate::support::cases::seeded_random;
 
 /// What is expected of an edit, beside what holds for all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,12 +14,12 @@ pub(crate) enum Expected {
     /// There is a reason to refuse this edit.
     Refused,
     /// It means what is there already.
-    Nothing,
+    NoChange,
 }
 
 /// What is there before an edit.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Before {
+pub(crate) struct Baseline {
     /// What the first document says, other than the usual one.
     pub(crate) created: Value,
     /// What was changed then, if anything.
@@ -32,8 +32,8 @@ pub(crate) struct Edit {
     /// As in the table of fields.
     pub(crate) field: &'static str,
     /// In which way the field changes.
-    pub(crate) way: String,
-    pub(crate) before: Before,
+    pub(crate) variant: String,
+    pub(crate) before: Baseline,
     /// New values by their JSON pointers. `null` takes an item out of a list.
     pub(crate) change: Value,
     pub(crate) expected: Expected,
@@ -41,34 +41,34 @@ pub(crate) struct Edit {
 
 impl Edit {
     /// The same edit of what was created like this.
-    pub(crate) fn of(mut self, created: Value) -> Self {
+    pub(crate) fn created_with(mut self, created: Value) -> Self {
         self.before.created = created;
         self
     }
 
     /// The same edit of what was changed like this.
-    pub(crate) fn after(mut self, changed: Value) -> Self {
+    pub(crate) fn after_update(mut self, changed: Value) -> Self {
         self.before.changed = Some(changed);
         self
     }
 
-    pub(crate) fn refused(mut self) -> Self {
+    pub(crate) fn expect_rejection(mut self) -> Self {
         self.expected = Expected::Refused;
         self
     }
 
-    pub(crate) fn nothing(mut self) -> Self {
-        self.expected = Expected::Nothing;
+    pub(crate) fn expect_no_change(mut self) -> Self {
+        self.expected = Expected::NoChange;
         self
     }
 
     /// Whether two fields change at once.
     pub(crate) fn is_pair(&self) -> bool {
-        self.way.contains(", /")
+        self.variant.contains(", /")
     }
 
     /// Whether only Palette has what it is about, or refuses what Cluster API waits for.
-    pub(crate) fn is_of_palette(&self) -> bool {
+    pub(crate) fn is_palette_specific(&self) -> bool {
         let places = [
             "/cluster_profile",
             "/features",
@@ -81,15 +81,15 @@ impl Edit {
     }
 
     pub(crate) fn name(&self) -> String {
-        format!("{} {}", self.field, self.way)
+        format!("{} {}", self.field, self.variant)
     }
 }
 
-pub(crate) fn edit(field: &'static str, way: &str, change: Value) -> Edit {
+pub(crate) fn new_edit(field: &'static str, variant: &str, change: Value) -> Edit {
     Edit {
         field,
-        way: way.to_owned(),
-        before: Before {
+        variant: variant.to_owned(),
+        before: Baseline {
             created: json!({}),
             changed: None,
         },
@@ -99,7 +99,7 @@ pub(crate) fn edit(field: &'static str, way: &str, change: Value) -> Edit {
 }
 
 /// Changes a document at these JSON pointers.
-pub(crate) fn change(document: &mut Value, changes: &Value) {
+pub(crate) fn apply_patch(document: &mut Value, changes: &Value) {
     for (pointer, value) in changes.as_object().unwrap() {
         let (parent, name) = pointer.rsplit_once('/').unwrap();
         match document.pointer_mut(parent).expect(pointer) {
@@ -119,18 +119,18 @@ pub(crate) fn change(document: &mut Value, changes: &Value) {
 }
 
 /// The field itself gets another value; in a list, that of the first item.
-pub(crate) fn set(field: &'static str, way: &str, value: Value) -> Edit {
-    edit(field, way, one(field, value))
+pub(crate) fn set_field(field: &'static str, variant: &str, value: Value) -> Edit {
+    new_edit(field, variant, field_patch(field, value))
 }
 
 /// One value at the place of a field.
-pub(crate) fn one(field: &str, value: Value) -> Value {
+pub(crate) fn field_patch(field: &str, value: Value) -> Value {
     let place = field.replace('*', "0");
     Value::Object([(place, value)].into_iter().collect())
 }
 
 /// An error that says what differs.
-pub(crate) fn is<T: PartialEq + Debug + ?Sized>(
+pub(crate) fn check_equal<T: PartialEq + Debug + ?Sized>(
     what: &str,
     now: &T,
     expected: &T,
@@ -142,7 +142,7 @@ pub(crate) fn is<T: PartialEq + Debug + ?Sized>(
 }
 
 /// Edits of two fields at once: so many of those that could be made, always the same ones.
-pub(crate) fn pairs(edits: &[Edit], count: usize) -> Vec<Edit> {
+pub(crate) fn combine_in_pairs(edits: &[Edit], count: usize) -> Vec<Edit> {
     let is_apart = |one: &Edit, other: &Edit| {
         let places = |edit: &Edit| -> Vec<String> {
             let changes = edit.change.as_object().unwrap();
@@ -161,10 +161,10 @@ pub(crate) fn pairs(edits: &[Edit], count: usize) -> Vec<Edit> {
         let fitting = others.filter(|other| one.before == other.before && is_apart(one, other));
         pairs.extend(fitting.map(|other| (one, other)));
     }
-    pairs.sort_by_key(|(one, other)| random((one.name(), other.name())));
+    pairs.sort_by_key(|(one, other)| seeded_random((one.name(), other.name())));
     let pairs = pairs.into_iter().take(count).map(|(one, other)| {
         let mut both = one.clone();
-        both.way = format!("{}, {}", one.way, other.name());
+        both.variant = format!("{}, {}", one.variant, other.name());
         let more = other.change.as_object().unwrap().clone();
         both.change.as_object_mut().unwrap().extend(more);
         both

@@ -13,27 +13,27 @@ use testbed::Testbed;
 use testbed::maas::MachineChange;
 use tokio::sync::broadcast::Receiver;
 
-use super::edit::{Before, Edit, Expected, change, is};
-use super::pools_edits::{A_PORT, whole};
-use crate::support::fake_kubernetes::Kubernetes;
-use crate::support::requests::changes;
-use crate::support::simulated_time::{builder, maas, watch};
+use super::edit::{Baseline, Edit, Expected, apply_patch, check_equal};
+use super::pools_edits::{PORT_PLACEHOLDER, full_document};
+use crate::support::fake_kubernetes::FakeKubernetes;
+use crate::support::requests::write_summaries;
+use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
 
 /// Pools whose machines are as their document says.
-pub(crate) struct Running {
+pub(crate) struct EditFixture {
     testbed: Testbed,
     driver: PoolDriver,
     document: Value,
-    before: Before,
+    before: Baseline,
     folder: TempDir,
     machines: Receiver<MachineChange>,
-    _kubernetes: Kubernetes,
+    _kubernetes: FakeKubernetes,
 }
 
-impl Running {
-    async fn start(before: &Before) -> Self {
-        let testbed = builder().start().await.unwrap();
-        let client = maas(&testbed);
+impl EditFixture {
+    async fn start(before: &Baseline) -> Self {
+        let testbed = testbed_builder().start().await.unwrap();
+        let client = maas_client(&testbed);
         // The addresses of simulated machines belong to nobody; these are this machine's own.
         for (number, subnet) in client.subnets().list().await.unwrap().iter().enumerate() {
             let own = UpdateSubnet::new()
@@ -42,13 +42,13 @@ impl Running {
             client.subnets().update(subnet.id, &own).await.unwrap();
         }
         let folder = tempfile::tempdir().unwrap();
-        let kubernetes = Kubernetes::start().await;
-        kubernetes.follow(&testbed);
+        let kubernetes = FakeKubernetes::start().await;
+        kubernetes.sync_with_deployments(&testbed);
         kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
-        let mut document = whole();
-        change(&mut document, &before.created);
-        let running = Self {
-            driver: PoolDriver::new(client).watch(watch()),
+        let mut document = full_document();
+        apply_patch(&mut document, &before.created);
+        let fixture = Self {
+            driver: PoolDriver::new(client).watch(watch_options()),
             document,
             before: before.clone(),
             folder,
@@ -56,43 +56,47 @@ impl Running {
             _kubernetes: kubernetes,
             testbed,
         };
-        let file = running.file(&running.document);
-        running.driver.apply(&file).await.unwrap();
-        running.testbed.history().clear();
-        running
+        let file = fixture.to_pools_file(&fixture.document);
+        fixture.driver.apply(&file).await.unwrap();
+        fixture.testbed.history().clear();
+        fixture
     }
 
     /// Those that an earlier edit has left as they were, or new ones.
-    pub(crate) async fn with(before: &Before, left: &mut Option<Self>) -> Self {
-        match left.take() {
-            Some(left) if left.before == *before && changes(&left.testbed).is_empty() => left,
+    pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
+        match previous.take() {
+            Some(previous)
+                if previous.before == *before && write_summaries(&previous.testbed).is_empty() =>
+            {
+                previous
+            }
             _ => Self::start(before).await,
         }
     }
 
-    fn file(&self, document: &Value) -> PoolsFile {
+    fn to_pools_file(&self, document: &Value) -> PoolsFile {
         let path = self.folder.path().join("pools.yaml");
         PoolsFile::parse(&document.to_string(), path.to_str().unwrap()).unwrap()
     }
 
     /// The machines that were installed and are no longer, since it was asked last.
-    fn given_back(&mut self) -> BTreeSet<String> {
-        let mut given_back = BTreeSet::new();
+    fn take_released_hostnames(&mut self) -> BTreeSet<String> {
+        let mut released = BTreeSet::new();
         while let Ok(change) = self.machines.try_recv() {
             if change.from == "Deployed" {
                 let machine = self.testbed.region().machine(&change.system_id);
-                given_back.insert(machine.unwrap().hostname);
+                released.insert(machine.unwrap().hostname);
             }
         }
-        given_back
+        released
     }
 
     /// Edits the pools; the error says what is not as announced.
-    pub(crate) async fn judge(&mut self, edit: &Edit) -> Result<(), String> {
+    pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
         let (mut document, mut listeners) = (self.document.clone(), Vec::new());
-        change(&mut document, &edit.change);
+        apply_patch(&mut document, &edit.change);
         let status = self.driver.status("lab").await.unwrap();
-        if document.pointer("/pools/0/ready/port") == Some(&A_PORT.into()) {
+        if document.pointer("/pools/0/ready/port") == Some(&PORT_PLACEHOLDER.into()) {
             let free = TcpListener::bind("127.0.0.1:0").unwrap();
             let port = free.local_addr().unwrap().port();
             let addresses = status.nodes.iter().flat_map(|node| &node.addresses);
@@ -108,14 +112,14 @@ impl Running {
             let is_right = edit.expected == Expected::Refused && names_it;
             return is_right.then_some(()).ok_or_else(|| error.to_string());
         }
-        let file = self.file(&document);
+        let file = self.to_pools_file(&document);
         let preview = self.driver.preview(&file).await;
         let preview = match preview {
             // A file that the document names is read before anything else.
             Err(error) if error.kind() == ErrorKind::InvalidInput => {
                 let applied = self.driver.apply(&file).await.map_err(|it| it.kind());
                 let refusal = applied.map(drop);
-                return is("without the file", &refusal, &Err(ErrorKind::InvalidInput));
+                return check_equal("without the file", &refusal, &Err(ErrorKind::InvalidInput));
             }
             preview => preview.map_err(|error| format!("no preview: {error}"))?,
         };
@@ -123,9 +127,9 @@ impl Running {
         if preview.feasible != is_feasible {
             return Err(format!("the preview says: {preview}"));
         }
-        self.given_back();
+        self.take_released_hostnames();
         let applied = self.driver.apply(&file).await;
-        let given_back = self.given_back();
+        let released = self.take_released_hostnames();
         if !preview.feasible {
             let Err(refusal) = applied else {
                 return Err(format!(
@@ -136,14 +140,18 @@ impl Running {
             if !refusal.to_string().contains(&blocker.message) {
                 return Err(format!("refused with {refusal}, announced with {blocker}"));
             }
-            return is("requests before the refusal", &*changes(&self.testbed), &[]);
+            return check_equal(
+                "requests before the refusal",
+                &*write_summaries(&self.testbed),
+                &[],
+            );
         }
         applied.map_err(|error| format!("fails: {error}"))?;
         let announced: BTreeSet<String> = preview.releases.iter().cloned().collect();
-        is("machines that went", &given_back, &announced)?;
-        self.as_expected(edit, &document, &preview)?;
+        check_equal("machines that went", &released, &announced)?;
+        self.check_preview_against_table(edit, &document, &preview)?;
 
-        let sent = changes(&self.testbed);
+        let sent = write_summaries(&self.testbed);
         let again = self.driver.preview(&file).await;
         let again = again.map_err(|error| format!("afterwards, no preview: {error}"))?;
         if !again.feasible || !again.steps.is_empty() || !again.releases.is_empty() {
@@ -151,17 +159,17 @@ impl Running {
         }
         let applied = self.driver.apply(&file).await;
         applied.map_err(|error| format!("afterwards: {error}"))?;
-        is(
+        check_equal(
             "requests afterwards",
-            &changes(&self.testbed)[sent.len()..],
+            &write_summaries(&self.testbed)[sent.len()..],
             &[],
         )?;
         drop(listeners);
-        self.described_as_it_is(&document).await
+        self.check_describe_replaces_nothing(&document).await
     }
 
     /// The document that `describe` gives replaces no machine, once it has the user data that MAAS does not tell.
-    async fn described_as_it_is(&self, document: &Value) -> Result<(), String> {
+    async fn check_describe_replaces_nothing(&self, document: &Value) -> Result<(), String> {
         let described = self
             .driver
             .describe(document["name"].as_str().unwrap())
@@ -174,7 +182,7 @@ impl Running {
             .all(|pool| pool["size"] == 0)
         {
             let described = described.map(drop).map_err(|error| error.kind());
-            return is(
+            return check_equal(
                 "the description of nothing",
                 &described,
                 &Err(ErrorKind::NotFound),
@@ -187,13 +195,13 @@ impl Running {
             let first = pools.find(|first| first["name"] == pool["name"]).unwrap();
             pool["user_data"] = first["user_data"].clone();
         }
-        let preview = self.driver.preview(&self.file(&described)).await;
+        let preview = self.driver.preview(&self.to_pools_file(&described)).await;
         let preview = preview.map_err(|error| format!("as described: {error}"))?;
-        is("machines that go as described", &*preview.releases, &[])
+        check_equal("machines that go as described", &*preview.releases, &[])
     }
 
     /// Machines are replaced where the table of fields says so, and otherwise only surplus ones go.
-    fn as_expected(
+    fn check_preview_against_table(
         &self,
         edit: &Edit,
         document: &Value,
@@ -212,7 +220,7 @@ impl Running {
         let surplus = size(&self.document).saturating_sub(size(document));
         let row = POOLS_FIELDS.iter().find(|(field, _)| *field == edit.field);
         let replaces = row.unwrap().1 != Replaces::Nothing && edit.expected == Expected::ByTable;
-        let is_new = edit.way == "new pool";
+        let is_new = edit.variant == "new pool";
         let is_right = match replaces && !is_new {
             true => !preview.releases.is_empty(),
             false => preview.releases.len() as u64 == surplus,

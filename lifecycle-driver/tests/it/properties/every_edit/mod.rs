@@ -6,25 +6,25 @@
 mod cluster_api;
 mod cluster_edits;
 mod edit;
-mod judge;
 mod machine_pools;
 mod palette;
 mod pools_edits;
+mod verify;
 
 use std::collections::BTreeSet;
 
 use edit::Edit;
 use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
 
-use crate::support::cases::{check_failures, side_by_side};
-use crate::support::documents::EXAMPLE;
+use crate::support::cases::{assert_all_passed, run_in_parallel};
+use crate::support::documents::{EXAMPLE, schema_field_paths};
 
 #[test]
-fn every_field_has_an_edit() {
+fn every_field_has_a_test_edit() {
     let cluster = CLUSTER_FIELDS.iter().map(|field| field.path);
     let pools = POOLS_FIELDS.iter().map(|(field, _)| *field);
-    check_edits(cluster, &cluster_edits::all());
-    check_edits(pools, &pools_edits::all());
+    assert_every_field_is_edited(cluster, &cluster_edits::all_edits());
+    assert_every_field_is_edited(pools, &pools_edits::all_edits());
 }
 
 #[test]
@@ -33,7 +33,7 @@ fn every_field_is_explained_in_its_example() {
     let example = include_str!("../../../../../examples/pools.yaml");
     let pools = POOLS_FIELDS.iter().map(|(field, _)| (*field, example));
     let schema = include_str!("../../../../../lifecycle-core/schemas/gateway-document.json");
-    let gateway = crate::support::documents::fields_of(schema);
+    let gateway = schema_field_paths(schema);
     let example = include_str!("../../../../../examples/gateway.yaml");
     let gateway = gateway.iter().map(|field| (field.as_str(), example));
     let is_explained = |(field, example): &(&str, &str)| {
@@ -48,7 +48,7 @@ fn every_field_is_explained_in_its_example() {
     assert!(missing.is_empty(), "examples/ lacks {missing:?}");
 }
 
-fn check_edits(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
+fn assert_every_field_is_edited(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
     let edited: BTreeSet<&str> = edits.iter().map(|edit| edit.field).collect();
     let names: BTreeSet<String> = edits.iter().map(Edit::name).collect();
     assert_eq!(names.len(), edits.len(), "two edits have one name");
@@ -59,7 +59,7 @@ fn check_edits(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
 }
 
 /// Edits that are always made, beside the first one of each field: once each of them did something else than was announced.
-const ALWAYS: [&str; 7] = [
+const REGRESSION_EDITS: [&str; 7] = [
     "/workers/*/labels with one without a value",
     "/pools/*/keep_disks without such a disk, with another image",
     "/workers/*/min_size larger",
@@ -70,26 +70,27 @@ const ALWAYS: [&str; 7] = [
 ];
 
 /// What the environment names, or the first edit of each field; with `PROVE` all.
-fn chosen(mut edits: Vec<Edit>) -> Vec<Edit> {
+fn select_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
     if let Ok(wanted) = std::env::var("EDIT") {
         edits.retain(|edit| edit.name().contains(&wanted));
     } else if std::env::var_os("PROVE").is_none() {
         let mut fields = BTreeSet::new();
         edits.retain(|edit| {
-            fields.insert(edit.field) || edit.is_pair() || ALWAYS.contains(&&*edit.name())
+            fields.insert(edit.field) || edit.is_pair() || REGRESSION_EDITS.contains(&&*edit.name())
         });
     }
     edits
 }
 
-macro_rules! judged {
+macro_rules! verify_edits {
     ($back_end:ident, $edits:expr) => {
-        side_by_side(
-            &chosen($edits),
-            async |left: &mut Option<$back_end::Running>, edit| {
-                let mut running = $back_end::Running::with(&edit.before, left).await;
-                let outcome = running.judge(edit).await;
-                *left = Some(running);
+        run_in_parallel(
+            &select_edits($edits),
+            async |previous: &mut Option<$back_end::EditFixture>, edit| {
+                let mut fixture =
+                    $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
+                let outcome = fixture.verify(edit).await;
+                *previous = Some(fixture);
                 (edit.name(), outcome)
             },
         )
@@ -97,22 +98,22 @@ macro_rules! judged {
 }
 
 #[test]
-fn palette_does_what_the_preview_announces() {
+fn palette_apply_matches_preview() {
     let is_thorough = std::env::var_os("PROVE").is_some();
-    let mut edits = cluster_edits::all();
-    edits.extend(cluster_edits::pairs(if is_thorough { 200 } else { 4 }));
-    let outcomes = judged!(palette, edits);
-    check_failures(outcomes);
+    let mut edits = cluster_edits::all_edits();
+    edits.extend(cluster_edits::edit_pairs(if is_thorough { 200 } else { 4 }));
+    let outcomes = verify_edits!(palette, edits);
+    assert_all_passed(outcomes);
 }
 
 #[test]
-fn cluster_api_does_what_the_preview_announces() {
-    let outcomes = judged!(cluster_api, cluster_edits::all());
-    check_failures(outcomes);
+fn cluster_api_apply_matches_preview() {
+    let outcomes = verify_edits!(cluster_api, cluster_edits::all_edits());
+    assert_all_passed(outcomes);
 }
 
 #[test]
-fn machine_pools_do_what_the_preview_announces() {
-    let outcomes = judged!(machine_pools, pools_edits::all());
-    check_failures(outcomes);
+fn machine_pools_apply_matches_preview() {
+    let outcomes = verify_edits!(machine_pools, pools_edits::all_edits());
+    assert_all_passed(outcomes);
 }

@@ -11,39 +11,42 @@ use sdk_transport::Error;
 use serde_json::Value;
 use testbed::Testbed;
 
-use super::cluster_edits::{A_WORKER, NEWER_PROFILE, read, whole};
-use super::edit::{Before, Edit, change};
-use super::judge::{BackEnd, judge};
-use crate::support::requests::changes;
-use crate::support::simulated_time::{builder, driver, palette, watch};
+use super::cluster_edits::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
+use super::edit::{Baseline, Edit, apply_patch};
+use super::verify::{BackEnd, verify_edit};
+use crate::support::requests::write_summaries;
+use crate::support::simulated_time::{
+    palette_client, palette_driver, testbed_builder, watch_options,
+};
 
 /// A cluster that is as its document says.
-pub(crate) struct Running {
+pub(crate) struct EditFixture {
     testbed: Testbed,
     driver: Driver,
     document: Value,
-    before: Before,
+    before: Baseline,
 }
 
-impl Running {
-    async fn start(before: &Before) -> Self {
-        let testbed = builder().start().await.unwrap();
+impl EditFixture {
+    async fn start(before: &Baseline) -> Self {
+        let testbed = testbed_builder().start().await.unwrap();
         // What happens between two polls is tested elsewhere.
-        let driver = driver(&testbed).watch(watch().interval(Duration::from_secs(300)));
+        let driver =
+            palette_driver(&testbed).watch(watch_options().interval(Duration::from_secs(300)));
         let region = VariableOptions::new().name("region");
         for (_, uid) in testbed.palette().profile_versions() {
-            let profile = palette(&testbed).tenant().cluster_profile(uid);
+            let profile = palette_client(&testbed).tenant().cluster_profile(uid);
             let variables = VariablesOptions::new().variables([region.clone()]);
             profile.update_variables(&variables).await.unwrap();
         }
-        let mut document = whole();
-        let seldom = watch().interval(Duration::from_secs(600));
+        let mut document = full_document();
+        let seldom = watch_options().interval(Duration::from_secs(600));
         let seldom = driver.clone().watch(seldom);
         let approved = ApplyOptions::new().approve_repave(true);
         for changes in [Some(&before.created), before.changed.as_ref()] {
             let Some(changes) = changes else { continue };
-            change(&mut document, changes);
-            let applied = seldom.apply(&read(&document), &approved).await;
+            apply_patch(&mut document, changes);
+            let applied = seldom.apply(&parse_cluster(&document), &approved).await;
             applied.unwrap();
         }
         testbed.history().clear();
@@ -56,28 +59,28 @@ impl Running {
     }
 
     /// The one that an earlier edit has left as it was, or a new one.
-    pub(crate) async fn with(before: &Before, left: &mut Option<Self>) -> Self {
-        match left.take() {
-            Some(left) if left.before == *before && left.sent() == 0 => left,
+    pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
+        match previous.take() {
+            Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
             _ => Self::start(before).await,
         }
     }
 
     /// Edits the cluster; the error says what is not as announced.
-    pub(crate) async fn judge(&mut self, edit: &Edit) -> Result<(), String> {
+    pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
         let look = self.status().await;
         let workers: BTreeSet<&str> = look.pool("workers").map(|node| &*node.name).collect();
         let worker = workers.last().copied().unwrap_or_default();
         let newer = &self.testbed.palette().profile_versions()[1].1;
-        let changes = edit.change.to_string().replace(A_WORKER, worker);
+        let changes = edit.change.to_string().replace(WORKER_PLACEHOLDER, worker);
         let changes = changes.replace(NEWER_PROFILE, newer);
         let mut document = self.document.clone();
-        change(&mut document, &changes.parse().unwrap());
-        judge(self, edit, &read(&document)).await
+        apply_patch(&mut document, &changes.parse().unwrap());
+        verify_edit(self, edit, &parse_cluster(&document)).await
     }
 }
 
-impl BackEnd for Running {
+impl BackEnd for EditFixture {
     const MANAGED_BY: ManagedBy = ManagedBy::Palette;
     const CLUSTER: &'static str = "edge-lab";
 
@@ -101,7 +104,7 @@ impl BackEnd for Running {
         self.driver.status(Self::CLUSTER).await.unwrap()
     }
 
-    fn sent(&self) -> usize {
-        changes(&self.testbed).len()
+    fn write_count(&self) -> usize {
+        write_summaries(&self.testbed).len()
     }
 }

@@ -3,10 +3,10 @@
 use lifecycle_core::spec::{POOLS_FIELDS, Replaces};
 use serde_json::{Value, json};
 
-use super::edit::{Edit, Expected, edit, one, set};
+use super::edit::{Edit, Expected, field_patch, new_edit, set_field};
 
 /// Three machines, installed with a text.
-pub(crate) fn whole() -> Value {
+pub(crate) fn full_document() -> Value {
     json!({
         "schema_version": 1, "name": "lab",
         "pools": [{
@@ -17,114 +17,114 @@ pub(crate) fn whole() -> Value {
 }
 
 /// Stands for a port at which all machines answer.
-pub(crate) const A_PORT: u32 = 1;
+pub(crate) const PORT_PLACEHOLDER: u32 = 1;
 
 /// All edits.
-pub(crate) fn all() -> Vec<Edit> {
-    let mut all = of_the_document();
-    all.extend(of_machines());
-    all.extend(of_rollouts());
-    let contracting: Vec<Edit> = all.iter().filter_map(contracting).collect();
+pub(crate) fn all_edits() -> Vec<Edit> {
+    let mut all = document_edits();
+    all.extend(machine_requirement_edits());
+    all.extend(rollout_edits());
+    let contracting: Vec<Edit> = all.iter().filter_map(under_contract_first).collect();
     all.extend(contracting);
     all
 }
 
 /// What is refused is refused also where a machine would go before the next one is taken.
-fn contracting(edit: &Edit) -> Option<Edit> {
+fn under_contract_first(edit: &Edit) -> Option<Edit> {
     let mut edit = edit.clone();
     let replaces = POOLS_FIELDS.contains(&(edit.field, Replaces::Pool));
     (replaces && edit.expected == Expected::Refused).then(|| {
-        edit.way += " under Contract First";
+        edit.variant += " under Contract First";
         edit.before.created["/pools/0/rolling_update"] = json!("contract_first");
         edit
     })
 }
 
-fn of_the_document() -> Vec<Edit> {
+fn document_edits() -> Vec<Edit> {
     let compute = || json!({"/pools/1": {"name": "compute", "size": 1, "image": "ubuntu/jammy"}});
     let kubernetes = || json!({"/kubernetes": {"kubeconfig": "workers.kubeconfig"}});
     vec![
-        set("/name", "changed", json!("another")),
-        set("/max_concurrent_deploys", "changed", json!(1)),
-        set("/max_lost", "changed", json!("100%")),
-        edit("/kubernetes/kubeconfig", "set", kubernetes()),
-        edit(
+        set_field("/name", "changed", json!("another")),
+        set_field("/max_concurrent_deploys", "changed", json!(1)),
+        set_field("/max_lost", "changed", json!("100%")),
+        new_edit("/kubernetes/kubeconfig", "set", kubernetes()),
+        new_edit(
             "/kubernetes/kubeconfig",
             "removed",
             json!({"/kubernetes": null}),
         )
-        .of(kubernetes()),
-        set(
+        .created_with(kubernetes()),
+        set_field(
             "/kubernetes/kubeconfig",
             "without such a file",
             json!("missing.kubeconfig"),
         )
-        .of(kubernetes())
-        .refused(),
-        set("/kubernetes/context", "set", json!("lab")).of(kubernetes()),
+        .created_with(kubernetes())
+        .expect_rejection(),
+        set_field("/kubernetes/context", "set", json!("lab")).created_with(kubernetes()),
         // Nobody says what is to become of the machines of the pool that is gone.
-        set("/pools/*/name", "changed", json!("batch")).refused(),
-        edit("/pools/*/name", "new pool", compute()),
-        edit("/pools/*/name", "removed pool", json!({"/pools/1": null}))
-            .of(compute())
-            .refused(),
-        set("/pools/*/size", "larger", json!(4)),
-        set("/pools/*/size", "smaller", json!(1)),
-        set("/pools/*/size", "to nothing", json!(0)),
-        set("/pools/*/size", "more than MAAS has", json!(500)).refused(),
-        edit("/pools/*/min_size", "set", bounds(4, 6)),
-        edit("/pools/*/max_size", "set", bounds(1, 2)),
-        edit(
+        set_field("/pools/*/name", "changed", json!("batch")).expect_rejection(),
+        new_edit("/pools/*/name", "new pool", compute()),
+        new_edit("/pools/*/name", "removed pool", json!({"/pools/1": null}))
+            .created_with(compute())
+            .expect_rejection(),
+        set_field("/pools/*/size", "larger", json!(4)),
+        set_field("/pools/*/size", "smaller", json!(1)),
+        set_field("/pools/*/size", "to nothing", json!(0)),
+        set_field("/pools/*/size", "more than MAAS has", json!(500)).expect_rejection(),
+        new_edit("/pools/*/min_size", "set", size_bounds_patch(4, 6)),
+        new_edit("/pools/*/max_size", "set", size_bounds_patch(1, 2)),
+        new_edit(
             "/pools/*/min_size",
             "removed",
             json!({"/pools/0/min_size": null, "/pools/0/max_size": null}),
         )
-        .of(bounds(1, 5)),
-        set("/pools/*/in_memory", "set", json!(true)),
-        set("/pools/*/image", "changed", json!("ubuntu/noble")),
-        set("/pools/*/image", "unknown", json!("ubuntu/warty")).refused(),
-        set(
+        .created_with(size_bounds_patch(1, 5)),
+        set_field("/pools/*/in_memory", "set", json!(true)),
+        set_field("/pools/*/image", "changed", json!("ubuntu/noble")),
+        set_field("/pools/*/image", "unknown", json!("ubuntu/warty")).expect_rejection(),
+        set_field(
             "/pools/*/user_data",
             "changed",
             json!("#cloud-config\na: 2\n"),
         ),
-        set("/pools/*/user_data", "removed", Value::Null),
-        set(
+        set_field("/pools/*/user_data", "removed", Value::Null),
+        set_field(
             "/pools/*/user_data",
             "written otherwise",
             json!("#cloud-config\r\na: 1\r\n"),
         )
-        .nothing(),
+        .expect_no_change(),
     ]
 }
 
 /// The pool can be scaled without its document.
-fn bounds(least: u32, most: u32) -> Value {
+fn size_bounds_patch(least: u32, most: u32) -> Value {
     json!({"/pools/0/min_size": least, "/pools/0/max_size": most})
 }
 
-fn of_machines() -> Vec<Edit> {
+fn machine_requirement_edits() -> Vec<Edit> {
     vec![
-        set(
+        set_field(
             "/pools/*/machines/resource_pool",
             "changed",
             json!("pool-b"),
         ),
-        set(
+        set_field(
             "/pools/*/machines/availability_zones",
             "changed",
             json!(["zone-a"]),
         ),
-        set("/pools/*/machines/min_cpu", "more", json!(8)),
-        set("/pools/*/machines/min_cpu", "less", json!(1)),
-        set("/pools/*/machines/min_memory_mib", "more", json!(16_384)),
-        set("/pools/*/machines/min_disk_gb", "set", json!(50)),
-        set("/pools/*/machines/arch", "set", json!("amd64/generic")),
-        set("/pools/*/machines/tags", "set", json!(["ssd"])),
+        set_field("/pools/*/machines/min_cpu", "more", json!(8)),
+        set_field("/pools/*/machines/min_cpu", "less", json!(1)),
+        set_field("/pools/*/machines/min_memory_mib", "more", json!(16_384)),
+        set_field("/pools/*/machines/min_disk_gb", "set", json!(50)),
+        set_field("/pools/*/machines/arch", "set", json!("amd64/generic")),
+        set_field("/pools/*/machines/tags", "set", json!(["ssd"])),
     ]
 }
 
-fn of_rollouts() -> Vec<Edit> {
+fn rollout_edits() -> Vec<Edit> {
     let custom = |surge: u32, unavailable: u32| {
         let limits = json!({"max_surge": surge, "max_unavailable": unavailable});
         json!({"/pools/0/rolling_update": {"custom": limits}, "/pools/0/max_parallel": 2})
@@ -133,55 +133,56 @@ fn of_rollouts() -> Vec<Edit> {
     let same =
         || json!({"/pools/0/rolling_update": "contract_first", "/pools/0/same_machine": true});
     let tested = |after_s: u32| json!({"test_after_s": after_s, "tests": ["smartctl-validate"]});
-    let repair = |field, repair: Value| edit(field, "set", one("/pools/*/repair", repair));
+    let repair =
+        |field, repair: Value| new_edit(field, "set", field_patch("/pools/*/repair", repair));
     vec![
-        edit("/pools/*/rolling_update", "changed", contract()),
-        edit(
+        new_edit("/pools/*/rolling_update", "changed", contract()),
+        new_edit(
             "/pools/*/rolling_update/custom/max_surge",
             "changed",
             custom(2, 0),
         )
-        .of(custom(1, 0)),
-        edit(
+        .created_with(custom(1, 0)),
+        new_edit(
             "/pools/*/rolling_update/custom/max_unavailable",
             "changed",
             custom(1, 1),
         )
-        .of(custom(1, 0)),
-        set("/pools/*/tests", "set", json!(["smartctl-validate"])),
-        set("/pools/*/max_parallel", "changed", json!(2)),
-        set("/pools/*/same_machine", "set", json!(true)).of(contract()),
-        set("/pools/*/keep_disks", "set", json!(["sdb"])).of(same()),
+        .created_with(custom(1, 0)),
+        set_field("/pools/*/tests", "set", json!(["smartctl-validate"])),
+        set_field("/pools/*/max_parallel", "changed", json!(2)),
+        set_field("/pools/*/same_machine", "set", json!(true)).created_with(contract()),
+        set_field("/pools/*/keep_disks", "set", json!(["sdb"])).created_with(same()),
         // It matters once the machines are installed anew.
-        set("/pools/*/keep_disks", "without such a disk", json!(["sdz"])).of(same()),
-        edit(
+        set_field("/pools/*/keep_disks", "without such a disk", json!(["sdz"])).created_with(same()),
+        new_edit(
             "/pools/*/keep_disks",
             "without such a disk, with another image",
             json!({"/pools/0/keep_disks": ["sdz"], "/pools/0/user_data": "#cloud-config\nruncmd: [[echo, new]]\n"}),
         )
-        .of(same())
-        .refused(),
-        set("/pools/*/erase", "changed", json!("quick")),
-        edit(
+        .created_with(same())
+        .expect_rejection(),
+        set_field("/pools/*/erase", "changed", json!("quick")),
+        new_edit(
             "/pools/*/ready/port",
             "set",
-            one("/pools/*/ready", json!({"port": A_PORT})),
+            field_patch("/pools/*/ready", json!({"port": PORT_PLACEHOLDER})),
         ),
-        set(
+        set_field(
             "/pools/*/user_data",
             "changed, on the same machines",
             json!("#cloud-config\na: 2\n"),
         )
-        .of(same()),
-        edit(
+        .created_with(same()),
+        new_edit(
             "/pools/*/ready/within_s",
             "changed",
-            one("/pools/*/ready", json!({"within_s": 60})),
+            field_patch("/pools/*/ready", json!({"within_s": 60})),
         ),
-        edit(
+        new_edit(
             "/pools/*/ready/replace_after_s",
             "set",
-            one("/pools/*/ready", json!({"replace_after_s": 600})),
+            field_patch("/pools/*/ready", json!({"replace_after_s": 600})),
         ),
         repair("/pools/*/repair/restart_after_s", json!({"restart_after_s": 600})),
         repair("/pools/*/repair/power_cycle_after_s", json!({"power_cycle_after_s": 600})),
@@ -190,7 +191,7 @@ fn of_rollouts() -> Vec<Edit> {
         repair("/pools/*/repair/max_unhealthy", json!({"max_unhealthy": 2})),
         repair("/pools/*/repair/restart_label", json!({"restart_label": "a/b=c"})),
         repair("/pools/*/repair/replace_label", json!({"replace_label": ""})),
-        set("/pools/*/drain_deadline_s", "changed", json!(60)),
-        set("/pools/*/on_drain_deadline", "changed", json!("force")),
+        set_field("/pools/*/drain_deadline_s", "changed", json!(60)),
+        set_field("/pools/*/on_drain_deadline", "changed", json!("force")),
     ]
 }

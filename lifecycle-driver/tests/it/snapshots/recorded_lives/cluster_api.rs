@@ -7,16 +7,16 @@ use lifecycle_core::ManagedBy;
 use lifecycle_driver::{ApplyOptions, EventKind};
 use serde_json::json;
 
-use super::record::Record;
-use super::{deploying, small};
-use crate::support::fake_management_cluster::Management;
-use crate::support::simulated_time::watch;
+use super::transcript::Transcript;
+use super::{match_deploying, small_cluster};
+use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::simulated_time::watch_options;
 
 const NO_MACHINE: &str = "No available machine matches constraints: [('agent_name', [''])] (resolved to \"cpu_count=8.0 mem=16384 pool=pool-a\")";
 const NO_IMAGE: &str = "failed to deploy: status: 400, message: {\"distro_series\": [\"'nope' is not a valid distro_series.\"]}";
 
 /// Has the controllers say that no machine is ready, and why; without a reason all are.
-fn controllers_say(management: &Management, reason: &str) {
+fn set_not_ready_reason(management: &FakeManagementCluster, reason: &str) {
     let status = if reason.is_empty() { "True" } else { "False" };
     let now = management.testbed.clock().now().to_string();
     let mut objects = management.objects.lock().unwrap();
@@ -37,7 +37,7 @@ fn controllers_say(management: &Management, reason: &str) {
 }
 
 /// Has the provider give a machine back and take another one for the same node.
-fn another_machine(management: &Management, system_id: &str) {
+fn replace_machine(management: &FakeManagementCluster, system_id: &str) {
     let region = management.testbed.region();
     region
         .fail_deployment(system_id, "a cable was loose")
@@ -57,7 +57,7 @@ fn another_machine(management: &Management, system_id: &str) {
 }
 
 /// Has somebody else make the pool smaller.
-fn one_worker(management: &Management) {
+fn scale_to_one_worker(management: &FakeManagementCluster) {
     let pool = (
         "MachineDeployment".to_owned(),
         "edge-lab-workers".to_owned(),
@@ -68,18 +68,18 @@ fn one_worker(management: &Management) {
 }
 
 /// The id of a machine.
-fn machine(event: &EventKind) -> Option<String> {
+fn match_machine(event: &EventKind) -> Option<String> {
     match event {
         EventKind::Machine { system_id, .. } => Some(system_id.clone()),
         _ => None,
     }
 }
 
-fn warning(event: &EventKind) -> Option<()> {
+fn match_warning(event: &EventKind) -> Option<()> {
     matches!(event, EventKind::Warning { .. }).then_some(())
 }
 
-fn failed(event: &EventKind) -> Option<()> {
+fn match_failure(event: &EventKind) -> Option<()> {
     let has_failed = matches!(
         event,
         EventKind::Machine {
@@ -90,87 +90,101 @@ fn failed(event: &EventKind) -> Option<()> {
     has_failed.then_some(())
 }
 
-pub(super) async fn life() -> String {
-    let mut cluster = small();
+pub(super) async fn record_lifecycle() -> String {
+    let mut cluster = small_cluster();
     cluster.managed_by = ManagedBy::ClusterApi;
     cluster.control_plane.machines.availability_zones.clear();
     cluster.workers[0].machines.availability_zones.clear();
-    let management = Management::start(cluster.image.as_deref().unwrap()).await;
+    let management = FakeManagementCluster::start(cluster.image.as_deref().unwrap()).await;
     let (driver, region) = (&management.driver, management.testbed.region());
-    let asks = ApplyOptions::new();
+    let unapproved = ApplyOptions::new();
     let approved = ApplyOptions::new().approve_repave(true);
-    let mut record = Record::new(&management.testbed, Arc::clone(&management.objects));
+    let mut transcript = Transcript::new(&management.testbed, Arc::clone(&management.objects));
 
-    record.begin("More machines than there are");
+    transcript.begin_section("More machines than there are");
     let mut large = cluster.clone();
     large.workers[0].size = 70;
-    record.answer("preview", driver.preview(&large).await);
-    record.end(driver.apply(&large, &asks)).await;
+    transcript.record_result("preview", driver.preview(&large).await);
+    transcript
+        .record_to_end(driver.apply(&large, &unapproved))
+        .await;
 
-    record.begin("Creation: no machine is free at first, and two fail");
-    record.answer("preview", driver.preview(&cluster).await);
-    let mut creating = driver.apply(&cluster, &asks);
-    let first = record.until(&mut creating, machine).await;
-    let second = record.until(&mut creating, machine).await;
-    controllers_say(&management, NO_MACHINE);
-    record.until(&mut creating, warning).await;
+    transcript.begin_section("Creation: no machine is free at first, and two fail");
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    let mut creating = driver.apply(&cluster, &unapproved);
+    let first = transcript.record_until(&mut creating, match_machine).await;
+    let second = transcript.record_until(&mut creating, match_machine).await;
+    set_not_ready_reason(&management, NO_MACHINE);
+    transcript.record_until(&mut creating, match_warning).await;
     for machine in [&first, &second] {
         region.allocate(machine, "admin", "").unwrap();
         region.deploy(machine, "").unwrap();
     }
-    record.until(&mut creating, deploying).await;
-    record.until(&mut creating, deploying).await;
+    transcript
+        .record_until(&mut creating, match_deploying)
+        .await;
+    transcript
+        .record_until(&mut creating, match_deploying)
+        .await;
     region.fail_deployment(&first, "the disk is gone").unwrap();
-    record.until(&mut creating, failed).await;
-    another_machine(&management, &second);
-    record.until(&mut creating, failed).await;
-    controllers_say(&management, "");
-    record.end(creating).await;
+    transcript.record_until(&mut creating, match_failure).await;
+    replace_machine(&management, &second);
+    transcript.record_until(&mut creating, match_failure).await;
+    set_not_ready_reason(&management, "");
+    transcript.record_to_end(creating).await;
 
-    record.begin("The same again");
-    record.answer("preview", driver.preview(&cluster).await);
-    record.end(driver.apply(&cluster, &asks)).await;
+    transcript.begin_section("The same again");
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    transcript
+        .record_to_end(driver.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Somebody only watches, and has taken no machine");
+    transcript.begin_section("Somebody only watches, and has taken no machine");
     let mut watching = driver.follow(&cluster.name);
-    record.until(&mut watching, machine).await;
+    transcript.record_until(&mut watching, match_machine).await;
     assert!(watching.created().is_empty(), "{watching:?}");
     drop(watching);
 
-    record.begin("Another version, which nobody has approved");
+    transcript.begin_section("Another version, which nobody has approved");
     cluster.kubernetes_version = "1.33.4".parse().ok();
-    record.answer("preview", driver.preview(&cluster).await);
-    record.end(driver.apply(&cluster, &asks)).await;
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    transcript
+        .record_to_end(driver.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Approved, with an image that MAAS has lost");
+    transcript.begin_section("Approved, with an image that MAAS has lost");
     let mut replacing = driver.apply(&cluster, &approved);
-    record.until(&mut replacing, machine).await;
-    controllers_say(&management, NO_IMAGE);
-    record.end(replacing).await;
+    transcript.record_until(&mut replacing, match_machine).await;
+    set_not_ready_reason(&management, NO_IMAGE);
+    transcript.record_to_end(replacing).await;
 
-    record.begin("Another run, with too little time");
-    controllers_say(&management, NO_MACHINE);
-    let hasty = watch().timeout(Duration::from_secs(600));
+    transcript.begin_section("Another run, with too little time");
+    set_not_ready_reason(&management, NO_MACHINE);
+    let hasty = watch_options().timeout(Duration::from_secs(600));
     let hasty = driver.clone().watch(hasty);
-    record.end(hasty.apply(&cluster, &asks)).await;
+    transcript
+        .record_to_end(hasty.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Another run goes on");
-    controllers_say(&management, "");
-    record.answer("preview", driver.preview(&cluster).await);
-    record.end(driver.apply(&cluster, &asks)).await;
+    transcript.begin_section("Another run goes on");
+    set_not_ready_reason(&management, "");
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    transcript
+        .record_to_end(driver.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Somebody else changes the same pool");
+    transcript.begin_section("Somebody else changes the same pool");
     cluster.workers[0].size = 2;
-    let mut growing = driver.apply(&cluster, &asks);
-    record.until(&mut growing, machine).await;
-    one_worker(&management);
-    record.end(growing).await;
+    let mut growing = driver.apply(&cluster, &unapproved);
+    transcript.record_until(&mut growing, match_machine).await;
+    scale_to_one_worker(&management);
+    transcript.record_to_end(growing).await;
 
-    record.begin("Somebody deletes it meanwhile");
+    transcript.begin_section("Somebody deletes it meanwhile");
     cluster.workers[0].size = 3;
-    let mut growing = driver.apply(&cluster, &asks);
-    record.until(&mut growing, machine).await;
-    record.end(driver.delete(&cluster.name)).await;
-    record.end(growing).await;
-    record.text()
+    let mut growing = driver.apply(&cluster, &unapproved);
+    transcript.record_until(&mut growing, match_machine).await;
+    transcript.record_to_end(driver.delete(&cluster.name)).await;
+    transcript.record_to_end(growing).await;
+    transcript.into_text()
 }

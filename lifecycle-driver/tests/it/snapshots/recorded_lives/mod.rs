@@ -4,7 +4,7 @@
 mod cluster_api;
 mod machine_pools;
 mod palette;
-mod record;
+mod transcript;
 
 use std::time::Duration;
 
@@ -12,25 +12,25 @@ use insta::assert_snapshot;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::{EventKind, WatchOptions};
 
-use crate::support::cases::side_by_side;
-use crate::support::documents::document;
-use crate::support::simulated_time::watch;
+use crate::support::cases::run_in_parallel;
+use crate::support::documents::example_cluster;
+use crate::support::simulated_time::watch_options;
 
 /// One node in each pool.
-fn small() -> ClusterDocument {
-    let (mut small, _) = document();
+fn small_cluster() -> ClusterDocument {
+    let (mut small, _) = example_cluster();
     small.control_plane.size = 1;
     small.workers[0].size = 1;
     small
 }
 
 /// Polls are seldom, so that a life takes few seconds.
-fn seldom() -> WatchOptions {
-    watch().interval(Duration::from_secs(120))
+fn slow_polling() -> WatchOptions {
+    watch_options().interval(Duration::from_secs(120))
 }
 
 /// The id of a machine that begins to be deployed.
-fn deploying(event: &EventKind) -> Option<String> {
+fn match_deploying(event: &EventKind) -> Option<String> {
     match event {
         EventKind::Machine { system_id, to, .. } if to == "Deploying" => Some(system_id.clone()),
         _ => None,
@@ -38,20 +38,20 @@ fn deploying(event: &EventKind) -> Option<String> {
 }
 
 /// Whether a step begins like this.
-fn is_step(event: &EventKind, beginning: &str) -> Option<()> {
-    let is_step = matches!(event, EventKind::Step { message } if message.starts_with(beginning));
+fn match_step(event: &EventKind, prefix: &str) -> Option<()> {
+    let is_step = matches!(event, EventKind::Step { message } if message.starts_with(prefix));
     is_step.then_some(())
 }
 
 #[test]
-fn lives_are_as_recorded() {
+fn lifecycles_match_the_snapshots() {
     let names = ["palette", "cluster-api", "machine-pools"];
-    let lives = side_by_side(&names, async |(): &mut (), name| match *name {
-        "palette" => palette::life().await,
-        "cluster-api" => cluster_api::life().await,
-        _ => machine_pools::life().await,
+    let lifecycles = run_in_parallel(&names, async |(): &mut (), name| match *name {
+        "palette" => palette::record_lifecycle().await,
+        "cluster-api" => cluster_api::record_lifecycle().await,
+        _ => machine_pools::record_lifecycle().await,
     });
-    for (name, life) in names.iter().zip(lives) {
+    for (name, life) in names.iter().zip(lifecycles) {
         assert_snapshot!(*name, life);
     }
 }

@@ -6,15 +6,15 @@ use std::time::Duration;
 use lifecycle_driver::{ApplyOptions, EventKind};
 use testbed::{Fault, FaultKind};
 
-use super::record::Record;
-use super::{deploying, is_step, seldom, small};
+use super::transcript::Transcript;
+use super::{match_deploying, match_step, slow_polling, small_cluster};
 use crate::support::faults::inject_fault;
-use crate::support::simulated_time::{builder, driver};
+use crate::support::simulated_time::{palette_driver, testbed_builder};
 
 const CREATES: &str = "/v1/spectroclusters/maas";
 const MACHINES: &str = "/MAAS/api/2.0/machines/";
 
-fn status(status: u16) -> FaultKind {
+fn status_fault(status: u16) -> FaultKind {
     FaultKind::Status {
         status,
         retry_after: None,
@@ -22,99 +22,115 @@ fn status(status: u16) -> FaultKind {
     }
 }
 
-fn waits(event: &EventKind) -> Option<()> {
-    is_step(event, "waiting until edge-lab is as described")
+fn match_waiting(event: &EventKind) -> Option<()> {
+    match_step(event, "waiting until edge-lab is as described")
 }
 
-pub(super) async fn life() -> String {
-    let testbed = builder().start().await.unwrap();
-    let driver = driver(&testbed).watch(seldom());
+pub(super) async fn record_lifecycle() -> String {
+    let testbed = testbed_builder().start().await.unwrap();
+    let driver = palette_driver(&testbed).watch(slow_polling());
     let region = testbed.region();
-    let asks = ApplyOptions::new();
+    let unapproved = ApplyOptions::new();
     let approved = ApplyOptions::new().approve_repave(true);
-    let mut record = Record::new(&testbed, Arc::default());
-    let mut cluster = small();
+    let mut transcript = Transcript::new(&testbed, Arc::default());
+    let mut cluster = small_cluster();
 
-    record.begin("More machines than there are");
-    let mut large = small();
+    transcript.begin_section("More machines than there are");
+    let mut large = small_cluster();
     large.workers[0].size = 70;
-    record.answer("preview", driver.preview(&large).await);
-    record.end(driver.apply(&large, &asks)).await;
+    transcript.record_result("preview", driver.preview(&large).await);
+    transcript
+        .record_to_end(driver.apply(&large, &unapproved))
+        .await;
 
-    record.begin("Creation: an answer gets lost, a machine fails, and MAAS is away for a while");
-    record.answer("preview", driver.preview(&cluster).await);
+    transcript.begin_section(
+        "Creation: an answer gets lost, a machine fails, and MAAS is away for a while",
+    );
+    transcript.record_result("preview", driver.preview(&cluster).await);
     let _lost_response = inject_fault(
         &testbed,
-        Fault::new("POST", CREATES, status(504))
+        Fault::new("POST", CREATES, status_fault(504))
             .deed_done()
             .times(1),
     );
-    let mut creating = driver.apply(&cluster, &asks);
-    let machine = record.until(&mut creating, deploying).await;
+    let mut creating = driver.apply(&cluster, &unapproved);
+    let machine = transcript
+        .record_until(&mut creating, match_deploying)
+        .await;
     region
         .fail_deployment(&machine, "the disk is gone")
         .unwrap();
     let _outage = inject_fault(
         &testbed,
-        Fault::new("GET", MACHINES, status(503)).after(2).times(12),
+        Fault::new("GET", MACHINES, status_fault(503))
+            .after(2)
+            .times(12),
     );
-    record.end(creating).await;
+    transcript.record_to_end(creating).await;
 
-    record.begin("The same again");
-    record.answer("preview", driver.preview(&cluster).await);
-    record.end(driver.apply(&cluster, &asks)).await;
+    transcript.begin_section("The same again");
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    transcript
+        .record_to_end(driver.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Another profile, which nobody has approved");
+    transcript.begin_section("Another profile, which nobody has approved");
     cluster.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     cluster.kubernetes_version = "1.33.4".parse().ok();
-    record.answer("preview", driver.preview(&cluster).await);
-    record.end(driver.apply(&cluster, &asks)).await;
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    transcript
+        .record_to_end(driver.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Approved, with too little time");
-    let hasty = seldom().timeout(Duration::from_secs(600));
+    transcript.begin_section("Approved, with too little time");
+    let hasty = slow_polling().timeout(Duration::from_secs(600));
     let hasty = driver.clone().watch(hasty);
-    record.end(hasty.apply(&cluster, &approved)).await;
+    transcript
+        .record_to_end(hasty.apply(&cluster, &approved))
+        .await;
 
-    record.begin("Another run goes on");
-    record.answer("preview", driver.preview(&cluster).await);
-    record.end(driver.apply(&cluster, &asks)).await;
+    transcript.begin_section("Another run goes on");
+    transcript.record_result("preview", driver.preview(&cluster).await);
+    transcript
+        .record_to_end(driver.apply(&cluster, &unapproved))
+        .await;
 
-    record.begin("Somebody else changes the same pool");
+    transcript.begin_section("Somebody else changes the same pool");
     let before = cluster.clone();
     cluster.workers[0].size = 2;
-    let mut growing = driver.apply(&cluster, &asks);
-    record.until(&mut growing, waits).await;
-    let mut shrinking = driver.apply(&before, &asks);
-    record.until(&mut shrinking, waits).await;
+    let mut growing = driver.apply(&cluster, &unapproved);
+    transcript.record_until(&mut growing, match_waiting).await;
+    let mut shrinking = driver.apply(&before, &unapproved);
+    transcript.record_until(&mut shrinking, match_waiting).await;
     drop(shrinking);
-    record.end(growing).await;
+    transcript.record_to_end(growing).await;
 
-    record.begin("Others take the machines that are needed");
+    transcript.begin_section("Others take the machines that are needed");
     cluster.workers[0].size = 3;
-    let mut growing = driver.apply(&cluster, &asks);
-    record
-        .until(&mut growing, |event| is_step(event, "changing the pool"))
+    let mut growing = driver.apply(&cluster, &unapproved);
+    transcript
+        .record_until(&mut growing, |event| match_step(event, "changing the pool"))
         .await;
     let mut free = region.machines();
     free.retain(|machine| machine.status == "Ready");
     for machine in &free {
         region.allocate(&machine.system_id, "user1", "").unwrap();
     }
-    record.end(growing).await;
+    transcript.record_to_end(growing).await;
     for machine in &free {
         region.release(&machine.system_id, false).unwrap();
     }
 
-    record.begin("Somebody deletes it meanwhile");
-    let mut growing = driver.apply(&cluster, &asks);
-    record.until(&mut growing, waits).await;
+    transcript.begin_section("Somebody deletes it meanwhile");
+    let mut growing = driver.apply(&cluster, &unapproved);
+    transcript.record_until(&mut growing, match_waiting).await;
     let mut deleting = driver.delete(&cluster.name);
     let begins = |event: &EventKind| {
         let begins = matches!(event, EventKind::State { state, .. } if state == "Deleting");
         begins.then_some(())
     };
-    record.until(&mut deleting, begins).await;
-    record.end(growing).await;
-    record.end(deleting).await;
-    record.text()
+    transcript.record_until(&mut deleting, begins).await;
+    transcript.record_to_end(growing).await;
+    transcript.record_to_end(deleting).await;
+    transcript.into_text()
 }

@@ -11,19 +11,19 @@ use testbed::Testbed;
 use url::form_urlencoded;
 
 use crate::support::fake_management_cluster::Objects;
-use crate::support::requests::changing;
+use crate::support::requests::write_requests;
 
 /// A longer value is spread over several lines.
-const LONGEST: usize = 160;
+const MAX_LINE_LENGTH: usize = 160;
 
-pub(super) struct Record<'t> {
+pub(super) struct Transcript<'t> {
     testbed: &'t Testbed,
     objects: Arc<Mutex<Objects>>,
     began_ms: i64,
     text: String,
 }
 
-impl<'t> Record<'t> {
+impl<'t> Transcript<'t> {
     /// A record of what happens on these servers.
     pub(super) fn new(testbed: &'t Testbed, objects: Arc<Mutex<Objects>>) -> Self {
         testbed.history().clear();
@@ -36,19 +36,19 @@ impl<'t> Record<'t> {
     }
 
     /// Begins a part; its times count from here.
-    pub(super) fn begin(&mut self, title: &str) {
+    pub(super) fn begin_section(&mut self, title: &str) {
         self.began_ms = self.testbed.clock().now_millis();
         writeln!(self.text, "\n## {title}").unwrap();
     }
 
     /// Records what an operation reports until something is found in it.
-    pub(super) async fn until<T, F>(
+    pub(super) async fn record_until<T, F>(
         &mut self,
         operation: &mut Operation<T>,
         find: impl Fn(&EventKind) -> Option<F>,
     ) -> F {
         while let Some(event) = operation.next().await {
-            self.event(&event);
+            self.write_event(&event);
             if let Some(found) = find(&event.kind) {
                 return found;
             }
@@ -57,88 +57,92 @@ impl<'t> Record<'t> {
     }
 
     /// Records the rest of an operation, what it leaves, what was sent meanwhile, and what the machines say of whose they are.
-    pub(super) async fn end<T: Serialize>(&mut self, mut operation: Operation<T>) {
+    pub(super) async fn record_to_end<T: Serialize>(&mut self, mut operation: Operation<T>) {
         while let Some(event) = operation.next().await {
-            self.event(&event);
+            self.write_event(&event);
         }
-        self.value(0, "leaves", &json!(operation.created()));
-        self.answer("answer", operation.finish().await);
-        for request in changing(self.testbed) {
+        self.write_value(0, "leaves", &json!(operation.created()));
+        self.record_result("answer", operation.finish().await);
+        for request in write_requests(self.testbed) {
             let called = [&*request.method, &request.path, &request.query].join(" ");
             let body = serde_json::from_str(&request.body);
-            self.value(0, &called, &body.unwrap_or_else(|_| form(&request.body)));
+            self.write_value(
+                0,
+                &called,
+                &body.unwrap_or_else(|_| parse_form(&request.body)),
+            );
         }
         self.testbed.history().clear();
         let written = std::mem::take(&mut self.objects.lock().unwrap().written);
         for object in written {
-            self.value(0, "written", &object);
+            self.write_value(0, "written", &object);
         }
         let region = self.testbed.region();
-        for machine in region.machines_that(|_, notes| !notes.is_empty()) {
+        for machine in region.machines_that(|_, annotations| !annotations.is_empty()) {
             let stored = json!([machine.agent_name, machine.tags, machine.annotations]);
-            self.value(0, &machine.hostname, &stored);
+            self.write_value(0, &machine.hostname, &stored);
         }
     }
 
-    pub(super) fn answer<T: Serialize>(&mut self, name: &str, answer: Result<T, Error>) {
-        match answer {
-            Ok(answer) => {
-                let mut answer = json!(answer);
+    pub(super) fn record_result<T: Serialize>(&mut self, name: &str, result: Result<T, Error>) {
+        match result {
+            Ok(result) => {
+                let mut result = json!(result);
                 // The servers have other ports each time.
-                if let Some(agreement) = answer["agreement"].as_object_mut() {
+                if let Some(agreement) = result["agreement"].as_object_mut() {
                     agreement.retain(|field, _| !["id", "place"].contains(&&**field));
                 }
-                self.value(0, name, &answer);
+                self.write_value(0, name, &result);
             }
             Err(error) => {
-                let told = json!({
+                let serialized = json!({
                     "code": error.code(), "message": error.message(), "hint": error.hint(), "details": error.details(),
                 });
-                self.value(0, "error", &told);
+                self.write_value(0, "error", &serialized);
             }
         }
     }
 
-    fn event(&mut self, event: &Event) {
+    fn write_event(&mut self, event: &Event) {
         let seconds = (event.at_ms - self.began_ms) / 1000;
-        let mut told = json!(event);
-        told.as_object_mut().unwrap().remove("at_ms");
-        writeln!(self.text, "{seconds:>6} s {told}").unwrap();
+        let mut serialized = json!(event);
+        serialized.as_object_mut().unwrap().remove("at_ms");
+        writeln!(self.text, "{seconds:>6} s {serialized}").unwrap();
     }
 
-    fn value(&mut self, depth: usize, name: &str, value: &Value) {
-        let (indent, line) = ("  ".repeat(depth), self.same(&value.to_string()));
+    fn write_value(&mut self, depth: usize, name: &str, value: &Value) {
+        let (indent, line) = ("  ".repeat(depth), self.normalize(&value.to_string()));
         match value {
-            Value::Object(fields) if line.len() > LONGEST => {
+            Value::Object(fields) if line.len() > MAX_LINE_LENGTH => {
                 writeln!(self.text, "{indent}{name}:").unwrap();
                 for (name, value) in fields {
-                    self.value(depth + 1, name, value);
+                    self.write_value(depth + 1, name, value);
                 }
             }
-            Value::Array(items) if line.len() > LONGEST => {
+            Value::Array(items) if line.len() > MAX_LINE_LENGTH => {
                 writeln!(self.text, "{indent}{name}:").unwrap();
                 for item in items {
-                    self.value(depth + 1, "-", item);
+                    self.write_value(depth + 1, "-", item);
                 }
             }
             _ => writeln!(self.text, "{indent}{name}: {line}").unwrap(),
         }
     }
 
-    pub(super) fn text(self) -> String {
-        self.same(&self.text)
+    pub(super) fn into_text(self) -> String {
+        self.normalize(&self.text)
     }
 
     /// A text without what is another one each time.
-    fn same(&self, text: &str) -> String {
+    fn normalize(&self, text: &str) -> String {
         let address = self.testbed.maas_url();
         let address = address.trim_end_matches("/MAAS");
         let text = text.replace(address, "http://servers");
-        without_programs(&text.replace(self.testbed.maas_api_key(), "KEY"))
+        mask_controller_ids(&text.replace(self.testbed.maas_api_key(), "KEY"))
     }
 }
 
-fn form(body: &str) -> Value {
+fn parse_form(body: &str) -> Value {
     let fields = form_urlencoded::parse(body.as_bytes());
     json!(
         fields
@@ -148,7 +152,7 @@ fn form(body: &str) -> Value {
 }
 
 /// Programs note their host and their process on machines: `lab1/4711.82736455.3`.
-fn without_programs(text: &str) -> String {
+fn mask_controller_ids(text: &str) -> String {
     let process = format!("/{}.", std::process::id());
     let mut parts = text.split(&process);
     let mut text = parts.next().unwrap_or_default().to_owned();

@@ -10,16 +10,16 @@ use lifecycle_driver::{
 use sdk_transport::Error;
 use serde_json::json;
 
-use super::edit::{Edit, Expected, is};
+use super::edit::{Edit, Expected, check_equal};
 
 /// The control plane has no zones there, and these limits are those of "Expand First".
-const SAME_TO_CLUSTER_API: [&str; 2] = [
+const NO_OPS_IN_CLUSTER_API: [&str; 2] = [
     "/control_plane/machines/availability_zones emptied",
     "/workers/*/rolling_update custom",
 ];
 
 /// Palette does not hold the first two, a description names the profile, and equal bounds are a size.
-const NOT_DESCRIBED: [&str; 4] = [
+const NOT_IN_DESCRIBE: [&str; 4] = [
     "/update_order",
     "/workers/*/remove_first",
     "/cluster_profile/uid",
@@ -41,11 +41,11 @@ pub(crate) trait BackEnd {
     async fn describe(&self, name: &str) -> Result<ClusterDocument, Error>;
     async fn status(&self) -> Look;
     /// How many requests wanted to change something.
-    fn sent(&self) -> usize;
+    fn write_count(&self) -> usize;
 }
 
 /// Edits the cluster; the error says what is not as announced.
-pub(crate) async fn judge<B: BackEnd>(
+pub(crate) async fn verify_edit<B: BackEnd>(
     back_end: &B,
     edit: &Edit,
     wanted: &ClusterDocument,
@@ -53,7 +53,7 @@ pub(crate) async fn judge<B: BackEnd>(
     let before = back_end.status().await;
     let preview = back_end.preview(wanted).await;
     let preview = preview.map_err(|error| format!("no preview: {error}"))?;
-    as_expected::<B>(edit, &preview)?;
+    check_preview_against_table::<B>(edit, &preview)?;
     if !preview.feasible {
         let options = ApplyOptions::new().approve_repave(true);
         let Err(refusal) = back_end.apply(wanted, &options).await else {
@@ -65,9 +65,9 @@ pub(crate) async fn judge<B: BackEnd>(
         if !refusal.to_string().contains(&blocker.message) {
             return Err(format!("refused with {refusal}, announced with {blocker}"));
         }
-        return is("requests before the refusal", &back_end.sent(), &0);
+        return check_equal("requests before the refusal", &back_end.write_count(), &0);
     }
-    is(
+    check_equal(
         "needs an approval",
         &preview.needs_approval,
         &!preview.replaces.is_empty(),
@@ -75,30 +75,30 @@ pub(crate) async fn judge<B: BackEnd>(
     if preview.needs_approval {
         let refusal = back_end.apply(wanted, &ApplyOptions::new()).await;
         let code = refusal.map_or_else(|error| error.code().to_owned(), |it| it.to_string());
-        is("without approval", &*code, APPROVAL_NEEDED)?;
-        is("requests without approval", &back_end.sent(), &0)?;
+        check_equal("without approval", &*code, APPROVAL_NEEDED)?;
+        check_equal("requests without approval", &back_end.write_count(), &0)?;
     }
     // Without need nothing is approved: it would hide what is replaced all the same.
     let options = ApplyOptions::new().approve_repave(preview.needs_approval);
     let applied = back_end.apply(wanted, &options).await;
     let applied = applied.map_err(|error| format!("fails: {error}"))?;
-    is("changes", &applied.changes, &preview.changes)?;
+    check_equal("changes", &applied.changes, &preview.changes)?;
     if wanted.name == B::CLUSTER {
-        replaced_as_announced(&preview, &before, &applied)?;
+        check_replaced_nodes(&preview, &before, &applied)?;
     }
     match preview.changes.is_empty() && !preview.is_new {
-        true => is("requests for nothing", &back_end.sent(), &0),
-        false => settled(back_end, edit, wanted).await,
+        true => check_equal("requests for nothing", &back_end.write_count(), &0),
+        false => check_converged(back_end, edit, wanted).await,
     }
 }
 
 /// Nothing is left to do, also by the document that `describe` gives.
-async fn settled<B: BackEnd>(
+async fn check_converged<B: BackEnd>(
     back_end: &B,
     edit: &Edit,
     wanted: &ClusterDocument,
 ) -> Result<(), String> {
-    let sent = back_end.sent();
+    let sent = back_end.write_count();
     let preview = back_end.preview(wanted).await;
     let preview = preview.map_err(|error| format!("afterwards, no preview: {error}"))?;
     let is_left = preview.needs_approval || !preview.replaces.is_empty();
@@ -108,16 +108,16 @@ async fn settled<B: BackEnd>(
     let described = back_end.describe(&wanted.name).await;
     let described = described.map_err(|error| format!("cannot be described: {error}"))?;
     if B::MANAGED_BY == ManagedBy::Palette {
-        is_described(edit, wanted, &described)?;
+        check_describe_has_field(edit, wanted, &described)?;
     }
     let applied = back_end.apply(&described, &ApplyOptions::new()).await;
     let applied = applied.map_err(|error| format!("as described: {error}"))?;
-    is("changes as described", &*applied.changes, &[])?;
-    is("requests afterwards", &back_end.sent(), &sent)
+    check_equal("changes as described", &*applied.changes, &[])?;
+    check_equal("requests afterwards", &back_end.write_count(), &sent)
 }
 
 /// A description has the field that was edited. Applying it would not show that of one which Palette keeps where a document leaves it out.
-fn is_described(
+fn check_describe_has_field(
     edit: &Edit,
     wanted: &ClusterDocument,
     described: &ClusterDocument,
@@ -131,7 +131,7 @@ fn is_described(
     let is_held = matches!(
         Field::of_cluster(&place).unwrap().edit,
         lifecycle_driver::Edit::CarriedOut
-    ) && !NOT_DESCRIBED.iter().any(|it| edit.name().starts_with(it));
+    ) && !NOT_IN_DESCRIBE.iter().any(|it| edit.name().starts_with(it));
     match is_held && has(wanted) && !has(described) {
         true => Err(format!("the description lacks {place}: see `outline`")),
         false => Ok(()),
@@ -139,23 +139,28 @@ fn is_described(
 }
 
 /// What the preview says is what the table of fields says.
-fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), String> {
+fn check_preview_against_table<B: BackEnd>(
+    edit: &Edit,
+    preview: &ClusterPreview,
+) -> Result<(), String> {
     let place = edit.field.replace('*', "0");
     let field = Field::of_cluster(&place).unwrap();
     let is_passed_on =
-        matches!(field.edit, lifecycle_driver::Edit::CarriedOut) && !edit.is_of_palette();
+        matches!(field.edit, lifecycle_driver::Edit::CarriedOut) && !edit.is_palette_specific();
     let expected = match (edit.expected, field.edit) {
         // What only Palette has is left out.
-        (Expected::Refused | Expected::Nothing, _)
-            if B::MANAGED_BY != ManagedBy::Palette && edit.is_of_palette() =>
+        (Expected::Refused | Expected::NoChange, _)
+            if B::MANAGED_BY != ManagedBy::Palette && edit.is_palette_specific() =>
         {
             return Ok(());
         }
         (Expected::Refused, _) => "a refusal",
-        (Expected::Nothing, _) => "nothing",
+        (Expected::NoChange, _) => "nothing",
         // The table has one answer to edits, that of Palette.
         _ if B::MANAGED_BY != ManagedBy::Palette => match field.replaces(B::MANAGED_BY) {
-            Replaces::Nothing if is_passed_on && !SAME_TO_CLUSTER_API.contains(&&*edit.name()) => {
+            Replaces::Nothing
+                if is_passed_on && !NO_OPS_IN_CLUSTER_API.contains(&&*edit.name()) =>
+            {
                 "something"
             }
             Replaces::Nothing => return Ok(()),
@@ -174,8 +179,8 @@ fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), 
         "nothing" => preview.feasible && preview.changes.is_empty(),
         "a change" => preview.feasible && !preview.changes.is_empty(),
         "something" => {
-            let is_told = preview.warnings.iter().any(|it| it.path == place);
-            is_told || !preview.feasible || !preview.changes.is_empty()
+            let is_reported = preview.warnings.iter().any(|it| it.path == place);
+            is_reported || !preview.feasible || !preview.changes.is_empty()
         }
         _ => preview.feasible && !preview.replaces.is_empty(),
     };
@@ -186,7 +191,7 @@ fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), 
 }
 
 /// The announced nodes are gone, and of the others only as many as their pool has become smaller.
-fn replaced_as_announced(
+fn check_replaced_nodes(
     preview: &ClusterPreview,
     before: &Look,
     applied: &AppliedCluster,
@@ -204,7 +209,7 @@ fn replaced_as_announced(
     for (pool, gone) in gone {
         let now = applied.look.pool(pool).count();
         let smaller = before.pool(pool).count().saturating_sub(now);
-        is(
+        check_equal(
             &format!("nodes of {pool} that went unannounced"),
             &gone,
             &smaller,
@@ -213,7 +218,7 @@ fn replaced_as_announced(
     let has_unknown = announced
         .iter()
         .any(|name| before.nodes.iter().all(|it| it.name != *name));
-    is("announced nodes that did not exist", &has_unknown, &false)?;
+    check_equal("announced nodes that did not exist", &has_unknown, &false)?;
     let is_replacing = applied.changes.iter().any(Change::replaces_nodes);
-    is("nodes are replaced", &is_replacing, &!announced.is_empty())
+    check_equal("nodes are replaced", &is_replacing, &!announced.is_empty())
 }
