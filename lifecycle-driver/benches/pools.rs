@@ -1,6 +1,7 @@
-//! What 50 and 200 pools of 12 machines cost in one process: calls, time and memory, while machines come and at rest. `POOLS=10` tries another number.
+//! Benchmark of 50 and 200 pools of 12 machines: requests, time and memory, during creation and when idle. Set
+//! `POOLS=10` for another number of pools.
 //!
-//! The simulated region runs in the same process, so that its share of the time and the memory is in the figures.
+//! The simulated MAAS runs in the same process, so the figures include its time and memory.
 #![allow(clippy::unwrap_used, missing_docs)]
 
 use std::collections::BTreeMap;
@@ -15,7 +16,7 @@ use testbed::Testbed;
 
 const SIZE: usize = 12;
 
-/// The peak of this process, in MiB.
+/// Peak resident memory of this process, in MiB.
 fn peak_memory_mib() -> usize {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
     let line = status
@@ -30,7 +31,7 @@ fn peak_memory_mib() -> usize {
         / 1024
 }
 
-/// Requests for lists of machines, each of which is one of a poll's, and all requests.
+/// The number of machine list requests, which polls send, and the total number of requests.
 fn count_requests(testbed: &Testbed) -> (usize, usize) {
     let requests = testbed.history().requests();
     let lists = requests

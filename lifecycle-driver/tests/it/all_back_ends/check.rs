@@ -1,4 +1,4 @@
-//! What `check` says of documents of every kind, whether what they describe exists or not.
+//! `check` for every kind of document, before and after its resources exist.
 
 use std::path::Path;
 
@@ -38,7 +38,7 @@ async fn create_example_cluster(fixture: &PaletteFixture) -> ClusterDocument {
     document
 }
 
-/// The place of a text in the example.
+/// The 1-based number of the first line of the example that contains `text`.
 fn example_line_number(text: &str) -> usize {
     let line = EXAMPLE.lines().position(|line| line.contains(text));
     line.unwrap() + 1
@@ -135,7 +135,7 @@ async fn cluster_that_is_still_provisioning_is_not_reported_as_up_to_date() {
     assert!(!preview.has_work(), "{preview}");
 }
 
-/// A pool with another name is another pool. It needs machines before the old one gives its back.
+/// A renamed pool is a new pool, which needs machines before the old pool releases any.
 #[tokio::test(flavor = "multi_thread")]
 async fn renamed_pool_needs_capacity_in_addition_to_the_old_pool() {
     let fixture = start_palette().await;
@@ -170,7 +170,7 @@ async fn unreachable_management_cluster_skips_the_plan_but_still_checks_maas() {
     document.managed_by = ManagedBy::ClusterApi;
     let folder = tempfile::tempdir().unwrap();
     let maas = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
-    // Nobody listens there.
+    // A loopback address with no listener.
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     drop(listener);

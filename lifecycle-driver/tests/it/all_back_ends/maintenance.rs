@@ -1,4 +1,4 @@
-//! Machines in maintenance beside clusters of Palette and of Cluster API, which know of none.
+//! Machines in maintenance in Palette and Cluster API clusters. Neither system has a concept of maintenance.
 
 use lifecycle_core::MachineSet;
 use lifecycle_driver::pools::PoolDriver;
@@ -30,7 +30,7 @@ async fn palette_driver_refuses_to_release_a_machine_in_maintenance() {
     tags.create("maintenance", &CreateTag::new()).await.unwrap();
     let all = UpdateTagNodes::new().add(free.clone());
     tags.update_nodes("maintenance", &all).await.unwrap();
-    // Palette chooses by itself: what it may take is named.
+    // Palette picks machines itself, so the check warns about the ones in maintenance that it could pick.
     let check = fixture.driver.check(&document).await;
     let warned = |text: &str| text.contains("W_WOULD_WAIT") && text.contains("in maintenance");
     assert!(warned(&check.to_string()), "{check}");
@@ -39,7 +39,7 @@ async fn palette_driver_refuses_to_release_a_machine_in_maintenance() {
     let check = fixture.driver.check(&document).await;
     assert!(check.ok && !warned(&check.to_string()), "{check}");
 
-    // What somebody takes out of service here is out of its reach.
+    // Maintenance marks a free machine as Broken, so that Palette cannot allocate it.
     let is_off = |name: &&String| region.machine_named(name).unwrap().power_state == "off";
     let off: Vec<&String> = hostnames.iter().filter(is_off).take(5).collect();
     assert_eq!(off.len(), 5);
@@ -74,7 +74,7 @@ async fn palette_driver_refuses_to_release_a_machine_in_maintenance() {
     assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
     assert!(error.to_string().contains(&worker), "{error}");
     assert_eq!(write_summaries(&fixture.testbed), sent);
-    // Others may go meanwhile.
+    // Other workers can still be removed.
     let mut smaller = workers;
     let look = fixture.driver.status("edge-lab").await.unwrap();
     let mut nodes = look.nodes.into_iter();
@@ -116,7 +116,7 @@ async fn cluster_api_driver_refuses_to_release_a_machine_in_maintenance() {
     assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
     assert!(management.objects.lock().unwrap().written.is_empty());
 
-    // Another one may go meanwhile.
+    // Another worker can still be removed.
     smaller.workers[0].remove_first = vec![other];
     let preview = driver.preview(&smaller).await.unwrap();
     assert!(preview.feasible, "{preview}");

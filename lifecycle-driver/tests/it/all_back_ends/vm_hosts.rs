@@ -1,4 +1,4 @@
-//! Clusters whose servers are VM hosts, and clusters of virtual machines on them.
+//! Clusters whose machines are VM hosts, and clusters of virtual machines that run on them.
 
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ fn parse_cluster(text: &str) -> ClusterDocument {
         .0
 }
 
-/// A control plane of three servers that become VM hosts.
+/// A control plane of three machines that become VM hosts.
 fn vm_host_cluster() -> ClusterDocument {
     parse_cluster(
         "\
@@ -41,7 +41,7 @@ control_plane:
     )
 }
 
-/// A control plane of three virtual machines, and one server that works.
+/// A control plane of three virtual machines, and one physical worker.
 fn guest_cluster() -> ClusterDocument {
     parse_cluster(
         "\
@@ -104,7 +104,7 @@ async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
             .iter()
             .all(|machine| machine.status == "Deployed" && machine.cpu_count == 1)
     );
-    // One on each host.
+    // Each host runs one virtual machine.
     let free_cores: Vec<u64> = region
         .vm_hosts()
         .iter()
@@ -114,7 +114,7 @@ async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
     let before: Vec<u64> = made.iter().map(|host| host.cores - 1).collect();
     assert_eq!(free_cores, before);
 
-    // What runs is as the documents say.
+    // Both clusters are up to date.
     for document in [&hosts, &guests] {
         let preview = fixture.driver.preview(document).await.unwrap();
         assert_eq!(
@@ -129,14 +129,14 @@ async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
         );
     }
 
-    // Whoever deletes the hosts first would take the guests with them.
+    // Deleting the hosts first would destroy the guests.
     let preview = fixture.driver.preview_delete("hosts").await.unwrap();
     assert_eq!(preview.blockers[0].code, "E_VM_HOST_IN_USE", "{preview}");
     let refused = fixture.driver.delete("hosts").await.unwrap_err();
     assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
     assert!(refused.message().contains("vm-guests-"), "{refused}");
 
-    // Larger virtual machines are other ones.
+    // Resizing virtual machines replaces them.
     let mut larger = guests.clone();
     larger.control_plane.machines.min_disk_gb = 61;
     let preview = fixture.driver.preview(&larger).await.unwrap();
@@ -160,7 +160,7 @@ async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
     );
 }
 
-/// Palette and Cluster API would give such a server back without a word.
+/// Palette and Cluster API would release such a host without warning.
 #[tokio::test(flavor = "multi_thread")]
 async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
     let fixture = start_palette().await;
@@ -195,7 +195,7 @@ async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
         let refused = fixture.driver.apply(fewer, &approved).await.unwrap_err();
         assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
     }
-    // A region that does not answer is not one without VM hosts.
+    // A failed request must not be read as "there are no VM hosts".
     let outage = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", FaultKind::Refuse);
     let fault = inject_fault(&fixture.testbed, outage);
     let impatient = fixture
@@ -245,7 +245,7 @@ fn control_plane_cannot_be_both_vm_host_and_guest() {
     assert_eq!(findings[0].severity, Severity::Error);
 }
 
-/// The provider puts a bridge on the card from which a server starts, and knows no other arrangement.
+/// The provider creates a bridge on the boot NIC, and supports no other network layout.
 #[tokio::test(flavor = "multi_thread")]
 async fn check_reports_vm_host_candidate_that_boots_from_a_bond() {
     let fixture = start_palette().await;
@@ -270,7 +270,7 @@ async fn check_reports_vm_host_candidate_that_boots_from_a_bond() {
     assert!(!text.contains("node02"), "{text}");
 }
 
-/// MAAS 4 answers so.
+/// MAAS 4 returns 404 for the VM host endpoints.
 #[tokio::test(flavor = "multi_thread")]
 async fn check_reports_maas_without_vm_host_support() {
     let fixture = start_palette().await;
@@ -289,7 +289,7 @@ async fn check_reports_maas_without_vm_host_support() {
     }
 }
 
-/// The same with the controllers of Cluster API, and a stand-in for the provider that makes the machines.
+/// Uses the real Cluster API controllers, with a fake infrastructure provider.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 #[ignore = "needs the programs that `make cluster-api` builds"]
 async fn cluster_api_creates_and_deletes_virtual_machines() {

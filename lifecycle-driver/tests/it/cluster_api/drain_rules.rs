@@ -1,4 +1,4 @@
-//! Pods leave the servers of Cluster API's clusters by the rules of the management cluster: `MachineDrainRule`.
+//! Draining Cluster API workers according to the management cluster's `MachineDrainRule` objects.
 
 use lifecycle_driver::pools::ServiceOptions;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ async fn service_drains_pods_according_to_machine_drain_rules() {
         |behavior: &str, pods: &Value| json!({"drain": {"behavior": behavior}, "pods": pods});
     management.add_drain_rule("a-skip", &drain("Skip", &of_app("agent")));
     management.add_drain_rule("b-wait", &drain("WaitCompleted", &of_app("batch")));
-    // Only the first one by name counts.
+    // Only the first matching rule in name order applies.
     management.add_drain_rule(
         "c-late",
         &json!({"drain": {"behavior": "Drain", "order": 5}, "pods": of_app("db")}),
@@ -49,7 +49,7 @@ async fn service_drains_pods_according_to_machine_drain_rules() {
         place("batch", None),
         place("db", None),
     );
-    // The label counts before the rules, but one that nobody knows does not.
+    // The drain label takes precedence over the rules, unless its value is unknown.
     let report = place("agent", Some("Wait-Completed"));
     let (web, other) = (place("web", None), place("agent", Some("always")));
     let disk = {

@@ -1,4 +1,5 @@
-//! What a driver for Cluster API says of a kubeconfig that does not lead to a management cluster. The answers have the shape of the API reference.
+//! Errors for kubeconfigs that do not lead to a usable management cluster. Mock responses follow the Kubernetes API
+//! reference.
 
 use std::path::Path;
 
@@ -8,12 +9,12 @@ use serde_json::{Value, json};
 use wiremock::matchers::{any, header, path};
 use wiremock::{Mock, MockServer, ResponseTemplate};
 
-/// Asks for a cluster at this server.
+/// Calls `describe` against this API server, and returns the error.
 async fn describe_error(server: &MockServer) -> Error {
     describe_error_as(server, json!({"token": "a-token"})).await
 }
 
-/// The same with these credentials.
+/// Calls `describe` with `user` as the kubeconfig's user entry, and returns the error.
 async fn describe_error_as(server: &MockServer, user: Value) -> Error {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("management.kubeconfig");
@@ -32,7 +33,7 @@ async fn describe_error_as(server: &MockServer, user: Value) -> Error {
 }
 
 fn driver_for_kubeconfig(kubeconfig: &Path) -> Result<lifecycle_driver::ClusterApiDriver, Error> {
-    // Nobody is asked there.
+    // No request is sent to this address.
     let maas = maas_client::Client::builder("http://127.0.0.1:9/MAAS");
     let maas = maas.api_key("a:b:c".parse().unwrap()).build().unwrap();
     Driver::cluster_api(ManagementCluster::new().kubeconfig(kubeconfig), maas)
@@ -104,7 +105,7 @@ fn missing_kubeconfig_is_rejected_before_any_request() {
     assert!(error.to_string().contains("/nowhere/kubeconfig"), "{error}");
 }
 
-/// A user whose credentials this shell script writes, told which cluster it is.
+/// A kubeconfig user whose exec plugin is this shell script. The script receives the cluster information.
 #[cfg(unix)]
 fn exec_plugin_user(text: &str) -> Value {
     json!({"exec": {
@@ -143,7 +144,7 @@ async fn exec_plugin_is_run_again_when_its_token_is_rejected() {
         (2..calls).contains(&exec_requests.len()),
         "{exec_requests:?}"
     );
-    // As kubectl 1.32 asks.
+    // The request matches the one that kubectl 1.32 sends.
     let cluster = json!({"server": server.uri(), "config": null});
     let spec = json!({"interactive": false, "cluster": cluster});
     let expected = json!({"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "spec": spec});

@@ -1,4 +1,4 @@
-//! Clusters as manifests: with files, from running clusters, and checked against a simulated region.
+//! Conversion between cluster documents and Cluster API manifests, and the manifest check against MAAS.
 
 use std::fs;
 
@@ -116,7 +116,7 @@ fn manifest_errors_include_line_numbers() {
     );
 }
 
-/// As people write it: variables have no value yet.
+/// Templates commonly contain variables that have not been substituted yet.
 #[test]
 fn manifests_with_unexpanded_variables_are_rejected() {
     let template =
@@ -148,7 +148,7 @@ async fn palette_driver_rejects_a_cluster_api_document() {
     assert_eq!(write_summaries(&fixture.testbed), [""; 0]);
 }
 
-/// The way out: a cluster that Palette runs, as manifests.
+/// This is the migration path from Palette to Cluster API.
 #[tokio::test(flavor = "multi_thread")]
 async fn running_palette_cluster_exports_to_manifests() {
     let fixture = start_palette().await;
@@ -162,7 +162,7 @@ async fn running_palette_cluster_exports_to_manifests() {
         .describe_for_cluster_api(&document.name)
         .await
         .unwrap();
-    // What MAAS has deployed: in Palette the profile decides.
+    // The image comes from MAAS, because in Palette the cluster profile selects it.
     let client = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
     let node = &fixture.driver.status(&document.name).await.unwrap().nodes[0].name;
     let machines = client.machines();

@@ -1,4 +1,4 @@
-//! Workers of Cluster API's clusters that do not answer, or that a label on their node asks for.
+//! Repair of Cluster API workers that are unreachable or have a repair label on their node.
 
 use std::time::Duration;
 
@@ -76,7 +76,7 @@ async fn terminate_label_replaces_the_worker_and_marks_it_broken() {
         if machine.status == "Broken" && machine.pool == pool {
             break;
         }
-        // What the provider does.
+        // Release the machine, as the provider would.
         if machines() == 0 && !is_released {
             assert!(
                 machine.pool.starts_with("palette-maas-repairs_"),

@@ -1,4 +1,4 @@
-//! No machine is replaced through Cluster API unless somebody has approved it.
+//! Approval of machine replacement in Cluster API clusters.
 
 use lifecycle_core::ManagedBy;
 use lifecycle_driver::any::AnyDocument;
@@ -45,7 +45,7 @@ async fn machine_replacement_requires_approval() {
     assert_eq!(objects.lock().unwrap().written, Vec::<Value>::new());
     assert_eq!(objects.lock().unwrap().machines(), before);
 
-    // What replaces nobody needs none.
+    // A change that replaces no machine needs no approval.
     let mut described = edge_cluster();
     described.description = Some("Machines of the lab".to_owned());
     driver
@@ -55,7 +55,7 @@ async fn machine_replacement_requires_approval() {
     assert_eq!(objects.lock().unwrap().machines(), before);
 }
 
-/// `describe` writes a file, and whoever applies that file changes nothing.
+/// The output of `describe` is serialized and parsed again, as it would be through a file.
 #[tokio::test(flavor = "multi_thread")]
 async fn describe_output_previews_as_no_change() {
     let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
@@ -67,7 +67,7 @@ async fn describe_output_previews_as_no_change() {
     assert!(preview.feasible && !preview.has_work(), "{preview}");
 }
 
-/// Stopped after each of its events in turn, an approved change goes on without a second approval.
+/// The update is interrupted after each of its events in turn.
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_approved_update_resumes_without_a_second_approval() {
     let mut wanted = edge_cluster();
@@ -98,7 +98,7 @@ async fn interrupted_approved_update_resumes_without_a_second_approval() {
     let now = objects.lock().unwrap().machines();
     assert!(now.is_disjoint(&before), "{now:?}");
 
-    // The next change needs one of its own.
+    // The next change needs a new approval.
     let approval = |objects: &Objects| {
         let mut all = objects.all.values();
         all.find_map(|it| it.pointer(APPROVAL_ANNOTATION).cloned())

@@ -1,4 +1,4 @@
-//! Documents as users write them, and as they get them wrong.
+//! Loading and validation of correct and incorrect documents.
 
 use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{ClusterDocument, Schedule};
@@ -308,7 +308,7 @@ fn structural_and_semantic_errors_are_reported_together() {
 
 #[test]
 fn unreadable_section_neither_hides_nor_adds_other_errors() {
-    // However the whole of a part is lost, the rest is checked and nothing is said of what stands in for it.
+    // If a whole section is unreadable, the rest is still validated, and the section's placeholder causes no findings.
     for (from, to) in [
         ("name: edge-lab\n", "name: [edge-lab]\n"),
         ("workers:\n", "workers: 3\nfoo:\n"),
@@ -445,7 +445,7 @@ fn invalid_yaml_gives_one_syntax_error_with_its_line() {
     }
 }
 
-/// Lists of ten aliases each, of which each refers to the list before.
+/// A "billion laughs" document: each list has ten aliases of the previous list.
 fn exponential_aliases(lists: usize) -> String {
     let mut text = String::from("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
     for i in 1..lists {
@@ -467,7 +467,7 @@ fn yaml_alias_expansion_is_limited() {
     let manifests = |text: &str| read_trees(text).unwrap_err().to_string();
     let long = "x".repeat(900_000);
     let aliases = |count: usize| vec!["*a"; count].join(", ");
-    // The same as text, as a name, and in a group that others take in.
+    // A long string is copied as a value, as a key, and through a merge key.
     let texts = [
         exponential_aliases(12),
         format!("a: &a {long}\nb: [{}]\n", aliases(1000)),
@@ -486,19 +486,19 @@ fn yaml_alias_expansion_is_limited() {
             );
         }
     }
-    // The alias that is too much has its place, and no more is read.
+    // Parsing stops at the alias that exceeds the limit, and reports its position.
     let error = read_tree(&exponential_aliases(12)).unwrap_err();
     assert_eq!(finding_summaries(&error), [(Code::Syntax, 6, "")]);
     assert!(error.findings()[0].item.hint.contains("write out"));
 
-    // Each is one deeper than the one before.
+    // Each alias adds one level of nesting.
     let mut deep = String::from("a0: &a0 [x]\n");
     for i in 1..120 {
         deep += &format!("a{i}: &a{i} [*a{}]\n", i - 1);
     }
     assert!(document(&deep).contains("nested more than 32 deep"));
     assert!(whatever(&deep).contains("nested more than 100 deep"));
-    // Anchors that nobody refers to copy nothing.
+    // Unused anchors copy nothing.
     let anchors: String = (0..90).map(|i| format!("&a{i} [")).collect();
     let wide = format!("{anchors}{}{}", "x, ".repeat(50_000), "]".repeat(90));
     assert!(read_tree(&wide).is_ok());
@@ -515,7 +515,7 @@ fn oversized_or_deeply_nested_document_is_rejected() {
     assert!(read_tree(&"[".repeat(100_000)).is_err() && read_tree(&"- ".repeat(100_000)).is_err());
 }
 
-/// Such as a kubeconfig with hundreds of clusters, or the objects of a whole management cluster.
+/// Generated files can be large: a kubeconfig with hundreds of clusters, or all objects of a management cluster.
 #[test]
 fn large_kubeconfig_is_not_subject_to_document_size_limits() {
     let certificate = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t".repeat(50);
@@ -586,7 +586,7 @@ fn engine_managed_cluster_needs_no_profile_or_cloud_account() {
     assert_eq!(document.plan().managed_by, ManagedBy::Engine);
 }
 
-/// The machines that a real MAAS sent, as the engine sees them.
+/// Machines recorded from a real MAAS, converted to the engine's model.
 fn recorded_inventory() -> Vec<Machine> {
     let machines: Vec<serde_json::Value> = serde_json::from_str(include_str!(
         "../../../../simulated-servers/testbed-maas/inventory/machines.json"

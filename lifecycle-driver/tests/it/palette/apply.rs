@@ -1,4 +1,4 @@
-//! One call for a cluster: what it says before, meanwhile and when it cannot go on.
+//! `preview`, `apply` and `describe` for Palette clusters.
 
 use std::collections::BTreeSet;
 
@@ -110,7 +110,7 @@ async fn preview_describes_creation_resize_upgrade_and_unsupported_changes() {
     assert_eq!(refused.blockers[0].path, "/domain", "{refused}");
 }
 
-/// Clusters of all kinds, each written down from what runs.
+/// Covers a minimal cluster and one with autoscaling, taints and a custom rolling update.
 #[tokio::test(flavor = "multi_thread")]
 async fn applying_describe_output_changes_nothing() {
     let fixture = start_palette().await;
@@ -163,7 +163,7 @@ workers: []
             (vec![], sent),
             "{text}"
         );
-        // It says what the first document said.
+        // The described document matches the original.
         assert_eq!(
             (
                 described.domain,
@@ -189,7 +189,7 @@ workers: []
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
-/// Goes through an update until it waits for somebody.
+/// Runs an update until it reports that it waits for approval. Returns the elapsed simulated time in milliseconds.
 async fn run_until_approval_is_pending<T>(operation: &mut Operation<T>) -> i64 {
     let mut began_ms = None;
     while let Some(event) = operation.next().await {
@@ -218,7 +218,7 @@ async fn update_reports_a_pending_approval_promptly() {
     drop(apply);
     fixture.testbed.clock().set_speed(1500.0).unwrap();
 
-    // The change is with Palette by now, and still replaces nodes; the earlier document takes it back.
+    // Palette now holds the pending change, which still replaces nodes. Applying the earlier document reverts it.
     let before = cluster_hostnames(&fixture).len();
     let waiting = fixture.driver.preview(&next).await.unwrap();
     assert!(
@@ -321,7 +321,7 @@ fn external_client(fixture: &PaletteFixture) -> palette_client::Client {
         .unwrap()
 }
 
-/// As another program does it.
+/// Resizes a pool directly in Palette, as another client would.
 async fn resize_pool_externally(fixture: &PaletteFixture, pool: &str, size: u32) {
     let palette = external_client(fixture);
     let found = palette.clusters().find("edge-lab").await.unwrap();
@@ -344,7 +344,7 @@ async fn apply_fails_promptly_when_its_spare_machines_are_allocated_elsewhere() 
     while let Some(event) = apply.next().await {
         let is_sending = matches!(&event.kind, EventKind::Step { message } if message.starts_with("changing the pool"));
         if is_sending {
-            // Somebody takes the machines that it counts on.
+            // Another user allocates the machines that the update needs.
             let region = fixture.testbed.region();
             let machines = region.machines().into_iter();
             for machine in machines.filter(|machine| machine.status == "Ready") {

@@ -1,4 +1,4 @@
-//! Deletions that somebody left before their end, or that meet a creation.
+//! Deletions that are interrupted, or that race with a creation.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use sdk_transport::ErrorKind;
 use crate::support::documents::example_cluster;
 use crate::support::palette::{project_client, start_palette};
 
-/// The cloud account has MAAS's key in it.
+/// The cloud account contains the MAAS API key, so it must not be left behind.
 #[tokio::test(flavor = "multi_thread")]
 async fn repeated_delete_removes_the_cloud_account_left_by_an_interrupted_delete() {
     let fixture = start_palette().await;
@@ -27,7 +27,7 @@ async fn repeated_delete_removes_the_cloud_account_left_by_an_interrupted_delete
         }
     }
     drop(interrupted);
-    // Palette goes on by itself.
+    // Palette finishes the deletion without the driver.
     fixture
         .testbed
         .clock()
@@ -54,7 +54,7 @@ async fn repeated_delete_removes_the_cloud_account_left_by_an_interrupted_delete
     assert_eq!(gone.kind(), ErrorKind::NotFound);
 }
 
-/// The deletion of the last cluster that used it comes in between.
+/// This happens if the last cluster that used the account is deleted concurrently.
 #[tokio::test(flavor = "multi_thread")]
 async fn cloud_account_deleted_during_creation_is_recreated() {
     let fixture = start_palette().await;

@@ -1,4 +1,4 @@
-//! Every field of a cluster document, edited on a running cluster: carried out, refused with the way to do it by hand, or only read.
+//! Changes to each field of a running cluster. A change is applied, rejected with a hint, or ignored with a warning.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +36,7 @@ fn parse_cluster(json: &Value) -> ClusterDocument {
     ClusterDocument::read(&Node::from_json(json)).unwrap_or_else(|findings| panic!("{findings:?}"))
 }
 
-/// The example with something in every field that an edit could empty.
+/// The example, with a value in every field that an edit could clear.
 fn full_document() -> Value {
     let mut document = read_tree(EXAMPLE).unwrap().to_json();
     let taints = json!([{"key": "lab.test/dear", "value": "yes", "effect": "PreferNoSchedule"}]);
@@ -57,7 +57,7 @@ fn full_document() -> Value {
     document
 }
 
-/// Another value for a field, with what has to change beside it. Pools stand for `{pool}`.
+/// A new value for `field`, and the other changes that it requires. Pointers of pool fields are relative to the pool.
 fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
     let schedule = || json!("30 4 * * *");
     let newer = ("/kubernetes_version", json!("1.33.4"));
@@ -217,16 +217,16 @@ fn with_changed_field(document: &Value, field: &str, profile_uid: &str) -> Clust
     parse_cluster(&document)
 }
 
-/// Whether an edit of a field replaces nodes, by the table of fields; nothing where that depends on the edit.
+/// Whether the field table says that changing `field` replaces nodes. `None` if that depends on the change.
 fn replaces_nodes(field: &str) -> Option<bool> {
     let depends = [
-        // On what the packs of the profile are for.
+        // Depends on which packs of the profile change.
         "/cluster_profile",
         "/update_order",
         "/max_lost",
-        // On what the pool has missed.
+        // Depends on which updates the pool has skipped.
         "/workers/*/skip_update",
-        // The new pool takes the place of another one.
+        // The new pool replaces the old pool as a whole.
         "/workers/*/name",
     ];
     let depends = depends.iter().any(|it| field.starts_with(it));
@@ -236,7 +236,7 @@ fn replaces_nodes(field: &str) -> Option<bool> {
     (!depends).then_some(replaces != Replaces::Nothing)
 }
 
-/// Gives the profile the variable that the whole document sets.
+/// Declares the profile variable that `full_document` sets.
 async fn declare_profile_variable(fixture: &PaletteFixture) {
     let region = VariableOptions::new().name("region");
     for (_, uid) in fixture.testbed.palette().profile_versions() {
@@ -310,7 +310,7 @@ async fn change_to_any_field_is_planned_rejected_or_warned_about() {
             !path.is_empty() && Edit::of(path) == Edit::of(&field.replace('*', "0"))
         };
         let is_right = match (Edit::of(&field).unwrap(), &outcome) {
-            // There is one profile, no machine of another architecture, and no VM host.
+            // The simulator has only one profile, no machine of another architecture, and no VM host.
             (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/name" => {
                 error.message().contains("no cluster profile another")
             }
@@ -365,7 +365,7 @@ async fn all_supported_field_changes_converge_in_one_update() {
     declare_profile_variable(&fixture).await;
     create_cluster(&fixture, &parse_cluster(&document)).await;
     let uid = &fixture.testbed.palette().profile_versions()[1].1;
-    // There is one profile, and too few machines fit all edits at once.
+    // The simulator has only one profile, and too few machines that match all changes at once.
     let impossible = [
         "/cluster_profile/name",
         "/cluster_profile/uid",
@@ -439,7 +439,7 @@ async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
     );
 }
 
-/// Each of these would replace all nodes if it went to Palette.
+/// Either difference would replace all nodes if it were sent to Palette.
 #[tokio::test(flavor = "multi_thread")]
 async fn reordered_ssh_keys_and_reformatted_pack_values_are_no_change() {
     let fixture = start_palette().await;
@@ -459,7 +459,7 @@ async fn reordered_ssh_keys_and_reformatted_pack_values_are_no_change() {
     assert!(preview.changes[0].replaces_nodes(), "{preview}");
 }
 
-/// They are in the document alone: neither the profile nor an override of its packs has them.
+/// The CIDR is only in the document, not in the profile or in a pack override.
 #[tokio::test(flavor = "multi_thread")]
 async fn pod_cidr_is_applied_without_a_pack_override() {
     let fixture = start_palette().await;
@@ -471,7 +471,7 @@ async fn pod_cidr_is_applied_without_a_pack_override() {
     assert_eq!(preview.changes, []);
 }
 
-/// A pool under another name is a new pool, and the old one goes when the new one runs.
+/// A renamed pool is a new pool.
 #[tokio::test(flavor = "multi_thread")]
 async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
     let fixture = start_palette().await;
@@ -498,7 +498,7 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
     assert!(updated.look.nodes.iter().all(|node| node.pool != "workers"));
 }
 
-/// Palette takes the empty text for all resource pools.
+/// Palette reads an empty name as "any resource pool".
 #[tokio::test(flavor = "multi_thread")]
 async fn pool_without_a_resource_pool_can_be_resized() {
     let fixture = start_palette().await;
@@ -527,7 +527,7 @@ async fn pool_whose_bounds_equal_its_size_can_be_resized() {
     assert_eq!(described.workers[0].max_size, None);
 }
 
-/// Palette takes machines for the new version while the server that was named is free again.
+/// Palette allocates machines for the new version after the machine in `remove_first` has been released.
 #[tokio::test(flavor = "multi_thread")]
 async fn preview_warns_that_an_upgrade_may_reallocate_a_removed_machine() {
     let fixture = start_palette().await;
@@ -564,7 +564,7 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     let cluster = palette.cluster(uid).get().await.unwrap();
     let pool = palette.node_pool(cluster.cloud_config_uid().unwrap(), "workers");
 
-    // Somebody lets the pool be autoscaled, and the autoscaler adds a node.
+    // Another user enables autoscaling, and the autoscaler adds a node.
     let scaled = pool.get().await.unwrap().to_options();
     pool.update(&scaled.min_size(2).max_size(4).size(3))
         .await
@@ -583,7 +583,7 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     );
     assert_eq!(now.additional_labels["lab.test/more"], "yes");
 
-    // Bounds that the document gives are carried out, and bring the pool between them.
+    // Bounds in the document are applied, and the size is clamped to them.
     document.workers[0].min_size = Some(1);
     document.workers[0].max_size = Some(2);
     fixture

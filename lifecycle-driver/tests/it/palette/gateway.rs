@@ -1,4 +1,4 @@
-//! Gateways: asked for, checked, installed, against simulated servers.
+//! Gateway wizard, preflight checks and installation.
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::support::palette::{
 };
 use crate::support::requests::write_summaries;
 
-/// Says what each question is about, and takes what the guide proposes wherever nothing else is wanted.
+/// Records the path of each prompt, and accepts the proposed value unless the test needs another.
 #[tokio::test(flavor = "multi_thread")]
 async fn wizard_produces_a_document_that_passes_preflight() {
     let fixture = start_palette().await;
@@ -33,7 +33,7 @@ async fn wizard_produces_a_document_that_passes_preflight() {
             let reply = match question.path.as_str() {
                 "/name" if time == 1 => Reply::Answer(json!("Not A Name")),
                 "/name" => {
-                    // Asked again for a mistake, and once more because the next question went back.
+                    // The prompt is repeated after the invalid name, and again after going back from the next prompt.
                     let mistakes = usize::from(time == 2);
                     assert_eq!(question.problems.len(), mistakes, "{question:?}");
                     Reply::Answer(json!("edge-gateway"))
@@ -198,7 +198,6 @@ async fn wizard_resumes_from_saved_answers() {
     assert_eq!(question.path, "/name");
 }
 
-/// An installation that is broken off at any of its steps goes on where it stood.
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_installation_resumes_without_a_duplicate_gateway() {
     let fixture = start_palette().await;
@@ -217,7 +216,7 @@ network: {pod_cidr: 10.245.0.0/16}
     let (document, positions, _) = read_checked_gateway(text).unwrap();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
-    // The manifest holds a code: whatever was there before, only its owner can read it.
+    // The manifest contains a pairing code, so only its owner may read it, even if the file already exists.
     std::fs::write(&file, "of everybody").unwrap();
     #[cfg(unix)]
     let mode = || {
@@ -239,7 +238,7 @@ network: {pod_cidr: 10.245.0.0/16}
                 let manifest = std::fs::read_to_string(file).unwrap();
                 assert!(palette.apply_manifest(&manifest));
             }
-            // Each attempt comes as far as one thing more.
+            // Each attempt creates one more resource.
             broken_off = matches!(event.kind, EventKind::Created { .. }) && attempts < 4;
             events.push(event.kind);
             if broken_off {
@@ -263,7 +262,7 @@ network: {pod_cidr: 10.245.0.0/16}
     assert!(again.created.is_empty());
 }
 
-/// From one node to three once there are machines for them, and no way back.
+/// The gateway grows from one node to three if enough machines are free.
 #[tokio::test(flavor = "multi_thread")]
 async fn gateway_scales_up_but_not_down() {
     let fixture = start_palette().await;
@@ -318,7 +317,7 @@ machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb
 network: {pod_cidr: 10.245.0.0/16}
 ";
 
-/// Two people install a gateway each: none takes the one that registered for the other, also if both write into one folder.
+/// Neither installation adopts the other's gateway, even if both write their manifests to one folder.
 #[tokio::test(flavor = "multi_thread")]
 async fn installation_adopts_only_the_gateway_of_its_own_manifest() {
     let fixture = start_palette().await;
@@ -340,7 +339,7 @@ async fn installation_adopts_only_the_gateway_of_its_own_manifest() {
         }
     }
     drop(first);
-    // Its gateway registers, and waits for an account.
+    // The first gateway registers, and waits for a cloud account.
     fixture
         .testbed
         .clock()
@@ -371,7 +370,8 @@ async fn installation_adopts_only_the_gateway_of_its_own_manifest() {
     assert_eq!(first.uid, uid("a.yaml"));
 }
 
-/// Two people install a gateway each, the second one up to a minute after the first: each manifest names the one that registers with it.
+/// The second installation starts up to a minute after the first. Each manifest must name the gateway that registers
+/// with it.
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_installations_do_not_swap_gateways() {
     for seed in 0..6 {
@@ -394,7 +394,7 @@ async fn concurrent_installations_do_not_swap_gateways() {
     }
 }
 
-/// Two colleagues begin with the same document: there is one gateway afterwards, and both have it.
+/// Both installations return the same gateway.
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_installations_of_one_document_create_one_gateway() {
     for seed in 0..4 {
@@ -428,7 +428,7 @@ async fn concurrent_installations_of_one_document_create_one_gateway() {
     }
 }
 
-/// A manifest that names no gateway: whoever installs it says which one is meant.
+/// The manifest names no gateway, so the user has to identify it.
 #[tokio::test(flavor = "multi_thread")]
 async fn ambiguous_gateway_registration_fails_until_the_gateway_is_renamed() {
     let fixture = start_palette().await;
@@ -458,7 +458,6 @@ async fn ambiguous_gateway_registration_fails_until_the_gateway_is_renamed() {
     assert_eq!(install().await.unwrap().uid, *intended);
 }
 
-/// Through [`Driver::apply_gateway`](lifecycle_driver::Driver::apply_gateway) a gateway keeps its nodes unless somebody has approved it.
 #[tokio::test(flavor = "multi_thread")]
 async fn gateway_node_replacement_requires_approval() {
     let fixture = start_palette().await;
@@ -488,7 +487,7 @@ async fn gateway_node_replacement_requires_approval() {
     assert!(changed[0].replaces_nodes(), "{changed:?}");
 }
 
-/// The keys are those that its document names, whatever else the program has.
+/// The document's keys take precedence over the keys of the driver's clients.
 #[tokio::test(flavor = "multi_thread")]
 async fn installation_uses_the_api_keys_named_in_the_document() {
     let fixture = start_palette().await;
@@ -523,7 +522,7 @@ async fn installation_uses_the_api_keys_named_in_the_document() {
             read(&url, &file("empty"), &file("maas")),
             "/palette/api_key",
         ),
-        // The key of one Palette is not sent to another.
+        // The API key for one Palette is never sent to another URL.
         (
             read("http://127.0.0.1:9", own, &file("maas")),
             "/palette/url",

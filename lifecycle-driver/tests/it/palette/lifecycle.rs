@@ -1,4 +1,4 @@
-//! The lives of clusters, against simulated servers that fail when they are told to.
+//! Creation, update and deletion of Palette clusters, with injected faults.
 
 use std::time::Duration;
 
@@ -33,7 +33,7 @@ async fn create_example_cluster(fixture: &PaletteFixture) {
     crate::support::palette::create_cluster(fixture, &example_cluster().0).await;
 }
 
-/// Create, preview, roll, compare, early force delete, delete: and everything that was sent is what Palette offers for it.
+/// Creates, previews, upgrades, force-deletes too early and deletes. Every write must be a Palette API call.
 #[tokio::test(flavor = "multi_thread")]
 async fn create_upgrade_and_delete_leave_no_resources() {
     let fixture = start_palette().await;
@@ -141,7 +141,7 @@ async fn create_upgrade_and_delete_leave_no_resources() {
         .unwrap();
     assert_eq!(again.changes, [], "the cluster is as the document says");
 
-    // Time stands still until the first look is over, or everything might be given back before we ask.
+    // Pause time until the first poll is over. Otherwise the deletion could finish before `force_delete` is called.
     let clock = fixture.testbed.clock();
     clock.pause();
     let mut operation = fixture.driver.delete("edge-lab");
@@ -383,7 +383,7 @@ async fn force_delete_after_fifteen_minutes_lists_unreleased_machines() {
     create_example_cluster(&fixture).await;
     let error = fixture.driver.abort("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), "E_ABORT_ALREADY_PROVISIONED");
-    // Without a gateway nothing is given back.
+    // Without a gateway, Palette cannot release machines.
     fixture
         .testbed
         .palette()
@@ -440,7 +440,7 @@ async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
     };
     assert_eq!(listed(&exists).len(), 5, "{exists}");
 
-    // While the cluster stands, another one of the same MAAS user holds one of its machines.
+    // While the cluster exists, another cluster of the same MAAS user takes over one of its machines.
     let region = fixture.testbed.region();
     region
         .annotate(&machines[0].1, [("palette-cluster", "another")])
@@ -450,7 +450,7 @@ async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
     assert!(!names.contains(&machines[0].0), "{exists}");
     assert!(names.contains(&machines[4].0), "{exists}");
 
-    // When it is gone, its machines are taken again: by another user, by another cluster of the same user.
+    // After the deletion, another user and another cluster of the same user allocate its machines.
     fixture.driver.delete("edge-lab").await.unwrap();
     region.allocate(&machines[1].1, "user1", "").unwrap();
     region.allocate(&machines[2].1, "admin", "").unwrap();
@@ -503,7 +503,6 @@ async fn pool_is_resized_in_place() {
     assert_eq!(error.code(), "E_UNSUPPORTED");
 }
 
-/// Whoever left an operation takes it up again with the same call.
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     let fixture = start_palette().await;
@@ -569,7 +568,7 @@ fn count_ready_nodes(look: &lifecycle_driver::Look, pool: &str) -> usize {
     look.pool(pool).filter(|node| node.ready).count()
 }
 
-/// What an event announces can still be prevented.
+/// A step event is emitted before the step, so the caller can still prevent it.
 #[tokio::test(flavor = "multi_thread")]
 async fn operation_dropped_at_a_step_event_does_not_execute_the_step() {
     let fixture = start_palette().await;
@@ -598,7 +597,7 @@ async fn update_without_a_spare_machine_is_rejected_before_any_write() {
     create_example_cluster(&fixture).await;
     let before = write_summaries(&fixture.testbed).len();
     let (mut document, _) = example_cluster();
-    // The only spare machine joins the pool, so that none is left to roll with.
+    // The only spare machine joins the pool, which leaves none for the rolling update.
     document.workers[0].size = 3;
     document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     document.kubernetes_version = None;
@@ -612,8 +611,8 @@ async fn update_without_a_spare_machine_is_rejected_before_any_write() {
     assert_eq!(write_summaries(&fixture.testbed).len(), before);
 }
 
-/// With the engine in the place of Palette's own planner: a server that an operator has taken out of service is neither switched on nor
-/// replaced while all others are, and has its turn once it is given back.
+/// The simulator uses the engine instead of Palette's own planner. A machine in maintenance is neither powered on nor
+/// replaced while the others are rolled. It is replaced when its maintenance ends.
 #[tokio::test(flavor = "multi_thread")]
 async fn engine_rollout_defers_a_machine_in_maintenance() {
     let fixture = start_palette().await;
@@ -621,7 +620,7 @@ async fn engine_rollout_defers_a_machine_in_maintenance() {
     let (mut document, positions) = example_cluster();
     let created = fixture.driver.create(&document, &positions).await.unwrap();
     let region = fixture.testbed.region();
-    // A machine comes back as another node: it is the nodes' own names that tell.
+    // A machine can return as a different node, so compare node names instead of hostnames.
     let nodes = || {
         let machines = region.machines().into_iter();
         machines.filter_map(|m| m.annotations.get("palette-node").cloned())
@@ -667,7 +666,7 @@ async fn engine_rollout_defers_a_machine_in_maintenance() {
     );
 }
 
-/// The last cluster that uses an account takes it along, whichever it was made for.
+/// This holds even if the account was created for another cluster.
 #[tokio::test(flavor = "multi_thread")]
 async fn shared_cloud_account_is_deleted_with_the_last_cluster() {
     let fixture = start_palette().await;
@@ -692,7 +691,7 @@ async fn shared_cloud_account_is_deleted_with_the_last_cluster() {
     );
 }
 
-/// Palette is asked what the key is; one that may not ask is refused by Palette itself.
+/// The driver reads the roles of the API key. If the key may not read them, the decision is left to Palette.
 #[tokio::test(flavor = "multi_thread")]
 async fn force_delete_requires_an_admin_role() {
     let fixture = start_palette().await;
@@ -728,7 +727,7 @@ async fn force_delete_requires_an_admin_role() {
     assert_eq!(force().await.code(), "E_FORBIDDEN_ROLE");
 }
 
-/// What a job does that is started again whenever it failed.
+/// Models a job that is restarted whenever it fails.
 #[tokio::test(flavor = "multi_thread")]
 async fn apply_creates_resumes_and_updates_a_cluster() {
     let fixture = start_palette().await;
@@ -736,7 +735,7 @@ async fn apply_creates_resumes_and_updates_a_cluster() {
     let written = (&document, &positions);
     let options = ApplyOptions::new();
 
-    // The first run ends under way, the second one goes on with another document.
+    // The first run is interrupted, and the second run resumes with a different document.
     let mut first = fixture.driver.apply(written, &options);
     while let Some(event) = first.next().await {
         if matches!(event.kind, EventKind::Created { .. }) && first.created().resources().len() > 1
@@ -753,7 +752,7 @@ async fn apply_creates_resumes_and_updates_a_cluster() {
     let third = fixture.driver.apply(&larger, &options).await.unwrap();
     assert_eq!(third.changes, [], "{third}");
 
-    // Who replaces nodes has to say so, and can say so later.
+    // Replacing nodes requires approval, which a later run can give.
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = None;

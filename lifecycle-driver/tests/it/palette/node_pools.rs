@@ -1,4 +1,4 @@
-//! What a document says of how its pools change: which nodes go first, and which pool comes next.
+//! `remove_first` and `update_order` for the node pools of Palette clusters.
 
 use lifecycle_core::spec::WorkerPoolDocument;
 use lifecycle_driver::document::read_checked_cluster;
@@ -21,7 +21,7 @@ async fn scale_down_removes_the_nodes_in_remove_first() {
     for (going, staying) in [(&nodes[0], &nodes[1]), (&nodes[1], &nodes[0])] {
         let mut smaller = document.clone();
         smaller.workers[0].size = 1;
-        // As MAAS shows it; the second is not needed.
+        // The first entry is the FQDN that MAAS shows. The second entry is surplus.
         smaller.workers[0].remove_first = vec![format!("{going}.lab.test"), staying.clone()];
         let preview = fixture.driver.preview(&smaller).await.unwrap();
         let text = preview.to_string();
@@ -47,7 +47,7 @@ async fn scale_down_removes_the_nodes_in_remove_first() {
     );
 }
 
-/// The pools whose nodes came, in their order.
+/// The pools in the order in which their nodes were replaced.
 fn rolled_pools(events: &[EventKind]) -> Vec<&str> {
     let pools = events.iter().filter_map(|event| match event {
         EventKind::Node { pool, state, .. } if state == "Gone" => Some(pool.as_str()),
@@ -85,7 +85,7 @@ async fn pools_are_rolled_in_update_order() {
     assert_eq!(updated.comparison.differences, []);
     assert_eq!(fixture.driver.preview(&next).await.unwrap().changes, []);
 
-    // Left after the first turn, by whoever was killed: the rest follows in the same order.
+    // If the update is interrupted after the first pool, the next run keeps the order.
     let mut newest = next.clone();
     let packs = &mut newest.cluster_profile.as_mut().unwrap().packs;
     packs[0].values.push_str("more: 1\n");

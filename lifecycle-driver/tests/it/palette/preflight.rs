@@ -1,4 +1,4 @@
-//! What the preflight says about a document, against simulated servers.
+//! Preflight checks of Palette cluster documents.
 
 use lifecycle_core::spec::tree::Position;
 use lifecycle_driver::{CheckName, CheckOutcome, Preflight, Problem};
@@ -50,7 +50,6 @@ async fn example_cluster_passes_without_writes() {
     assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 }
 
-/// Everything that is wrong is said at once, with its line.
 #[tokio::test(flavor = "multi_thread")]
 async fn findings_have_a_code_a_path_and_a_line() {
     let fixture = start_palette().await;

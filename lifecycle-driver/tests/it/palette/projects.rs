@@ -1,4 +1,4 @@
-//! In which project of Palette clusters are created and found.
+//! Selection of the Palette project in which clusters are created and looked up.
 
 use lifecycle_driver::{ApplyOptions, Driver, WatchOptions};
 use palette_client::{
@@ -13,7 +13,7 @@ use crate::support::palette::{PaletteFixture, start_palette};
 use crate::support::requests::write_summaries;
 use crate::support::scaled_time::{maas_client, scaled_clock};
 
-/// A client for the tenant, as one is that names no project.
+/// A tenant-scoped client, which is the default if no project is named.
 fn tenant_client(testbed: &Testbed) -> palette_client::Client {
     palette_client::Client::builder(testbed.palette_url())
         .api_key(testbed.palette_api_key())
@@ -63,7 +63,7 @@ async fn only_project_is_used_by_default() {
         .unwrap();
     let again = named.apply(&document, &ApplyOptions::new()).await.unwrap();
     assert_eq!((created.uid, again.is_new), (again.uid, false));
-    // Those who know the name alone find it, too.
+    // The cluster can also be found by its name alone.
     create_second_project(&testbed).await;
     for driver in [&nameless, &named] {
         assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 5);
@@ -111,7 +111,7 @@ async fn creation_requires_a_project_if_there_are_several() {
     assert!(preview.unwrap().feasible);
 }
 
-/// Earlier releases created clusters there if no project was named.
+/// Earlier releases created clusters in the tenant scope if no project was named.
 #[tokio::test(flavor = "multi_thread")]
 async fn tenant_scoped_cluster_is_found_from_any_project() {
     let PaletteFixture { testbed, .. } = start_palette().await;
@@ -155,7 +155,7 @@ async fn tenant_scoped_cluster_is_found_from_any_project() {
     assert_eq!(named.delete("edge-lab").await.unwrap().uid, Some(uid));
 }
 
-/// A key whose user works in one project, and not for the tenant.
+/// The user has a role in one project, and none in the tenant.
 #[tokio::test(flavor = "multi_thread")]
 async fn project_scoped_user_does_not_need_to_name_the_project() {
     let PaletteFixture { testbed, .. } = start_palette().await;

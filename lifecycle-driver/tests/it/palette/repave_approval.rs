@@ -1,4 +1,4 @@
-//! No node is replaced through Palette unless somebody has approved it.
+//! Approval of node replacement in Palette clusters.
 
 use std::collections::BTreeSet;
 
@@ -54,7 +54,7 @@ async fn node_replacement_requires_approval() {
     for (wanted, replaced) in [(&with_key, 2), (&larger, 1), (&upgraded, 2)] {
         let preview = fixture.driver.preview(wanted).await.unwrap();
         assert!(preview.needs_approval, "{preview}");
-        // Palette asks about the profile at most: nobody would ever approve the rest.
+        // Palette requests approval only for profile changes, so waiting for approval of other changes would never end.
         for options in [
             ApplyOptions::new(),
             ApplyOptions::new().wait_for_approval(true),
@@ -74,7 +74,7 @@ async fn node_replacement_requires_approval() {
     assert_eq!(write_summaries(&fixture.testbed), sent);
     assert_eq!(node_uids(&fixture).await, before);
 
-    // An update goes on, and says which nodes go before it sends anything.
+    // `update` needs no approval, but lists the affected nodes before it sends anything.
     let (updated, events) =
         run_with_events(fixture.driver.update(&with_key, &UpdateOptions::new())).await;
     updated.unwrap();
@@ -89,7 +89,7 @@ async fn node_replacement_requires_approval() {
     fixture.driver.apply(&document, &approved).await.unwrap();
     assert!(node_uids(&fixture).await.is_disjoint(&before));
 
-    // An approval counts once: the same change needs another one later.
+    // An approval is used once: repeating the change later needs a new one.
     let updated = fixture
         .driver
         .update(&with_key, &UpdateOptions::new())
@@ -99,10 +99,10 @@ async fn node_replacement_requires_approval() {
     assert!(preview.needs_approval, "{preview}");
 }
 
-/// After each event of an approved change with several steps, a call that took over from there would need no second approval.
+/// After each event of an approved multi-step update, another driver could resume it without approval.
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_approved_update_needs_no_second_approval() {
-    // Where machines are scarce, whoever goes on in the middle finds none to spare.
+    // With fewer machines, a run that resumes halfway would find no spare.
     let fixture = start_palette_with(Testbed::builder().healthy(true).machines(60)).await;
     let mut document = small_cluster();
     document.workers[0].machines = document.control_plane.machines.clone();
@@ -119,13 +119,13 @@ async fn interrupted_approved_update_needs_no_second_approval() {
     wanted.workers[0].machines.min_cpu = 2;
     let sent = write_summaries(&fixture.testbed).len();
     let approved = ApplyOptions::new().approve_repave(true);
-    // Another program: what waits here while nobody polls it would keep its calls waiting.
+    // Use a separate driver. Requests of the suspended operation would block calls through the same clients.
     let key = fixture.testbed.maas_api_key().to_owned();
     let other = driver_with_keys(&fixture.testbed, &key, &fixture.testbed.palette_api_key());
     let mut apply = fixture.driver.apply(&wanted, &approved);
     let (mut before_it, mut after_it) = (0, 0);
     while after_it < 25 && apply.next().await.is_some() {
-        // Until something is sent, nothing is approved.
+        // The approval is recorded with the first write.
         let is_begun = write_summaries(&fixture.testbed).len() > sent;
         let preview = other.preview(&wanted).await.unwrap();
         assert_eq!(preview.needs_approval, !is_begun, "{preview}");
@@ -138,7 +138,7 @@ async fn interrupted_approved_update_needs_no_second_approval() {
     drop(apply);
     assert!(before_it > 0 && after_it > 10, "{before_it}, {after_it}");
 
-    // The way back is another change.
+    // Reverting is a new change.
     let mut back = wanted.clone();
     back.ssh_keys.pop();
     let preview = other.preview(&back).await.unwrap();

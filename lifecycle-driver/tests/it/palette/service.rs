@@ -1,4 +1,4 @@
-//! Workers of a cluster in Palette that are restarted in turns.
+//! Rolling restarts of the workers of a Palette cluster.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -12,7 +12,8 @@ use crate::support::events::run_with_events;
 use crate::support::palette::{PaletteFixture, start_palette};
 use crate::support::requests::{assert_no_power_cuts, shut_down_hook};
 
-/// Palette replaces a server that is away for ten minutes: at this speed two seconds, so that a busy computer does not lose one.
+/// Palette replaces a machine that is down for ten minutes. At this speed that is two seconds, which is enough on a
+/// busy test host.
 const SPEED: f64 = 300.0;
 
 fn node_uids(look: &Look) -> BTreeSet<String> {
@@ -62,7 +63,7 @@ async fn palette_workers_can_be_restarted_but_not_hardware_tested() {
     let listed = listed["items"].as_array().unwrap();
     assert_eq!(listed.len(), applied.look.nodes.len());
     assert!(!listed.iter().any(|it| it["spec"]["unschedulable"] == true));
-    // The autoscaler left each one alone while it was away, and only then.
+    // Autoscaler scale-down was disabled for each node during its restart, and is enabled again.
     let disabled = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
     let requests = testbed.history().requests();
     let is_set = format!("\"{disabled}\":\"true\"");
@@ -75,7 +76,7 @@ async fn palette_workers_can_be_restarted_but_not_hardware_tested() {
     assert_no_power_cuts(&testbed);
 }
 
-/// Palette would take one server after the other for a failed one, if they take longer to start than it allows.
+/// If machines boot more slowly than the health check allows, Palette would replace every one of them in turn.
 #[tokio::test(flavor = "multi_thread")]
 async fn service_stops_after_palette_replaces_a_slow_machine() {
     let PaletteFixture { testbed, driver } = start_palette().await;
@@ -104,7 +105,7 @@ async fn service_stops_after_palette_replaces_a_slow_machine() {
     }
     assert_eq!(starts(second), before, "{events:#?}");
 
-    // A pool whose servers may take longer keeps them.
+    // With a longer health check timeout, no machine is replaced.
     let applied = driver.apply(&document, &ApplyOptions::new()).await.unwrap();
     let palette = palette_client::Client::builder(testbed.palette_url())
         .api_key(testbed.palette_api_key())

@@ -1,4 +1,4 @@
-//! One time limit holds for a whole operation, whatever it waits for in turn.
+//! The timeout covers a whole operation, not each of its waits.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use crate::support::events::run_with_events;
 use crate::support::faults::inject_fault;
 use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
 
-/// The cluster is created within the limit, and its agent then never takes a change.
+/// The cluster is created within the timeout, but its agent never picks up the change.
 #[tokio::test]
 async fn wait_for_an_unresponsive_agent_uses_only_the_remaining_timeout() {
     let testbed = testbed_builder().start().await.unwrap();

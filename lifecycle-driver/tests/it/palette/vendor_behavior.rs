@@ -1,4 +1,5 @@
-//! What Palette and its MAAS provider do otherwise than one would think, by the vendor's documentation and source: previews, updates and advice go by it.
+//! Surprising behavior of Palette and its MAAS provider, taken from the vendor's documentation and source. Previews,
+//! updates and hints must account for it.
 
 use std::collections::BTreeSet;
 
@@ -36,19 +37,19 @@ fn external_client(fixture: &PaletteFixture) -> palette_client::Client {
         .unwrap()
 }
 
-/// The nodes of a pool, by Palette's ids.
+/// The Palette UIDs of a pool's nodes.
 fn pool_node_uids(look: &lifecycle_driver::Look, pool: &str) -> BTreeSet<String> {
     look.pool(pool).map(|node| node.uid.clone()).collect()
 }
 
-/// The last parts of the paths that changes were sent to.
+/// The last path segment of each write request, skipping the first `after` writes.
 fn written_endpoints(fixture: &PaletteFixture, after: usize) -> Vec<String> {
     let calls = write_summaries(&fixture.testbed).into_iter().skip(after);
     let end = |call: String| call.rsplit('/').next().unwrap().to_owned();
     calls.map(end).collect()
 }
 
-/// Palette keeps the records of deleted clusters, and lists virtual clusters beside those on machines.
+/// Palette keeps records of deleted clusters, and lists virtual clusters together with physical ones.
 #[tokio::test(flavor = "multi_thread")]
 async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
     let fixture = start_palette().await;
@@ -70,7 +71,7 @@ async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
     assert_eq!(others.len(), 0);
 }
 
-/// A pool that skips updates keeps its nodes if it says so before the new profile comes, and catches up when it no longer skips them.
+/// `skip_update` has to be sent before the new profile. The pool catches up when the flag is cleared.
 #[tokio::test(flavor = "multi_thread")]
 async fn pool_with_skip_update_keeps_its_nodes_until_the_flag_is_cleared() {
     let fixture = start_palette().await;
@@ -103,7 +104,7 @@ async fn pool_with_skip_update_keeps_its_nodes_until_the_flag_is_cleared() {
     let caught_up = fixture.driver.update(&later, &approved).await.unwrap();
     assert!(pool_node_uids(&caught_up.look, "workers").is_disjoint(&old));
 
-    // With nothing to catch up on, the nodes stay and nobody waits for them.
+    // With no update to catch up on, the nodes stay and the driver does not wait for replacements.
     let back = fixture.driver.update(&next, &approved).await.unwrap();
     let again = fixture.driver.update(&later, &approved).await.unwrap();
     assert_eq!(
@@ -112,7 +113,8 @@ async fn pool_with_skip_update_keeps_its_nodes_until_the_flag_is_cleared() {
     );
 }
 
-/// Each node is replaced once, although three of the changes replace nodes: they are sent before the cluster's agent hears of the first.
+/// Three of the changes replace nodes. All are sent before the cluster agent sees the first, so each node is replaced
+/// once.
 #[tokio::test(flavor = "multi_thread")]
 async fn combined_changes_are_sent_in_a_fixed_order_and_repave_once() {
     let fixture = start_palette().await;
@@ -151,7 +153,7 @@ async fn combined_changes_are_sent_in_a_fixed_order_and_repave_once() {
     assert_eq!(new_nodes["edge-lab/control-plane"], 3, "{new_nodes:?}");
 }
 
-/// A change that somebody had downloaded only is applied if the document wants it, and mentioned if not.
+/// A profile that was downloaded but not applied is applied if the document asks for it, and reported otherwise.
 #[tokio::test(flavor = "multi_thread")]
 async fn deferred_profile_update_is_reported_or_applied() {
     let fixture = start_palette().await;
@@ -181,7 +183,7 @@ async fn deferred_profile_update_is_reported_or_applied() {
     );
 }
 
-/// As the vendor's provider does it: until then Palette shows nothing of the change.
+/// The vendor's provider waits too: Palette shows nothing of the change until the agent has picked it up.
 #[tokio::test(flavor = "multi_thread")]
 async fn profile_update_waits_for_the_cluster_agent() {
     let fixture = start_palette().await;
@@ -217,7 +219,7 @@ async fn pending_repave_approval_blocks_further_writes() {
     let (document, _) = example_cluster();
     create_cluster(&fixture, &document).await;
     let mut next = with_newer_profile(&document);
-    // An update that waits for an approval leaves its change with Palette.
+    // An update that waits for approval leaves its change pending in Palette.
     let mut update = fixture.driver.update(&next, &UpdateOptions::new());
     while let Some(event) = update.next().await {
         if matches!(event.kind, EventKind::RepavePending { .. }) {
@@ -235,12 +237,12 @@ async fn pending_repave_approval_blocks_further_writes() {
     assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     let approved = unapproved.approve_repave(true);
     fixture.driver.apply(&next, &approved).await.unwrap();
-    // The first and the last say on the cluster what is approved.
+    // The two metadata writes record the approval on the cluster and remove it again.
     let expected = ["metadata", "approve", "workers", "metadata"];
     assert_eq!(written_endpoints(&fixture, before), expected);
 }
 
-/// An update waits for as long as it takes until somebody approves it, but not for a cluster that is on its way out.
+/// The wait for approval has no timeout, so it has to notice a deletion.
 #[tokio::test(flavor = "multi_thread")]
 async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
     let fixture = start_palette().await;
@@ -268,7 +270,7 @@ async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
     assert!(error.to_string().contains("somebody deletes"), "{error}");
 }
 
-/// How many nodes of a pool are new; and that, but for the time, all went as planned.
+/// The number of new nodes in a pool. Also asserts that the update matched its plan, except for the duration.
 fn count_new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
     let mut differences = updated.comparison.differences.iter();
     let is_as_planned = differences.all(|it| it.figure == Figure::Duration);
@@ -278,7 +280,7 @@ fn count_new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
     count.copied().unwrap_or(0)
 }
 
-/// By the values of the packs alone: what they say is known before anything is sent.
+/// The preview predicts the affected pools from the pack values alone, before anything is sent.
 #[tokio::test(flavor = "multi_thread")]
 async fn kubernetes_pack_values_replace_only_the_affected_pools() {
     let fixture = start_palette().await;
@@ -312,7 +314,7 @@ async fn kubernetes_pack_values_replace_only_the_affected_pools() {
     }
 }
 
-/// A variable that stands in the values of the Kubernetes pack replaces nodes, another one does not.
+/// A variable that the Kubernetes pack does not use replaces no node.
 #[tokio::test(flavor = "multi_thread")]
 async fn variable_used_in_the_kubernetes_pack_replaces_nodes() {
     let fixture = start_palette().await;
@@ -348,7 +350,7 @@ async fn downgrade_is_rejected_and_hints_never_suggest_an_older_version() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &with_newer_profile(&document)).await;
-    // The document of before the upgrade, with and without the version that it named.
+    // Apply the document from before the upgrade, with and without its explicit version.
     let mut unnamed = document.clone();
     unnamed.kubernetes_version = None;
     for old in [document.clone(), unnamed] {
@@ -360,7 +362,7 @@ async fn downgrade_is_rejected_and_hints_never_suggest_an_older_version() {
         assert!(hint.contains("1.33.4 or a later one"), "{hint}");
         assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     }
-    // The version by itself, with the old profile: its own version is no way out.
+    // With the new version and the old profile, the hint must not suggest the profile's older version.
     let mut half = document;
     half.kubernetes_version = Some("1.33.4".parse().unwrap());
     let preview = fixture.driver.preview(&half).await.unwrap();
@@ -371,7 +373,7 @@ async fn downgrade_is_rejected_and_hints_never_suggest_an_older_version() {
     );
 }
 
-/// Workers go first, then the control plane.
+/// Workers are deleted first, then the control plane.
 #[tokio::test(flavor = "multi_thread")]
 async fn deletion_reports_a_decreasing_time_estimate() {
     let fixture = start_palette().await;
@@ -379,7 +381,7 @@ async fn deletion_reports_a_decreasing_time_estimate() {
     document.control_plane.size = 1;
     document.workers[0].size = 1;
     create_cluster(&fixture, &document).await;
-    // It takes a minute or two: on a busy machine it would be over before the first poll.
+    // Deletion takes a minute or two. At full speed on a busy test host, it would be over before the first poll.
     fixture.testbed.clock().set_speed(100.0).unwrap();
     let mut deletion = fixture.driver.delete("edge-lab");
     let mut estimates = Vec::new();
@@ -396,7 +398,7 @@ async fn deletion_reports_a_decreasing_time_estimate() {
     assert!(estimates.is_sorted_by(|a, b| a >= b), "{estimates:?}");
 }
 
-/// A cluster whose machines take a day to be erased leaves none of them over; but the name of its API server.
+/// Erasure can take a day, but no machine is left over. The DNS name of the API server is.
 #[tokio::test(flavor = "multi_thread")]
 async fn deletion_waits_for_disk_erasure_and_reports_the_leftover_dns_name() {
     let fixture = start_palette().await;
@@ -410,7 +412,7 @@ async fn deletion_waits_for_disk_erasure_and_reports_the_leftover_dns_name() {
         .set("enable_disk_erasing_on_release", json!(true))
         .await
         .unwrap();
-    // As the provider does it when it creates a cluster.
+    // The provider creates a DNS name for each cluster's API server.
     let palette = external_client(&fixture);
     let uid = palette
         .clusters()
@@ -450,7 +452,7 @@ async fn deletion_waits_for_disk_erasure_and_reports_the_leftover_dns_name() {
     assert!(gone.to_string().contains(&command), "{gone}");
 }
 
-/// Palette asks MAAS for CPU, memory, zone, resource pool and tags, and for a long time only for one tag.
+/// Palette allocates only by CPU, memory, zone, resource pool and tags. Older versions use only one tag.
 #[tokio::test(flavor = "multi_thread")]
 async fn preflight_warns_about_constraints_that_palette_ignores() {
     let fixture = start_palette().await;
@@ -484,7 +486,7 @@ async fn preflight_warns_about_constraints_that_palette_ignores() {
     assert!(all.contains("/workers/0/machines/min_disk_gb: "), "{all}");
 }
 
-/// No machine is chosen by it, but the next comparison finds it as the document has it.
+/// Palette does not allocate by disk size, but it stores the value, so the next diff is empty.
 #[tokio::test(flavor = "multi_thread")]
 async fn min_disk_gb_round_trips_through_palette() {
     let fixture = start_palette().await;
@@ -533,7 +535,7 @@ network: {pod_cidr: 10.245.0.0/16}
     assert_eq!(install().await.unwrap().changes, [], "its nodes stay");
 }
 
-/// Other machines and another pool come together with another Kubernetes: no node is made twice, as the preview says.
+/// New machine requirements and a new pool are combined with an upgrade. No node is built twice.
 #[tokio::test(flavor = "multi_thread")]
 async fn upgrade_with_pool_changes_runs_as_previewed() {
     let fixture = start_palette().await;
@@ -551,7 +553,7 @@ async fn upgrade_with_pool_changes_runs_as_previewed() {
     assert_eq!(updated.comparison.differences, [], "{updated:?}");
 }
 
-/// The vendor's provider has the disks of released machines erased since its pull request 390, which takes hours.
+/// Since its pull request 390, the vendor's provider erases the disks of released machines, which takes hours.
 #[tokio::test(flavor = "multi_thread")]
 async fn update_does_not_wait_for_disk_erasure() {
     let fixture = start_palette().await;

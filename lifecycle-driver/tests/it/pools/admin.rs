@@ -1,4 +1,4 @@
-//! What operators do with machine pools, and what programs do beside each other.
+//! Administrative commands for machine pools: remove, readmit, maintenance, pause and scale.
 
 use lifecycle_core::MachineSet;
 use lifecycle_driver::pools::PoolsFile;
@@ -35,14 +35,14 @@ async fn removed_machine_is_replaced_and_excluded_until_readmitted() {
         driver.apply(&file).await.unwrap();
         let after = allocated_hostnames(&client).await;
         assert!(after.len() == 2 && !after.contains(leaves), "{after:?}");
-        // Another program knows it, too.
+        // A later run also excludes the machine.
         driver.apply(&document(3, "a: 1")).await.unwrap();
         assert!(!allocated_hostnames(&client).await.contains(leaves));
         let error = driver.remove("lab", leaves).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::NotFound);
         assert!(error.hint().unwrap().contains(after.first().unwrap()));
 
-        // Until it is readmitted: then it is taken as any other one.
+        // The machine is excluded even if it is the only candidate, until it is readmitted.
         let others = testbed.region().machines();
         let others = others
             .iter()
@@ -98,7 +98,7 @@ async fn machine_in_maintenance_is_neither_replaced_nor_allocated() {
     assert!(!allocated_hostnames(&client).await.contains(&machine) || user_data().await != old);
     driver.delete("lab").await.unwrap();
 
-    // What nobody uses is not taken.
+    // Free machines in maintenance are not allocated.
     let tag = MachineSet::Tag("nowhere".to_owned());
     assert!(driver.begin_maintenance(&tag).await.is_err());
     for machine in &first {
@@ -112,7 +112,7 @@ async fn machine_in_maintenance_is_neither_replaced_nor_allocated() {
 #[tokio::test(flavor = "multi_thread")]
 async fn pause_blocks_new_and_running_applies() {
     let (testbed, driver, client) = start_region().await;
-    // Before there are machines, and while there are.
+    // Pause first without machines, then with machines.
     for size in [1, 2] {
         driver.pause("lab").await.unwrap();
         testbed.history().clear();
@@ -124,7 +124,7 @@ async fn pause_blocks_new_and_running_applies() {
         driver.apply(&storage_pool(size, "a: 1")).await.unwrap();
         assert_eq!(allocated_hostnames(&client).await.len(), size as usize);
     }
-    // One that is at work stops.
+    // Pausing also stops an `apply` that is in progress.
     let mut operation = driver.apply(&storage_pool(2, "a: 2"));
     while operation.next().await.unwrap().to_string().contains('▸') {}
     driver.pause("lab").await.unwrap();
@@ -133,7 +133,7 @@ async fn pause_blocks_new_and_running_applies() {
     driver.delete("lab").await.unwrap();
 }
 
-/// An administrator may release machines of others, but MAAS takes notes from their owner alone.
+/// An admin can release another user's machines, but MAAS accepts workload annotations only from the owner.
 #[tokio::test(flavor = "multi_thread")]
 async fn pools_of_another_user_cannot_be_paused_or_changed() {
     let (testbed, admin, _) = start_region().await;
@@ -188,7 +188,7 @@ async fn locked_machine_is_reported_and_does_not_block_the_rollout() {
     );
     driver.resume("lab").await.unwrap();
 
-    // A rollout and a smaller size leave it as it is, and say so.
+    // A rollout and a scale-down both skip the locked machine, and report it.
     for (size, text) in [(3, "a: 2"), (1, "a: 2")] {
         let file = storage_pool(size, text);
         let preview = driver.preview(&file).await.unwrap();
@@ -222,7 +222,7 @@ async fn locked_machine_is_reported_and_does_not_block_the_rollout() {
     }
     machine.unlock(None).await.unwrap();
 
-    // A pause that cannot be taken back goes on.
+    // The pause stays in effect if its annotation cannot be removed.
     driver.pause("lab").await.unwrap();
     machine.lock(None).await.unwrap();
     let error = driver.resume("lab").await.unwrap_err();
@@ -267,7 +267,7 @@ async fn conflicting_documents_with_one_name_are_detected() {
     assert_eq!(error.code(), "E_NOT_MENTIONED", "{error}");
     assert!(error.hint().unwrap().contains("size: 0"));
     assert_eq!(allocated_hostnames(&client).await, before);
-    // Whoever means it writes so.
+    // To remove a pool deliberately, keep it in the document with size 0.
     let mut both = other.clone();
     both.document
         .pools
@@ -280,7 +280,7 @@ async fn conflicting_documents_with_one_name_are_detected() {
     driver.apply(&other).await.unwrap();
     driver.delete("lab").await.unwrap();
 
-    // The program that began first gives way.
+    // The controller that started first yields.
     let mut first = driver.apply(&storage_pool(3, "a: 1"));
     while let Some(event) = first.next().await {
         if event.to_string().contains("deploying") {
@@ -337,7 +337,7 @@ async fn failed_machine_is_remembered_across_runs() {
     assert!(annotations.any(|note| note.contains(&failed)));
 }
 
-/// Somebody works on a machine in rescue mode: nobody waits for a day until that ends by itself.
+/// Rescue mode means that a person is working on the machine, so `apply` must not wait a day for it to end.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_in_rescue_mode_is_reported_instead_of_awaited() {
     let (testbed, driver, client) = start_region().await;
@@ -358,7 +358,7 @@ async fn machine_in_rescue_mode_is_reported_instead_of_awaited() {
     assert!(status.ends_with("escue mode"), "{status}");
 }
 
-/// For programs without the document: the size is noted in MAAS, and holds until the document says another one.
+/// The size is stored in MAAS, and applies until the size in the document changes.
 #[tokio::test(flavor = "multi_thread")]
 async fn scale_overrides_the_size_without_the_document() {
     let (_testbed, driver, client) = start_region().await;
@@ -377,7 +377,7 @@ async fn scale_overrides_the_size_without_the_document() {
     assert!(error.contains("1 to 4 machines"), "{error}");
     let pool = driver.scale("lab", None, 3).await.unwrap();
     assert_eq!(pool, bounded(2).document.pools[0].name);
-    // Each machine is replaced, and with it what is written on it.
+    // The override survives the replacement of every machine that stores it.
     for file in [bounded(2), {
         let mut file = bounded(2);
         file.document.pools[0].user_data = Some("#cloud-config\nb: 1\n".to_owned());

@@ -1,4 +1,5 @@
-//! Several programs with one key of MAAS: nothing is done with a machine that somebody else has by now, and two documents do not fight.
+//! Conflicts between controllers that share a MAAS API key. Reallocated machines are not touched, and competing
+//! documents do not oscillate.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,7 +20,7 @@ fn pool_with_image(size: u32, image: &str) -> PoolsFile {
     file
 }
 
-/// Reads events until one of them says this. The operation has not done it yet.
+/// Reads events until one contains `needle`, and returns it. The announced step has not been executed yet.
 async fn find_event<T>(operation: &mut Operation<T>, needle: &str) -> Option<String> {
     while let Some(event) = operation.next().await {
         let event = event.to_string();
@@ -30,7 +31,7 @@ async fn find_event<T>(operation: &mut Operation<T>, needle: &str) -> Option<Str
     None
 }
 
-/// What is announced is not done any more if somebody else has taken the machine since.
+/// An announced step is dropped if another client allocates the machine before the event is consumed.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_reallocated_after_a_step_event_is_not_touched() {
     for act in ["taking", "deploying", "is next to go", "giving"] {
@@ -95,7 +96,7 @@ async fn lost_annotations_are_restored_without_replacing_the_machine() {
         assert!(preview.releases.is_empty(), "{preview}");
         driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
         assert_eq!(allocated_hostnames(&client).await, before);
-        // The comment of its deployment says what it is.
+        // The annotations are recovered from the comment of the deployment event.
         let annotations = handle.get().await.unwrap().workload_annotations;
         assert_eq!(annotations["palette-maas.node"], node);
         assert_eq!(annotations["palette-maas.revision"], revision);
@@ -104,7 +105,7 @@ async fn lost_annotations_are_restored_without_replacing_the_machine() {
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
 }
 
-/// MAAS forgets the agent name of a machine that is marked as broken, and keeps its system and its user.
+/// Marking a machine as broken clears its agent name in MAAS, but keeps its operating system and owner.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_marked_broken_and_fixed_stays_in_its_pool() {
     let (_testbed, driver, client) = start_region().await;
@@ -129,7 +130,7 @@ async fn deployed_series(client: &Client) -> BTreeSet<String> {
     machines.iter().map(|it| it.distro_series.clone()).collect()
 }
 
-/// Whoever began first gives way, and what it has installed is not taken for new.
+/// The earlier controller yields, and the machines that it deployed are not mistaken for up-to-date ones.
 #[tokio::test(flavor = "multi_thread")]
 async fn last_applied_document_wins() {
     for pause in [0, 20, 45, 90] {
@@ -176,7 +177,7 @@ async fn watches_with_different_sizes_do_not_oscillate() {
     );
 }
 
-/// A driver on a host whose clock is wrong.
+/// A driver whose clock is off by `minutes`.
 fn driver_with_clock_skew(testbed: &Testbed, minutes: i64) -> PoolDriver {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     let wrong = jiff::SignedDuration::from_mins(minutes);
@@ -202,7 +203,7 @@ async fn clock_skew_between_controllers_causes_no_extra_deployments() {
         let testbed = testbed.start().await.unwrap();
         let (driver, client) = driver_and_client(&testbed);
         for image in ["jammy", "noble"] {
-            // A new program does not know yet that its clock is wrong.
+            // A new driver has not measured its clock skew yet.
             let other = driver_with_clock_skew(&testbed, minutes);
             let file = pool_with_image(3, image);
             let (here, there) = tokio::join!(driver.apply(&file), other.apply(&file));
@@ -217,10 +218,10 @@ async fn clock_skew_between_controllers_causes_no_extra_deployments() {
     }
 }
 
-/// Each node has a name of its own, and only the program that prepares a machine to go gives it back.
+/// Node names are unique, and only the controller that runs a machine's `before_release` hook releases it.
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_controller_does_not_release_a_machine_during_anothers_hook() {
-    // A program has to show now and then that it is alive.
+    // Run slowly enough for the controllers to renew their leases.
     let testbed = Testbed::builder().speed(500.0).start().await.unwrap();
     let (driver, client) = driver_and_client(&testbed);
     let (other, _) = driver_and_client(&testbed);

@@ -29,7 +29,7 @@ async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
             async { Ok(()) }
         })
         .before_release(move |machine: NodeSeen| {
-            // The first one that is to go may not, the first time.
+            // Refuse the first release, once.
             let mut refused = refuses.lock().unwrap();
             let may_go = !refused.is_empty();
             if may_go {
@@ -71,7 +71,7 @@ async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_is_ready_once_its_port_accepts_connections() {
     let (_testbed, driver, client) = start_region().await;
-    // The addresses of simulated machines belong to nobody; these are this machine's own.
+    // Move the simulated subnets to loopback addresses, so that the test can listen on them.
     for (number, subnet) in client.subnets().list().await.unwrap().iter().enumerate() {
         let own = UpdateSubnet::new()
             .cidr(format!("127.77.{number}.0/24"))
@@ -106,7 +106,7 @@ async fn machine_is_ready_once_its_port_accepts_connections() {
     operation.finish().await.unwrap();
     assert!(driver.status("lab").await.unwrap().nodes[0].ready);
 
-    // It runs on and does not answer: that is said, and nothing is taken away.
+    // A deployed machine that stops responding is reported, but not released.
     drop(listener);
     let before = allocated_hostnames(&client).await;
     file.document.pools[0].ready.within_s = 60;
@@ -129,7 +129,7 @@ async fn unready_machine_is_replaced_after_replace_after_s() {
     driver.apply(&file).await.unwrap();
     let before = allocated_hostnames(&client).await;
 
-    // All at once: that is no fault of the machines.
+    // If all machines fail at once, the cause is elsewhere, so none is replaced.
     dead.lock().unwrap().extend(before.clone());
     let error = driver.apply(&file).await.unwrap_err();
     assert!(error.to_string().contains("is_ready says no"), "{error}");

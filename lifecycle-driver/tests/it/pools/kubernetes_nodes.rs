@@ -44,7 +44,7 @@ async fn start_workers_fixture() -> WorkersFixture {
 }
 
 impl WorkersFixture {
-    /// Each server is installed anew itself, one at a time.
+    /// A `same_machine` pool of workers, which are redeployed one at a time.
     fn workers_document(&self, size: u32, text: &str) -> PoolsFile {
         let mut file = storage_pool(size, text);
         file.document.kubernetes = Some(KubernetesWorkers {
@@ -53,14 +53,14 @@ impl WorkersFixture {
         });
         let pool = &mut file.document.pools[0];
         pool.same_machine = true;
-        // The region's clock runs 3,000 times as fast as that of the test.
+        // The simulated clock runs 3,000 times faster than real time.
         pool.drain_deadline_s = 1_000_000;
         pool.ready.within_s = 1_000_000;
         let path = self.folder.path().join("pools.yaml");
         PoolsFile::new(file.document, file.positions, path.to_str().unwrap())
     }
 
-    /// All machines are nodes that take pods, and nothing else is.
+    /// Asserts that the nodes are exactly the pool's machines, and that none is cordoned.
     async fn assert_nodes_match_machines(&self) {
         let nodes = self.kubernetes.state().nodes.clone();
         let cordoned = |node: &&Value| node["spec"]["unschedulable"] == true;
@@ -121,7 +121,7 @@ async fn workers_are_drained_before_redeployment() {
         );
     }
 
-    // Fewer machines: their nodes go, too.
+    // Scaling down also deletes the nodes.
     fixture
         .driver
         .apply(&fixture.workers_document(1, "a: 2"))
@@ -149,7 +149,7 @@ async fn nodes_are_drained_before_deletion_releases_their_machines() {
     fixture.kubernetes.state().add_web_pod();
     fixture.kubernetes.state().min_available = 1;
 
-    // Nowhere is room for the only pod, so it keeps its node.
+    // The only pod cannot move anywhere, so it blocks the drain of its node.
     let mut deletion = fixture.driver.give_back(&workers);
     while let Some(event) = deletion.next().await {
         if event
@@ -219,7 +219,7 @@ async fn interrupted_apply_leaves_no_node_cordoned() {
         fixture.kubernetes.state().add_web_pod();
     }
     fixture.kubernetes.state().min_available = 1;
-    // Each run ends one event later than the one before, and begins from nothing.
+    // Each run starts without state, and is interrupted one event later than the previous run.
     for events in 1.. {
         let text = if events % 3 == 0 { "a: 1" } else { "a: 2" };
         let mut operation = fixture.driver.apply(&fixture.workers_document(2, text));
@@ -306,7 +306,7 @@ async fn manually_cordoned_node_is_skipped() {
     let fixture = start_workers_fixture().await;
     let workers = |text: &str| {
         let mut file = fixture.workers_document(2, text);
-        // One may be missing, and the other one is replaced.
+        // The cordoned node counts as unavailable, so allow a second one for the rollout.
         file.document.pools[0].max_parallel = 2;
         file
     };
@@ -405,7 +405,7 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
     refused(&file, &needle).await;
     fixture.kubernetes.state().forbidden.clear();
 
-    // A machine that joins as a control plane ends it.
+    // A machine that joins as a control plane node stops the rollout.
     let label = "node-role.kubernetes.io/control-plane";
     fixture.driver.apply(&file).await.unwrap();
     for node in fixture.kubernetes.state().nodes.values_mut() {
@@ -423,7 +423,7 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
     assert_eq!(allocated_hostnames(&fixture.client).await.len(), 1);
 }
 
-/// The stand-in means by nodes, pods and evictions what Kubernetes does.
+/// Validates the fake cluster's nodes, pods and evictions against a real client.
 #[tokio::test(flavor = "multi_thread")]
 async fn kubectl_can_drain_a_node_of_the_fake_cluster() {
     let kubernetes = FakeKubernetes::start().await;
@@ -469,7 +469,7 @@ async fn kubectl_can_drain_a_node_of_the_fake_cluster() {
     assert!(text.contains("node/node-1 uncordoned"), "{text}");
 }
 
-/// A kubeconfig's current context is whatever somebody has chosen last.
+/// The current context of a kubeconfig can change at any time.
 #[tokio::test(flavor = "multi_thread")]
 async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
     let fixture = start_workers_fixture().await;
@@ -482,7 +482,7 @@ async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
     let first = allocated_hostnames(&fixture.client).await;
     let nodes = fixture.kubernetes.state().nodes.clone();
     let config = fixture.folder.path().join("workers.kubeconfig");
-    // It has nodes of the same names on other servers, or of other names.
+    // The other cluster has nodes with the same names on other machines, or nodes with other names.
     let by_provider_id = |node: &mut Value| {
         node["spec"]["providerID"] = "maas:///default/zz0000".into();
     };
@@ -528,7 +528,7 @@ async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
         assert_eq!(other.state().nodes, before);
         assert_eq!(allocated_hostnames(&fixture.client).await, first);
     }
-    // Without a provider id of MAAS a common address tells.
+    // Without a MAAS provider ID, nodes are matched by IP address.
     for (name, node) in &mut fixture.kubernetes.state().nodes {
         let machine = fixture.testbed.region().machine_named(name).unwrap();
         let address = serde_json::json!({"type": "InternalIP", "address": machine.ip_addresses[0]});
@@ -545,7 +545,7 @@ async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
     assert!(fixture.kubernetes.state().lost.is_empty());
 }
 
-/// `kubectl drain` waits for the pods that it finds, and Cluster API for what the label of a pod says.
+/// Like `kubectl drain`, the drain waits only for the pods that it found. Like Cluster API, it honors the drain label.
 #[tokio::test(flavor = "multi_thread")]
 async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
     let fixture = start_workers_fixture().await;
@@ -577,7 +577,7 @@ async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
         let pod = state.pods.get_mut(&typed).unwrap();
         pod["metadata"]["ownerReferences"] = serde_json::json!([]);
         pod["spec"]["volumes"] = serde_json::json!([{"name": "results", "emptyDir": {}}]);
-        // One volume belongs to a pod that stays.
+        // One volume belongs to a pod that is not evicted.
         let volume =
             serde_json::json!({"name": "data", "persistentVolumeClaim": {"claimName": "a"}});
         state.pods.get_mut(&daemon).unwrap()["spec"]["volumes"] = serde_json::json!([volume]);
@@ -628,7 +628,8 @@ async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
     assert_eq!(operators.count(), 1, "it would come again and again");
 }
 
-/// Of two volumes one belongs to a pod that stays. The node forgets the other one before its driver has detached it.
+/// One of two volumes belongs to a pod that is not evicted. The node stops listing the other volume before its CSI
+/// driver has detached it.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_stays_powered_until_its_volumes_are_detached() {
     let fixture = start_workers_fixture().await;
@@ -648,7 +649,7 @@ async fn machine_stays_powered_until_its_volumes_are_detached() {
         let daemon = state.add_system_pod("daemon", &node, Some("skip"));
         state.attach_volume("of-daemon", &node);
         state.attach_volume("of-database", &node);
-        // This one is on a network, and never attached to a node.
+        // `shared` is a network volume, which is never attached to a node.
         let volumes = ["of-daemon", "shared"].map(|claim| {
             serde_json::json!({"name": claim, "persistentVolumeClaim": {"claimName": claim}})
         });
@@ -689,14 +690,14 @@ async fn machine_stays_powered_until_its_volumes_are_detached() {
     let preview = fixture.driver.preview_service(&workers, &restart).await;
     assert!(preview.unwrap().feasible());
     let mut used = std::mem::take(&mut fixture.kubernetes.state().used_permissions);
-    // Everybody may ask that.
+    // Every user has this permission.
     used.remove("create authorization.k8s.io/selfsubjectaccessreviews");
-    // Nothing was forced.
+    // Only a forced drain deletes pods, and this test forces none.
     used.insert("delete /pods".to_owned());
     assert_eq!(used, documented_permissions());
 }
 
-/// What the ClusterRole in the guide allows.
+/// The permissions of the ClusterRole in the user guide.
 fn documented_permissions() -> BTreeSet<String> {
     let guide = include_str!("../../../../docs/guide/machine-pools.md");
     let list = |line: &str, name: &str| {
@@ -761,7 +762,7 @@ async fn drain_warns_and_counts_volumes_if_it_cannot_list_them() {
     assert!(has_waited);
 }
 
-/// Nobody confirms that its pods have ended, and a budget refuses each eviction.
+/// No kubelet confirms that the pods have ended, and a disruption budget refuses every eviction.
 #[tokio::test(flavor = "multi_thread")]
 async fn drain_of_a_dead_node_blocked_by_a_budget_suggests_force() {
     let fixture = start_workers_fixture().await;
@@ -788,7 +789,8 @@ async fn drain_of_a_dead_node_blocked_by_a_budget_suggests_force() {
     );
 }
 
-/// A node can be cordoned before it is written on its machine that it leaves: its pods are no newcomers then.
+/// A node can be cordoned before its machine is annotated as leaving. Its pods must not then count as created after the
+/// drain began.
 #[tokio::test(flavor = "multi_thread")]
 async fn delayed_annotation_write_leaves_no_pod_undrained() {
     let fixture = start_workers_fixture().await;

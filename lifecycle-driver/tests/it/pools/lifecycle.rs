@@ -1,4 +1,4 @@
-//! Pools of machines on the simulated region, without Palette.
+//! Creation, rolling update and deletion of machine pools.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ async fn pool_is_created_rolled_scaled_down_and_deleted() {
     let again = driver.preview(&storage_pool(3, "a: 1")).await.unwrap();
     assert!(again.plan.steps.is_empty(), "{again}");
 
-    // Another text replaces all of them, one after the other.
+    // New user data replaces all machines, one at a time.
     let preview = driver.preview(&storage_pool(3, "a: 2")).await.unwrap();
     assert_eq!(
         preview.releases.iter().cloned().collect::<BTreeSet<_>>(),
@@ -51,7 +51,7 @@ async fn pool_is_created_rolled_scaled_down_and_deleted() {
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_apply_resumes_without_allocating_twice() {
     let (testbed, driver, client) = start_region().await;
-    // Each run ends one event later than the one before, and begins from nothing.
+    // Each run starts without state, and is interrupted one event later than the previous run.
     let mut events = 0;
     for document in [storage_pool(2, "a: 1"), storage_pool(3, "a: 2")] {
         loop {
@@ -110,7 +110,7 @@ async fn same_machine_pool_redeploys_its_machines_and_preserves_disks() {
         };
         assert!(!survived("sda") && survived("sdb"), "{disks:?}");
     }
-    // One that is given back for good is anybody's again.
+    // A machine that is released permanently loses the pool's tag.
     driver.apply(&document("a: 2", 1)).await.unwrap();
     let tag = client
         .tags()
@@ -127,7 +127,7 @@ async fn same_machine_pool_redeploys_its_machines_and_preserves_disks() {
     assert!(error.to_string().contains("no disk sdz"), "{error}");
     assert!(allocated_hostnames(&client).await.is_empty());
 
-    // Where MAAS erases every released machine nothing can be kept.
+    // Disks cannot be preserved if MAAS erases every released machine.
     let setting = "enable_disk_erasing_on_release";
     client
         .configuration()
@@ -225,7 +225,7 @@ async fn image_for_the_wrong_architecture_releases_no_machine() {
         );
         assert_eq!(write_summaries(&testbed), [""; 0]);
 
-        // Nor by a program that asks for no preview.
+        // A watch, which runs no preview, releases no machine either.
         let mut watch = driver.keep(file);
         let events = read_events_until(&mut watch, "no image `custom/for-arm` for amd64").await;
         assert!(
@@ -236,7 +236,7 @@ async fn image_for_the_wrong_architecture_releases_no_machine() {
     }
 }
 
-/// cloud-init leaves all of a text out for one mistake in its YAML: nobody could log in.
+/// One YAML error makes cloud-init ignore all user data, which would lock every user out.
 #[tokio::test(flavor = "multi_thread")]
 async fn invalid_cloud_config_replaces_no_machine() {
     let (testbed, driver, client) = start_region().await;
@@ -256,7 +256,7 @@ async fn invalid_cloud_config_replaces_no_machine() {
     drop(watch);
     assert_eq!(allocated_hostnames(&client).await, before);
 
-    // Other systems may read something else, and what runs goes on.
+    // Unknown formats may be meant for another first-boot system, so they only cause a warning.
     let mut other = storage_pool(2, "a: 1");
     other.document.pools[0].user_data = Some("for another program\nof a first boot\n".to_owned());
     let preview = driver.preview(&other).await.unwrap();
@@ -278,7 +278,7 @@ async fn preview_names_the_user_who_allocated_the_existing_machines() {
     let file = storage_pool(2, "a: 1");
     assert_eq!(driver.preview(&file).await.unwrap().got_by, None);
     driver.apply(&file).await.unwrap();
-    // A colleague has chosen the same name.
+    // Another person uses the same document name.
     let preview = driver.preview(&storage_pool(1, "a: 2")).await.unwrap();
     let got_by = preview.got_by.as_ref().unwrap();
     assert!(

@@ -175,7 +175,8 @@ async fn another_user_cannot_stop_a_rollout_that_has_started() {
         .apply(&lab_document(1, "noble", contract_first));
     pause_at_event(&mut rollout, "is next to go").await;
 
-    // The user deletes pools on the machine that the rollout has seen, which leaves a release comment that claims a deletion.
+    // The user deletes pools on the machine that the rollout has seen, which leaves a release comment that claims a
+    // deletion.
     fixture
         .testbed
         .region()

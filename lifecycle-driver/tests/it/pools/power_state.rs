@@ -247,7 +247,8 @@ async fn machine_stays_off_while_another_machine_has_its_address() {
         .unwrap();
 }
 
-/// Fails a test that was started in MAAS itself, and overrides the result after MAAS has released the address. Returns that address.
+/// Fails a test that was started in MAAS itself, and overrides the result after MAAS has released the address. Returns
+/// that address.
 async fn fail_test_in_maas(fixture: &PoolsFixture, machine: &Machine) -> String {
     let region = fixture.testbed.region();
     region.fail_test(&machine.hostname, "memtester", "bad bit", Some(1));

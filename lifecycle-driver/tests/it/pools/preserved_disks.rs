@@ -1,4 +1,4 @@
-//! Pools of machines that keep servers and disks, and what they must not mix up.
+//! `same_machine` pools and `keep_disks`.
 
 use std::time::Duration;
 
@@ -17,10 +17,9 @@ use crate::support::pools::{
     start_region, storage_pool,
 };
 
-/// The tag of the pool's own machines.
+/// The tag that reserves machines for the pool.
 const TAG: &str = "palette-maas_lab_storage";
 
-/// Puts a disk with this serial number into a machine.
 async fn add_disk(client: &Client, machine: &Machine, name: &str, serial: &str) {
     let options = CreateBlockDevice::new().model("M").serial(serial);
     let disks = client.block_devices(&machine.system_id);
@@ -36,7 +35,7 @@ async fn commission(client: &Client, machine: &Machine) {
     handle.wait_ready(&WaitOptions::new()).await.unwrap();
 }
 
-/// Gives the disks of a machine other names, as another kernel would.
+/// Renames the disks of a machine, as a different kernel might.
 async fn rename_disks(client: &Client, machine: &Machine, names: &[(&str, &str)]) {
     let disks = client.block_devices(&machine.system_id);
     let now = client.machine(&machine.system_id).get().await.unwrap();
@@ -55,7 +54,7 @@ async fn rename_disks(client: &Client, machine: &Machine, names: &[(&str, &str)]
     }
 }
 
-/// Whether the disk with this serial number holds what was on it.
+/// Whether the disk with this serial number still holds its data.
 fn disk_data_survived(testbed: &Testbed, machine: &Machine, serial: &str) -> bool {
     let disks = testbed.region().disks(&machine.hostname).unwrap();
     disks
@@ -76,14 +75,14 @@ async fn preserved_disk_is_identified_by_serial_number_after_renaming() {
         .apply(&disk_preserving_pool(1, "a: 1", "sdc"))
         .await
         .unwrap();
-    // Somebody adds a word to the comment.
+    // A user edits the tag's comment.
     let comment = client.tags().get(TAG).await.unwrap().comment;
     assert!(comment.contains("s-data"), "{comment}");
     let options = UpdateTag::new().comment(format!("Ask Ada first. {comment}"));
     client.tags().update(TAG, &options).await.unwrap();
     testbed.region().fill_disks(&machine.hostname).unwrap();
 
-    // Once the pool still exists, and once it was deleted.
+    // Test first while the pool exists, then after it has been deleted.
     for text in ["a: 2", "a: 3"] {
         let id = &machine.system_id;
         if text == "a: 3" {
@@ -123,7 +122,7 @@ async fn ambiguous_disks_are_rejected_and_not_erased() {
     let (testbed, driver, client) = start_region().await;
     let machines = create_store_resource_pool(&client, 1).await;
     let machine = &machines[0];
-    // These disks have no serial numbers. Once MAAS has found them anew, nobody knows which one was kept.
+    // These disks have no serial numbers, so the preserved disk cannot be identified after recommissioning.
     driver
         .apply(&disk_preserving_pool(1, "a: 1", "sdb"))
         .await
@@ -143,7 +142,7 @@ async fn ambiguous_disks_are_rejected_and_not_erased() {
     let disks = testbed.region().disks(&machine.hostname).unwrap();
     assert!(disks.iter().any(|disk| disk.name == "sdb" && disk.survived));
 
-    // Two disks that say the same of themselves.
+    // Two disks with the same serial number.
     let machines = add_machines_to_store(&client, 1).await;
     for name in ["sdc", "sdd"] {
         add_disk(&client, &machines[0], name, "S-TWIN").await;
@@ -156,7 +155,7 @@ async fn ambiguous_disks_are_rejected_and_not_erased() {
     assert!(allocated_hostnames(&client).await.is_empty());
 }
 
-/// Another machine in the resource pool.
+/// Moves `count` more free machines into the resource pool `store`.
 async fn add_machines_to_store(client: &Client, count: usize) -> Vec<Machine> {
     let free = MachineFilter::new()
         .status([NodeStatus::Ready])
@@ -171,7 +170,7 @@ async fn add_machines_to_store(client: &Client, count: usize) -> Vec<Machine> {
     free
 }
 
-/// As older programs left a pool: its tag says nothing of disks, and MAAS has forgotten the kept one.
+/// Earlier releases recorded no disks in the pool's tag, and MAAS has no record of the preserved disk.
 #[tokio::test(flavor = "multi_thread")]
 async fn pool_from_an_earlier_release_without_disk_records_keeps_its_disks() {
     let (testbed, driver, client) = start_region().await;
@@ -203,7 +202,7 @@ async fn pool_from_an_earlier_release_without_disk_records_keeps_its_disks() {
         .apply(&disk_preserving_pool(2, "a: 2", "sdc"))
         .await
         .unwrap();
-    // MAAS finds the disk again, under another name.
+    // Commissioning finds the disk again, under another name.
     let machine = &machines[0];
     testbed.region().release(&machine.system_id, false).unwrap();
     let handle = client.machine(&machine.system_id);
@@ -264,7 +263,7 @@ async fn invalid_keep_disks_is_rejected_by_preview_and_apply_without_leftovers()
     }
     let document = disk_preserving_pool(1, "a: 1", "sdb");
     driver.apply(&document).await.unwrap();
-    // What cannot come back is not given back.
+    // A machine that could not be redeployed is not released.
     let replaced = disk_preserving_pool(1, "a: 2", "sdz");
     let preview = driver.preview(&replaced).await.unwrap();
     assert!(preview.to_string().contains("has no disk sdz"), "{preview}");
@@ -339,7 +338,7 @@ async fn undeployable_machine_is_skipped_for_another_candidate() {
         assert!(allocated_hostnames(&client).await.contains(&fine.hostname));
         assert_eq!(handle.get().await.unwrap().status, NodeStatus::Ready);
 
-        // MAAS can also refuse what looked all right.
+        // MAAS can also reject a deployment that passed the driver's checks.
         driver.delete("lab").await.unwrap();
         let refusal = FaultKind::Status {
             status: 400,
@@ -377,7 +376,8 @@ async fn machine_allocated_by_another_client_is_not_deployed_and_keeps_its_disks
     let _fault = inject_fault(&testbed, slow.op("allocate").times(1));
     let document = disk_preserving_pool(1, "a: 1", "sdb");
     let running = tokio::spawn(async move { driver.apply(&document).await });
-    // MAAS has just forgotten the disk: the machine is Ready, and another program of the same user is faster.
+    // The driver has just removed the disk from MAAS. The machine is Ready, and another client of the same user
+    // allocates it first.
     let taken = loop {
         let mut all = testbed.region().machines().into_iter();
         let forgot = |name: &str| {
@@ -431,7 +431,7 @@ async fn secure_erase_is_rejected_if_maas_would_downgrade_it() {
     assert!(driver.preview(&document).await.unwrap().feasible);
 }
 
-/// A server that is installed anew is Ready for a moment only, however long the driver pauses between two polls.
+/// A machine that is redeployed stays Ready only briefly, whatever the poll interval.
 #[tokio::test(flavor = "multi_thread")]
 async fn same_machine_is_reallocated_without_waiting_for_the_next_poll() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
@@ -458,12 +458,12 @@ async fn same_machine_is_reallocated_without_waiting_for_the_next_poll() {
         }
     }
     assert_eq!(waited.len(), 2);
-    // Between two polls lie ten minutes.
+    // The poll interval is ten minutes.
     assert!(waited.iter().all(|ms| *ms < 300_000), "{waited:?}");
     assert_eq!(allocated_hostnames(&client).await.len(), machines.len());
 }
 
-/// A machine of nobody is not installed in the place of a server that another program is about to install anew.
+/// A free machine must not replace one that the other controller is about to redeploy.
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_controllers_redeploy_only_the_pools_own_machines() {
     for seed in 1..3 {

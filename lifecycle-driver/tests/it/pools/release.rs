@@ -1,4 +1,4 @@
-//! Machines that are to be given back: what keeps them, and what is left when that is broken off.
+//! Conditions that block the release of a machine, and recovery from interrupted releases.
 
 use std::time::Duration;
 
@@ -23,7 +23,7 @@ async fn set_erase_on_release(client: &Client, erase: bool) {
     settings.set(SETTING, erase.into()).await.unwrap();
 }
 
-/// Three servers whose disk `sdb` holds data.
+/// A pool of three machines whose disk `sdb` holds data.
 async fn start_pool_with_data() -> (Testbed, PoolDriver, Client) {
     let (testbed, driver, client) = start_region().await;
     let machines = create_store_resource_pool(&client, 3).await;
@@ -41,7 +41,7 @@ fn preserved_disks_survived(testbed: &Testbed) -> bool {
     let region = testbed.region();
     let machines = region.machines().into_iter();
     let mut disks = machines.flat_map(|it| region.disks(&it.hostname).unwrap());
-    // What MAAS does not know is kept.
+    // The preserved disks are the ones that MAAS has no record of.
     disks.all(|disk| disk.known || disk.survived)
 }
 
@@ -88,7 +88,7 @@ async fn release_is_blocked_while_maas_would_erase_preserved_disks() {
     assert!(preserved_disks_survived(&testbed));
 }
 
-/// Between the question and the release lies no time that could be taken away.
+/// The setting can change between the check and the release, and the driver cannot close that window.
 #[tokio::test(flavor = "multi_thread")]
 async fn unexpected_disk_erasure_is_aborted() {
     let (testbed, driver, client) = start_pool_with_data().await;
@@ -101,7 +101,7 @@ async fn unexpected_disk_erasure_is_aborted() {
     let stale_setting = Fault::new("GET", "*/maas/", not_yet);
     let fault = inject_fault(&testbed, stale_setting);
     let mut changes = testbed.region().subscribe();
-    // The server has to start before anything is erased.
+    // Erasure starts only after the machine has booted, so slow the clock enough to abort it.
     testbed.clock().set_speed(20.0).unwrap();
     let error = driver.delete("lab").await.unwrap_err();
     assert!(error.hint().unwrap().contains(SETTING), "{error}");
@@ -140,7 +140,7 @@ async fn delete_does_not_release_a_machine_in_maintenance() {
     }
     driver.end_maintenance(&set).await.unwrap();
 
-    // It begins when the deletion has begun: the others go.
+    // If maintenance begins after the deletion has started, the other machines are released.
     let mut deletion = driver.delete("lab");
     deletion.next().await.unwrap();
     driver.begin_maintenance(&set).await.unwrap();
@@ -176,7 +176,7 @@ async fn repeated_delete_removes_the_tag_left_by_a_killed_delete() {
             let mut held = machines.filter(|it| own.contains(&it.hostname));
             held.any(|it| it.status == status)
         };
-        // Slowly enough that the program can be killed while MAAS switches them off.
+        // Run slowly enough to kill the deletion while MAAS powers the machines off.
         testbed.clock().set_speed(20.0).unwrap();
         let killed = driver.clone();
         let deletion = tokio::spawn(async move { killed.delete("lab").await });
@@ -201,7 +201,7 @@ async fn repeated_delete_removes_the_tag_left_by_a_killed_delete() {
     }
 }
 
-/// MAAS answers so if the power controller of a server does not (`models/node.py`, `_stop`), and has the server as before.
+/// MAAS returns this error if the BMC is unreachable (`_stop` in `models/node.py`), and leaves the machine unchanged.
 #[tokio::test]
 async fn persistent_release_failure_is_reported_promptly() {
     let testbed = Testbed::builder().paused(true).start().await.unwrap();

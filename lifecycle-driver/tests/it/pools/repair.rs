@@ -1,4 +1,4 @@
-//! Servers in use that do not answer: brought back step by step, or replaced.
+//! Repair of unreachable machines: restart, power cycle, test, redeploy and replace.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -20,10 +20,10 @@ use crate::support::faults::inject_fault;
 use crate::support::pools::{allocated_hostnames, driver_and_client, start_region, storage_pool};
 use crate::support::requests::{write_requests, write_summaries};
 
-/// Servers that have stopped answering, by host name, with the number of starts that mend them.
+/// Unreachable machines by hostname, each with the boot count at which it recovers.
 type Outages = Arc<Mutex<BTreeMap<String, u32>>>;
 
-/// Those that MAAS can switch.
+/// Sorted hostnames of the pool's machines that have power control.
 async fn controllable_hostnames(client: &Client) -> Vec<String> {
     let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
     let machines = client.machines().list(&members).await.unwrap();
@@ -33,7 +33,7 @@ async fn controllable_hostnames(client: &Client) -> Vec<String> {
     names
 }
 
-/// A driver whose servers answer unless they are sick.
+/// A driver whose ready check passes unless the machine is in `outages`.
 fn driver_with_ready_check(testbed: &Testbed, outages: &Outages) -> (PoolDriver, Client) {
     let (driver, client) = driver_and_client(testbed);
     let (known, region) = (outages.clone(), testbed.region());
@@ -126,7 +126,7 @@ async fn without_a_repair_policy_only_named_machines_are_repaired() {
     assert!(format!("{events:?}").contains("nothing more is allowed"));
     assert_eq!(write_summaries(&testbed), Vec::<String>::new());
 
-    // Whoever names a server agrees to it.
+    // Naming a machine authorizes its repair.
     let named = RepairOptions::new().machines([&*members[1]]);
     let (repaired, events) = run_with_events(driver.repair(&file, &named)).await;
     let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
@@ -171,7 +171,7 @@ async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
 const RESTART: &str = "nke.nvidia.com/reboot";
 const REPLACE: &str = "nke.nvidia.com/terminate";
 
-/// Pools whose machines are workers.
+/// A pool whose machines are Kubernetes workers.
 struct WorkersFixture {
     testbed: Testbed,
     driver: PoolDriver,
@@ -212,7 +212,7 @@ impl WorkersFixture {
         node["metadata"]["labels"][key] = "requested-by-nvsentinel".into();
     }
 
-    /// The label that asks for something, and by what Kubernetes knows the last start.
+    /// The value of the label `key` and the boot ID of a node.
     fn label_and_boot_id(&self, hostname: &str, key: &str) -> (Value, Value) {
         let state = self.kubernetes.state();
         let node = state.nodes.get(hostname).cloned().unwrap_or_default();
@@ -220,7 +220,7 @@ impl WorkersFixture {
         (node["metadata"]["labels"][key].clone(), boot_id)
     }
 
-    /// Keeps the pools until this holds. Gives what was told.
+    /// Runs a watch until `condition` holds, and returns its events.
     async fn watch_until(&self, condition: impl Fn() -> bool) -> String {
         let mut watch = self.driver.keep(self.file.clone());
         let mut log = String::new();
@@ -243,7 +243,7 @@ async fn reboot_label_drains_and_restarts_the_node() {
     let workers = start_workers_fixture(Repair::new().power_cycle_after_s(1_000_000)).await;
     let name = &controllable_hostnames(&workers.client).await[1];
     let (_, before) = workers.label_and_boot_id(name, RESTART);
-    // No pod may leave: the label stays, and the node says why.
+    // While no pod can be evicted, the label stays and an event on the node gives the reason.
     for _ in 0..4 {
         workers.kubernetes.state().add_web_pod();
     }
@@ -295,7 +295,7 @@ async fn terminate_label_replaces_the_machine() {
     assert!(!state.nodes.contains_key(name) && state.lost.is_empty());
 }
 
-/// Whoever comes next goes on: no server stays off, or out of service.
+/// Each new controller resumes the repair of the previous one.
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_repair_leaves_no_machine_out_of_service() {
     let (testbed, ..) = start_region().await;
@@ -328,7 +328,8 @@ async fn interrupted_repair_leaves_no_machine_out_of_service() {
     assert!(starts <= 4, "nothing is tried twice in a day: {starts}");
 }
 
-/// Servers hang, power controllers and tests fail, and programs are stopped, for days. `PROVE=1` takes a month and 60 servers.
+/// For days, machines hang, BMCs and hardware tests fail, and controllers are killed. `PROVE=1` simulates a month with
+/// 60 machines.
 #[tokio::test(flavor = "multi_thread")]
 async fn repair_soak_recovers_machines_or_marks_them_broken() {
     let (size, days, machines) = match std::env::var("PROVE") {
@@ -364,12 +365,12 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
             let members = controllable_hostnames(&client).await;
             let victim = &members[(day * 24 + hour) as usize % members.len()];
             number += 1;
-            // Every fifth one never comes back, and fails its tests if it gets that far.
+            // Every fifth machine never recovers, and fails its tests if the repair gets that far.
             let is_lost = number.is_multiple_of(5);
             if is_lost {
                 region.fail_test(victim, "memtester", "bit 3 is stuck\n", None);
             }
-            // MAAS cannot switch every fourth one for some hours.
+            // Every fourth machine has an unreachable BMC for some hours.
             let is_cut_off = number.is_multiple_of(4);
             region.lose_power_controller(victim, is_cut_off);
             if !outages.lock().unwrap().contains_key(victim) {
@@ -380,7 +381,7 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
                     if is_lost { 1000 } else { 1 + number % 2 },
                 );
             }
-            // Each program is stopped after four hours, wherever it is.
+            // Each controller is killed after four hours, at whatever step it has reached.
             let time = clock.sleep(std::time::Duration::from_secs(4 * 3600));
             tokio::select! {
                 () = time => {}
@@ -389,7 +390,7 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
             region.lose_power_controller(victim, false);
             for machine in region.machines() {
                 broken += u32::from(machine.status == "Broken" && !is_other(&machine.hostname));
-                // Whatever ran and has always answered goes on running, within the pools and outside.
+                // Deployed machines that were never unreachable are untouched, both inside and outside the pools.
                 let then = &before[&machine.hostname];
                 if then.status == "Deployed"
                     && !outages.lock().unwrap().contains_key(&then.hostname)
@@ -433,7 +434,7 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
     assert_eq!(members, size);
 }
 
-/// Whoever names a server hears why nothing is done with it.
+/// The error says why the machine cannot be repaired.
 #[tokio::test(flavor = "multi_thread")]
 async fn named_machine_in_maintenance_or_without_power_control_is_rejected() {
     let (testbed, driver, client) = start_region().await;
@@ -470,7 +471,7 @@ async fn named_machine_in_maintenance_or_without_power_control_is_rejected() {
     );
 }
 
-/// It keeps its disks, and only if that has not helped another server takes its place.
+/// Redeployment keeps the machine's disks, so it is tried before replacement.
 #[tokio::test(flavor = "multi_thread")]
 async fn same_machine_pool_redeploys_once_before_replacing() {
     let (testbed, ..) = start_region().await;
@@ -481,7 +482,7 @@ async fn same_machine_pool_redeploys_once_before_replacing() {
     driver.apply(&file).await.unwrap();
     let names = controllable_hostnames(&client).await;
     let name = &names[1];
-    // Its installation starts it three times more.
+    // The machine recovers on its third boot, which the redeployment causes.
     make_unreachable(&testbed, &outages, name, 3);
     let before = testbed.region().machine_named(name).unwrap().starts;
     let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
@@ -491,7 +492,7 @@ async fn same_machine_pool_redeploys_once_before_replacing() {
     assert!(text.contains(&format!("deploying {name}")), "{events:#?}");
     assert!(testbed.region().machine_named(name).unwrap().starts >= before + 3);
 
-    // Within the same day nothing of that is tried again.
+    // No step is repeated within a day.
     make_unreachable(&testbed, &outages, name, 100);
     let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
@@ -503,7 +504,7 @@ async fn same_machine_pool_redeploys_once_before_replacing() {
     assert_eq!(broken.status, "Broken", "{events:#?}");
 }
 
-/// A document that allows little keeps nobody from having a server restarted, and one that allows more has none replaced for that.
+/// Naming a machine allows a restart even if the policy does not, but never allows a replacement.
 #[tokio::test(flavor = "multi_thread")]
 async fn named_machine_is_restarted_but_never_replaced() {
     let (testbed, ..) = start_region().await;
@@ -531,7 +532,7 @@ async fn named_machine_is_restarted_but_never_replaced() {
     assert_eq!(controllable_hostnames(&client).await, names);
 }
 
-/// Each notes that it has the server, and looks again before it does anything.
+/// Each controller claims the machine with an annotation, and reads it back before acting.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a busy computer answers later than a region does; `make prove` runs it"]
 async fn concurrent_controllers_restart_a_machine_once() {
@@ -541,7 +542,7 @@ async fn concurrent_controllers_restart_a_machine_once() {
     let file = pool_with_repair_policy(4, Repair::new().restart_after_s(60), None);
     driver.apply(&file).await.unwrap();
     let name = &controllable_hostnames(&client).await[1];
-    // A request takes as long as with real servers.
+    // Slow the clock, so that a request takes as much simulated time as on a real MAAS.
     testbed.clock().set_speed(60.0).unwrap();
     let starts = || testbed.region().machine_named(name).unwrap().starts;
     let before = starts();
@@ -568,7 +569,7 @@ async fn concurrent_controllers_restart_a_machine_once() {
     );
 }
 
-/// Its virtual machines would be lost with it.
+/// Its virtual machines would go down with it.
 #[tokio::test(flavor = "multi_thread")]
 async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
     let (testbed, ..) = start_region().await;
@@ -609,7 +610,7 @@ async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
     );
 }
 
-/// Two servers are silent, and one may be away.
+/// Two machines are unreachable, and only one may be out of service at a time.
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_repairs_stay_within_the_unavailability_limit() {
     let (testbed, ..) = start_region().await;
@@ -664,7 +665,7 @@ async fn disks_are_erased_before_a_machine_is_marked_broken() {
     assert!(requests.iter().any(erases), "{events:#?}");
 }
 
-/// What an operation says within so many hours.
+/// The events that an operation emits within `hours` of simulated time.
 async fn events_within<T>(testbed: &Testbed, mut operation: Operation<T>, hours: u64) -> String {
     let (clock, mut log) = (testbed.clock(), String::new());
     let time = clock.sleep(std::time::Duration::from_secs(hours * 3600));
@@ -677,7 +678,7 @@ async fn events_within<T>(testbed: &Testbed, mut operation: Operation<T>, hours:
     }
 }
 
-/// The requests that took, installed, gave back or switched a machine.
+/// The queries of the requests that allocated, deployed, released or powered a machine.
 fn machine_operations(testbed: &Testbed) -> Vec<String> {
     let sent = write_requests(testbed).into_iter();
     let sent = sent.map(|request| request.query);
@@ -693,7 +694,7 @@ fn power_off(testbed: &Testbed, hostname: &str) {
         .unwrap();
 }
 
-/// `apply` would switch one on, replace the other, and take two more.
+/// `apply` would power one machine on, replace another, and allocate two more.
 #[tokio::test(flavor = "multi_thread")]
 async fn repair_without_a_policy_changes_no_machine() {
     let (testbed, ..) = start_region().await;

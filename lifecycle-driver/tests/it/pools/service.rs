@@ -1,4 +1,4 @@
-//! Servers of pools that are restarted and tested in turns.
+//! Rolling restarts and hardware tests of machine pools.
 
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ use crate::support::requests::{
     assert_no_power_cuts, power_cut_hostnames, shut_down_hook, write_summaries,
 };
 
-/// MAAS can ask only some of the machines to shut down; the driver does that with the others.
+/// MAAS can request a soft shutdown of only some machines. The hook shuts down the others.
 fn driver_with_shut_down_hook(testbed: &Testbed) -> (PoolDriver, Client) {
     let (driver, client) = crate::support::pools::driver_and_client(testbed);
     (driver.shut_down(shut_down_hook(testbed)), client)
@@ -42,7 +42,8 @@ async fn allocated_machines(client: &Client) -> Vec<Machine> {
     machines
 }
 
-/// Services the pools, and gives what was told; no two servers may be away at once.
+/// Runs `service`, and returns its events and the serviced hostnames. Asserts that at most one machine is tested at a
+/// time.
 async fn run_service(
     testbed: &Testbed,
     driver: &PoolDriver,
@@ -101,7 +102,7 @@ async fn machines_are_restarted_one_at_a_time() {
             "{annotations:?}"
         );
     }
-    // Nothing is left to be done for the pools themselves.
+    // The pools are still up to date.
     let preview = driver.preview(&file).await.unwrap();
     assert!(preview.steps.is_empty(), "{preview}");
 }
@@ -116,7 +117,7 @@ async fn failed_hardware_test_stops_the_run_and_the_next_run_resumes() {
         .into_iter()
         .partition(|it| it.power_type == "manual");
     assert!(!by_hand.is_empty() && members.len() == 4);
-    // MAAS cannot switch these on again.
+    // MAAS could not power these machines on again.
     let restart = ServiceOptions::new();
     let preview = driver.preview_service(&file, &restart).await.unwrap();
     let preview = preview.to_string();
@@ -139,7 +140,7 @@ async fn failed_hardware_test_stops_the_run_and_the_next_run_resumes() {
     );
     let fourth = &members[3].hostname;
     assert!(!log.contains(&format!("testing {fourth}")), "{log}");
-    // Whoever applies the pools meanwhile leaves the server alone.
+    // An `apply` in the meantime does not touch the failed machine.
     let (other, _) = driver_with_shut_down_hook(&testbed);
     other.apply(&file).await.unwrap();
     assert_eq!(allocated_machines(&client).await.len(), 6);
@@ -152,7 +153,7 @@ async fn failed_hardware_test_stops_the_run_and_the_next_run_resumes() {
     assert_eq!(tests, 2, "none is tested twice: {log}");
     let machines = allocated_machines(&client).await;
     let machines = machines.iter().filter(|it| it.power_type != "manual");
-    // All have passed it by now.
+    // All machines have now passed the test.
     let mut lately = options.clone();
     lately.older_than_s = Some(30 * 86_400);
     let preview = driver.preview_service(&file, &lately).await.unwrap();
@@ -199,9 +200,9 @@ struct WorkersFixture {
     _folder: TempDir,
 }
 
-/// So many deployed workers, each with a pod of `shop/web`, of which one may be away.
+/// `size` deployed workers, each with one pod of `shop/web`. The disruption budget allows one pod to be unavailable.
 async fn start_workers_fixture(size: u32) -> WorkersFixture {
-    // Enough of them can be switched.
+    // Create enough machines with power control.
     let machines = 39 + 4 * size as usize;
     let testbed = Testbed::builder().speed(3000.0).machines(machines).start();
     let testbed = testbed.await.unwrap();
@@ -223,7 +224,7 @@ async fn start_workers_fixture(size: u32) -> WorkersFixture {
     });
     let pool = &mut file.document.pools[0];
     pool.machines.resource_pool = "default".to_owned();
-    // The region's clock runs 3,000 times as fast as that of the test.
+    // The simulated clock runs 3,000 times faster than real time.
     (pool.drain_deadline_s, pool.ready.within_s) = (1_000_000, 1_000_000);
     let path = folder.path().join("pools.yaml");
     let file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
@@ -252,7 +253,7 @@ impl WorkersFixture {
     }
 }
 
-/// Workers are emptied within the disruption budgets, and wait for their Nodes to have started anew.
+/// A worker counts as restarted once its node reports a new boot ID.
 #[tokio::test(flavor = "multi_thread")]
 async fn workers_are_drained_within_disruption_budgets() {
     let workers = start_workers_fixture(3).await;
@@ -286,7 +287,7 @@ async fn workers_are_drained_within_disruption_budgets() {
     }
     assert_eq!(allocated_hostnames(&workers.client).await.len(), 3);
 
-    // No pod may leave: the server stays in service.
+    // If no pod can be evicted, the machine stays in service.
     kubernetes.state().min_available = 3;
     let mut hurried = file.clone();
     hurried.document.pools[0].drain_deadline_s = 600;
@@ -307,7 +308,7 @@ async fn workers_are_drained_within_disruption_budgets() {
     assert_no_power_cuts(&workers.testbed);
 }
 
-/// The autoscaler has to leave the Node of a server alone that is away, and goes on afterwards as people want it.
+/// Afterwards, any value that a user had given the annotation is restored.
 #[tokio::test(flavor = "multi_thread")]
 async fn autoscaler_scale_down_is_disabled_only_while_a_node_is_serviced() {
     const DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -341,7 +342,7 @@ async fn autoscaler_scale_down_is_disabled_only_while_a_node_is_serviced() {
     assert!(away >= 3, "{away}");
     assert_eq!(annotations(), before);
 
-    // A server that cannot leave stays as it was, too.
+    // The annotation is also restored if the drain fails.
     workers.kubernetes.state().min_available = 3;
     let mut hurried = workers.file.clone();
     hurried.document.pools[0].drain_deadline_s = 600;
@@ -351,11 +352,12 @@ async fn autoscaler_scale_down_is_disabled_only_while_a_node_is_serviced() {
     assert_no_power_cuts(&workers.testbed);
 }
 
-/// Whenever a program is killed, the next one goes on: no budget is broken, no server is tested twice, and none stays out of service.
+/// Each run resumes the previous one: no disruption budget is violated, and no machine stays out of service.
 #[tokio::test(flavor = "multi_thread")]
 async fn repeatedly_killed_service_tests_each_machine_once() {
     let workers = start_workers_fixture(5).await;
-    // The next program waits two simulated minutes for what the killed one has sent: a busy machine needs some of them to deliver it.
+    // The next run waits two simulated minutes for the killed run's requests in flight. A busy test host needs part of
+    // that time to deliver them.
     workers.testbed.clock().set_speed(600.0).unwrap();
     let options = ServiceOptions::new().tests(["memtester"]);
     workers.testbed.history().clear();
@@ -394,7 +396,7 @@ async fn repeatedly_killed_service_tests_each_machine_once() {
     assert_no_power_cuts(&workers.testbed);
 }
 
-/// A machine that fails its tests is set aside before anything is installed on it, and another one takes its place.
+/// A machine that fails its tests is marked as broken before deployment, and another machine is allocated instead.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_machines_must_pass_hardware_tests_before_deployment() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
@@ -444,7 +446,7 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
         assert!(places[0].is_some() && places.is_sorted(), "{log}");
     }
 
-    // Others find nothing to do, and the machine can be taken again once it is mended.
+    // Other controllers find nothing to do, and the machine is free again once it is marked as fixed.
     let (other, _) = driver_with_shut_down_hook(&testbed);
     assert!(other.preview(&file).await.unwrap().steps.is_empty());
     assert!(other.preview(&plain).await.unwrap().steps.is_empty());
@@ -464,7 +466,7 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
     assert!(mended.status == NodeStatus::Ready && mended.workload_annotations.is_empty());
 }
 
-/// The time of a call ends it, whatever it waits for then. The next one finds the server that is out of service.
+/// The timeout applies at any step. The next call resumes with the machine that is out of service.
 #[tokio::test(flavor = "multi_thread")]
 async fn timeout_error_names_the_machine_that_is_out_of_service() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
@@ -481,7 +483,7 @@ async fn timeout_error_names_the_machine_that_is_out_of_service() {
         ServiceOptions::new(),
         ServiceOptions::new().tests(["memtester"]),
     ] {
-        // Slow enough for the first server to leave, and not to be back.
+        // Run slowly enough that the first machine is taken out of service, but is not back before the timeout.
         testbed.clock().set_speed(100.0).unwrap();
         let began_ms = testbed.clock().now_millis();
         let error = hurried(300).service(&file, &options).await.unwrap_err();
@@ -540,7 +542,7 @@ async fn script_tag_counts_as_passed_only_if_all_its_scripts_passed() {
     assert!(!due("7z").await && due("cpu").await);
     test("cpu").await;
     assert!(!due("cpu").await);
-    // MAAS gives each script the tag of its kind of hardware, and no other kind's.
+    // MAAS tags each script with its own hardware type only.
     let tagged = CreateScript::new()
         .kind(ScriptType::Testing)
         .hardware_type(HardwareType::Cpu);
@@ -551,7 +553,7 @@ async fn script_tag_counts_as_passed_only_if_all_its_scripts_passed() {
     assert_no_power_cuts(&testbed);
 }
 
-/// Servers that others have away count, before a call begins and while it goes on.
+/// Machines that are unavailable for other reasons count, both at the start and during the run.
 #[tokio::test(flavor = "multi_thread")]
 async fn already_unavailable_machines_count_toward_max_parallel() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
@@ -588,7 +590,8 @@ async fn already_unavailable_machines_count_toward_max_parallel() {
     locked.lock(None).await.unwrap();
     refused(&restart, &format!("{} (it is locked)", first.hostname)).await;
 
-    // One more may be away, until somebody takes it: the last one is left out.
+    // One more machine may be unavailable, until maintenance uses up that allowance. The machine in maintenance is
+    // skipped.
     let mut service = driver.service(&file, &two);
     let mut log = String::new();
     while let Some(event) = service.next().await {
@@ -614,7 +617,7 @@ async fn already_unavailable_machines_count_toward_max_parallel() {
     let last = MachineSet::Machine(fourth.hostname.clone());
     driver.end_maintenance(&last).await.unwrap();
 
-    // What failed its tests is out of service for another call.
+    // A machine that failed its tests counts as unavailable in later calls.
     let region = testbed.region();
     region.fail_test(&first.hostname, "memtester", "bit 3 is stuck\n", Some(1));
     let tests = ServiceOptions::new().tests(["memtester"]);
@@ -627,13 +630,13 @@ async fn already_unavailable_machines_count_toward_max_parallel() {
     assert_no_power_cuts(&testbed);
 }
 
-/// MAAS begins a test on a running server by cutting its power, unless it is off by then.
+/// MAAS cuts the power of a running machine to start a test, so the machine has to be off by then.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_is_shut_down_gracefully_before_hardware_tests() {
     let (testbed, driver, client) = crate::support::pools::start_region().await;
     let file = storage_pool(2, "a: 1");
     driver.apply(&file).await.unwrap();
-    // Both kinds, one of which MAAS has asked to shut down.
+    // MAAS can request a soft shutdown through IPMI, but not through Redfish.
     let mut names = Vec::new();
     for (machine, kind) in allocated_machines(&client)
         .await
@@ -665,7 +668,7 @@ async fn machine_is_shut_down_gracefully_before_hardware_tests() {
     let cut = format!("W_POWER_CUT: MAAS cuts the power of {}:", names[1]);
     assert!(preview.to_string().contains(&cut), "{preview}");
 
-    // Its answer takes longer than anybody waits.
+    // MAAS powers the machine off, but its response times out.
     let late = FaultKind::Status {
         status: 500,
         retry_after: None,
@@ -685,7 +688,7 @@ async fn machine_is_shut_down_gracefully_before_hardware_tests() {
     );
     assert_eq!(power_cut_hostnames(&testbed), std::slice::from_ref(cut));
 
-    // Somebody else can have the other one shut down.
+    // A `shut_down` hook can shut down the Redfish machine.
     testbed.history().clear();
     options.allow_power_cut = false;
     let careful = driver.shut_down(shut_down_hook(&testbed));

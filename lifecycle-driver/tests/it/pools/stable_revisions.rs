@@ -1,4 +1,4 @@
-//! Machines stay as they are when somebody saves their document or its user data in another way, and when an earlier release has made them.
+//! Revisions do not depend on how a document or its user data is saved, or on the release that deployed the machines.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -65,7 +65,7 @@ async fn user_data_encoding_and_line_endings_do_not_replace_machines() {
         assert_up_to_date(&driver, &file, how).await;
     }
 
-    // What an earlier release has written on the machine for each of these texts.
+    // These are the revisions that an earlier release stored for each variant of the text.
     fs::write(&data, TEXT).unwrap();
     let stored = include_str!("../../../../tests/fixtures/stored-revisions/revisions.json");
     let stored: Value = serde_json::from_str(stored).unwrap();
@@ -93,7 +93,7 @@ async fn user_data_encoding_and_line_endings_do_not_replace_machines() {
     );
 }
 
-/// MAAS knows an Ubuntu release by its number, too, and without its system.
+/// MAAS also accepts an Ubuntu release by version number, and without the `ubuntu/` prefix.
 #[tokio::test(flavor = "multi_thread")]
 async fn ubuntu_version_number_and_codename_are_the_same_image() {
     let (_testbed, driver, client) = start_region().await;

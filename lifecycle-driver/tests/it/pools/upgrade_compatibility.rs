@@ -1,4 +1,4 @@
-//! What an earlier release wrote on machines in MAAS is understood: an upgrade of this package replaces nothing.
+//! Compatibility with annotations that earlier releases wrote: upgrading this package replaces no machine.
 
 use std::collections::BTreeMap;
 
@@ -55,7 +55,7 @@ async fn annotations_from_an_earlier_release_cause_no_replacement() {
         let machine = client.machine(&id);
         machine.wait_deployed(&Default::default()).await.unwrap();
     }
-    // A machine that was removed is still to go; nothing else is.
+    // Only the machine that was marked for removal is released.
     let releases = [("lab", vec![]), ("edge", vec!["node15".to_owned()])];
     for (name, releases) in releases {
         let text = &stored.documents[name];

@@ -1,4 +1,4 @@
-//! Pools that are kept as described.
+//! Continuous reconciliation of machine pools.
 
 use std::time::Duration;
 
@@ -23,7 +23,7 @@ async fn watch_replaces_missing_machines_and_reloads_the_file() {
     let mut watch = driver.keep(PoolsSource::File(file.clone()));
     read_events_until(&mut watch, "all is as described: 2 machines").await;
 
-    // A machine that is taken away is replaced.
+    // A machine that is released externally is replaced.
     let machine = allocated_hostnames(&client).await.pop_first().unwrap();
     let found = testbed.region().machine_named(&machine).unwrap();
     testbed.region().release(&found.system_id, false).unwrap();

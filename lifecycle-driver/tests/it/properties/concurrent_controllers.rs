@@ -1,4 +1,5 @@
-//! Several programs that want the same at once, each stopped anywhere and started again: all end as wanted, and nothing is left over.
+//! Concurrent controllers with the same goal, each killed at random points and restarted. They must converge and leave
+//! nothing behind.
 
 use std::future::poll_fn;
 use std::pin::pin;
@@ -22,10 +23,10 @@ use crate::support::simulated_time::{
     maas_client, maas_client_with_key, palette_driver, testbed_builder, watch_options,
 };
 
-/// A program is stopped so often before it is left alone.
+/// Number of times that a controller is killed before it may finish.
 const KILLS: u32 = 3;
 
-/// What programs ask for.
+/// The goal that all controllers share.
 #[derive(Clone, Copy, Debug, Hash)]
 enum Task {
     Create,
@@ -33,7 +34,6 @@ enum Task {
     Delete,
 }
 
-/// What carries it out.
 #[derive(Clone, Copy, Debug)]
 enum BackEnd {
     Palette,
@@ -41,13 +41,12 @@ enum BackEnd {
     Machines,
 }
 
-/// The servers that all programs share.
+/// The simulated servers that all controllers share.
 enum Environment {
     Region(Box<Testbed>, BackEnd),
     FakeManagementCluster(Box<FakeManagementCluster>),
 }
 
-/// One program.
 #[derive(Clone)]
 enum Controller {
     Palette(Driver),
@@ -89,7 +88,8 @@ fn pools_document(task: Task) -> PoolsFile {
     }
 }
 
-/// Runs an operation until it ends. After so many steps it is dropped, as with a program that is killed: nothing is given back then.
+/// Runs an operation, and drops it without cleanup after `steps` polls, as if its process were killed. Returns `None`
+/// in that case.
 async fn run_for_polls<T>(operation: Operation<T>, steps: u64) -> Option<Result<(), Error>> {
     let (mut running, mut left) = (pin!(operation.finish()), steps);
     poll_fn(|context| {
@@ -140,7 +140,7 @@ impl Environment {
     fn check_no_leftovers(&self) -> Result<(), String> {
         let left = match self {
             Self::Region(testbed, _) => format!("{:?}", testbed.leftovers()),
-            // Templates and addons stay; `delete` names them.
+            // Templates and add-ons remain, and `delete` lists them.
             Self::FakeManagementCluster(management) => {
                 let objects = management.objects.lock().unwrap();
                 let kinds = objects.all.keys().map(|(kind, _)| kind);
@@ -181,7 +181,7 @@ impl Controller {
         }
     }
 
-    /// The preview, if it says that something is left to do.
+    /// The text of the preview, or `None` if nothing is left to do.
     async fn pending_work(&self, task: Task) -> Result<Option<String>, Error> {
         let preview = match self {
             Self::Palette(driver) => driver.preview(&palette_document(task)).await?,
@@ -196,10 +196,10 @@ impl Controller {
     }
 }
 
-/// One program: stopped a few times, and started again each time.
+/// Runs a task to completion, killing and restarting the controller up to `KILLS` times.
 async fn run_with_restarts(controller: Controller, task: Task, seed: u64) -> Result<(), String> {
     for stop in 0..KILLS {
-        // Often early, now and then late.
+        // Kill mostly early, and occasionally late.
         let most = 1_u64 << (4 + seeded_random((seed, stop)) % 9);
         let steps = seeded_random((seed, stop, "steps")) % most;
         match controller.run_task(task, steps).await {
@@ -211,7 +211,7 @@ async fn run_with_restarts(controller: Controller, task: Task, seed: u64) -> Res
     task_outcome(task, ended.expect("it was not stopped"))
 }
 
-/// Whoever comes late to a deletion finds nothing: that is as wanted.
+/// A controller that is late for a deletion finds nothing, which counts as success.
 fn task_outcome(task: Task, ended: Result<(), Error>) -> Result<(), String> {
     match (task, ended) {
         (Task::Delete, Err(error)) if error.kind() == ErrorKind::NotFound => Ok(()),
@@ -219,7 +219,7 @@ fn task_outcome(task: Task, ended: Result<(), Error>) -> Result<(), String> {
     }
 }
 
-/// All programs want the same at once.
+/// Runs the task on two to five controllers at once.
 async fn run_concurrently(environment: &Environment, task: Task, seed: u64) -> Result<(), String> {
     let mut controllers = JoinSet::new();
     for number in 0..2 + seed % 4 {
@@ -238,7 +238,7 @@ async fn run_concurrently(environment: &Environment, task: Task, seed: u64) -> R
     }
 }
 
-/// A whole life: each task wanted by all programs.
+/// Creates, changes and deletes, each with concurrent controllers.
 async fn run_lifecycle(environment: Environment, seed: u64) -> Result<(), String> {
     let watcher = environment.new_controller();
     for task in [Task::Create, Task::Change] {
@@ -252,13 +252,13 @@ async fn run_lifecycle(environment: Environment, seed: u64) -> Result<(), String
     environment.check_no_leftovers()
 }
 
-/// One program deletes while another one still applies. Whoever deletes has the last word.
+/// One controller deletes while another is still applying. The deletion must win.
 async fn delete_during_apply(back_end: BackEnd, seed: u64) -> Result<(), String> {
     let environment = Environment::start(back_end, seed).await;
     let (one, other) = (environment.new_controller(), environment.new_controller());
     one.run_task(Task::Create, u64::MAX).await;
     let deleting = async {
-        // The other one is at work meanwhile.
+        // Let the other controller make some progress.
         for _ in 0..seeded_random(seed) % 8 {
             drop(other.pending_work(Task::Change).await);
         }
@@ -280,7 +280,8 @@ async fn delete_during_apply(back_end: BackEnd, seed: u64) -> Result<(), String>
     environment.check_no_leftovers()
 }
 
-/// A second MAAS user applies, scales and deletes machine pools that are also named `lab`. Any step may be interrupted or fail.
+/// A second MAAS user applies, scales and deletes machine pools that are also named `lab`. Any step may be interrupted
+/// or fail.
 async fn act_as_other_user(testbed: &Testbed, seed: u64) {
     let user = PoolDriver::new(maas_client_with_key(testbed, testbed.maas_user_api_key()))
         .watch(watch_options());
@@ -323,7 +324,8 @@ async fn check_admin_touched_no_user_machine(maas: &Client) -> Result<(), String
     Ok(())
 }
 
-/// The administrator's controllers change, keep and delete their pools while a second user works on pools of the same name.
+/// The administrator's controllers change, keep and delete their pools while a second user works on pools of the same
+/// name.
 async fn run_lifecycle_beside_other_user(seed: u64) -> Result<(), String> {
     let environment = Environment::start(BackEnd::Machines, seed).await;
     let (testbed, region) = (environment.testbed(), environment.testbed().region());
@@ -398,7 +400,7 @@ fn interrupted_concurrent_controllers_converge_without_leftovers() {
             cases.extend([(back_end, seed, false), (back_end, seed, true)]);
         }
     }
-    // With these both programs begin at one moment.
+    // With these seeds, both controllers start at the same instant.
     cases.extend(
         [6, 12]
             .into_iter()

@@ -1,6 +1,7 @@
-//! What always holds of machine pools, however often a program is stopped and whatever fails.
+//! Invariants of machine pools under interruptions and injected faults.
 //!
-//! The region's own changes are checked by code that knows nothing of the engine. A few seeds by default; `PROVE=1` takes a hundred.
+//! The checks use the simulator's status changes and are independent of the engine. A few seeds run by default, and 100
+//! with `PROVE=1`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -21,7 +22,7 @@ use crate::support::pools::{allocated_hostnames, driver_and_client, start_region
 const SIZE: u32 = 4;
 const PARALLEL: u32 = 2;
 
-/// Each server is installed anew itself, two at a time, and one disk is kept.
+/// A `same_machine` pool that is redeployed two machines at a time and preserves one disk.
 fn pool_document(text: &str) -> PoolsFile {
     let mut file = storage_pool(SIZE, text);
     let pool = &mut file.document.pools[0];
@@ -31,11 +32,11 @@ fn pool_document(text: &str) -> PoolsFile {
     file
 }
 
-/// Follows every machine whose status changes.
+/// Tracks the status changes of machines, and checks the availability limits.
 struct AvailabilityMonitor {
     changes: Receiver<MachineChange>,
     status: BTreeMap<String, &'static str>,
-    /// All were deployed once: from then on a promise holds.
+    /// Whether the pool has been fully deployed once. The limits apply from then on.
     is_complete: bool,
 }
 
@@ -48,7 +49,7 @@ impl AvailabilityMonitor {
         }
     }
 
-    /// Goes through what has happened since the last time.
+    /// Checks and returns the status changes since the last call.
     fn check(&mut self) -> Vec<MachineChange> {
         let mut all = Vec::new();
         while let Ok(change) = self.changes.try_recv() {
@@ -69,7 +70,7 @@ impl AvailabilityMonitor {
     }
 }
 
-/// Disks that are to be kept hold what was on them.
+/// Asserts that the preserved disks still hold their data.
 async fn assert_disks_preserved(testbed: &Testbed, machines: &BTreeSet<String>) {
     for machine in machines {
         let disks = testbed.region().disks(machine).unwrap();
@@ -81,7 +82,7 @@ async fn assert_disks_preserved(testbed: &Testbed, machines: &BTreeSet<String>) 
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_rollout_keeps_availability_and_preserved_disks() {
     let (testbed, driver, client) = start_region().await;
-    // A load balancer: it must never serve a machine that is being installed.
+    // Models a load balancer, which must never send traffic to a machine that is being redeployed.
     let balanced = Arc::new(Mutex::new(BTreeSet::new()));
     let (joins, leaves) = (balanced.clone(), balanced.clone());
     let driver = driver
@@ -107,7 +108,7 @@ async fn interrupted_rollout_keeps_availability_and_preserved_disks() {
 
     let mut runs = 0;
     for text in ["a: 2", "a: 3"] {
-        // Each run ends one event later than the one before, and begins from nothing.
+        // Each run starts without state, and is interrupted one event later than the previous run.
         for events in 1.. {
             runs += 1;
             let mut operation = driver.apply(&pool_document(text));
@@ -138,8 +139,8 @@ async fn interrupted_rollout_keeps_availability_and_preserved_disks() {
     assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
 }
 
-/// Applies until it is done: whoever gets an error calls again, and resumes a rollout that was suspended. The first `stops` programs are stopped after up
-/// to ten minutes, in whatever call they are.
+/// Applies until it succeeds, resuming a suspended rollout after each error. Each entry of `stops` kills one run after
+/// that many simulated seconds, even during a request.
 async fn apply_until_done(
     driver: &PoolDriver,
     file: &PoolsFile,
@@ -191,14 +192,14 @@ async fn run_with_random_faults(seed: u64) {
         body: None,
     };
     let unavailable = inject_fault(&testbed, Fault::new("*", "*", busy).probability(0.1));
-    // MAAS does it, and the answer is lost.
+    // MAAS processes the request, but the response is lost.
     let lost = Fault::new("*", "*", FaultKind::Refuse).deed_done();
     let lost = inject_fault(&testbed, lost.probability(0.05));
     let unlucky = first
         .iter()
         .nth(usize::try_from(seed).unwrap() % first.len());
     let _failure = fail_next_deploy(&testbed, unlucky.unwrap());
-    // Every other time programs are stopped, too.
+    // Odd seeds also kill the controller.
     let stop = |number: u64| (number * 7919 + seed * 104_729) % 600;
     let mut stops: Vec<u64> = (0..seed % 2 * 40).map(stop).collect();
     let clock = testbed.clock();

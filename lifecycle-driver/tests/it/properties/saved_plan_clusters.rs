@@ -1,4 +1,4 @@
-//! Whoever has agreed to a plan for a cluster gets that, or nothing.
+//! Saved plans for clusters: a run makes only the planned changes, or fails.
 
 use std::collections::BTreeSet;
 
@@ -57,7 +57,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     assert_eq!((plan.lost.len(), plan.machines_lost()), (2, 2));
     let deletion = fixture.driver.preview_delete("edge-lab").await.unwrap();
 
-    // A colleague needs another node.
+    // Another user adds a node.
     let mut larger = small_cluster();
     larger.workers[0].size = 2;
     fixture.driver.apply(&larger, &options).await.unwrap();
@@ -75,7 +75,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     assert_eq!(write_summaries(&fixture.testbed), sent);
     assert_eq!(node_uids(&fixture).await, before);
 
-    // A node that Palette chooses is counted; and whoever agrees to that needs no other approval.
+    // A node that Palette selects for removal counts too. A saved plan needs no separate repave approval.
     let smaller = saved_plan_for(&fixture, &with_key).await;
     assert_eq!(smaller.machines_lost(), 3);
     let shrinks = saved_plan_for(&fixture, &small_cluster()).await;
@@ -87,7 +87,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     agreed.apply(&with_key, &options).await.unwrap();
     assert!(node_uids(&fixture).await.is_disjoint(&before));
 
-    // The same name is another cluster.
+    // A recreated cluster with the same name is a different cluster.
     let plan = saved_plan_for(&fixture, &small_cluster()).await;
     fixture.driver.delete("edge-lab").await.unwrap();
     let error = fixture
@@ -107,7 +107,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     assert!(error.message().contains("another one by now"), "{error}");
 }
 
-/// Stopped after each of its events in turn, with the same agreement each time.
+/// The update is interrupted repeatedly, each time at a later event.
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_update_resumes_with_the_same_saved_plan() {
     let fixture = start_palette().await;
@@ -135,7 +135,7 @@ async fn interrupted_update_resumes_with_the_same_saved_plan() {
     assert!(node_uids(&fixture).await.is_disjoint(&before));
 }
 
-/// A colleague needs another node while the keys are being changed.
+/// Another user adds a node while the SSH keys are being changed.
 #[tokio::test(flavor = "multi_thread")]
 async fn node_added_during_an_update_is_not_removed() {
     let fixture = start_palette().await;
@@ -209,7 +209,7 @@ async fn cluster_api_driver_enforces_the_saved_plan() {
     assert_eq!(objects.lock().unwrap().written.len(), written);
     assert_eq!(objects.lock().unwrap().machines(), before);
 
-    // Stopped after each of its events in turn.
+    // Interrupt the update after each of its events in turn.
     let plan = driver.preview(&wanted).await.unwrap().agreement.unwrap();
     let driver = driver.clone().agreed(&plan);
     for events in 1.. {
@@ -227,7 +227,7 @@ async fn cluster_api_driver_enforces_the_saved_plan() {
     assert_eq!(left.intersection(&before).count(), 1, "the control plane");
 }
 
-/// What a cluster is to be like.
+/// The parameters of a generated cluster document.
 #[derive(Clone, Copy, Debug)]
 struct DesiredState {
     workers: u32,
@@ -255,7 +255,7 @@ impl DesiredState {
     }
 }
 
-/// What is agreed to, what somebody else makes of the cluster in between, and whether they delete it first.
+/// The planned state, the state that another user applies in between, and whether that user deletes the cluster first.
 fn race_scenarios() -> impl Strategy<Value = (DesiredState, DesiredState, bool)> {
     (
         desired_states(),
@@ -264,7 +264,7 @@ fn race_scenarios() -> impl Strategy<Value = (DesiredState, DesiredState, bool)>
     )
 }
 
-/// Compares the nodes before and after a call with what was agreed to.
+/// Asserts that the nodes that were added and removed stay within the saved plan.
 fn assert_within_plan(plan: &Agreement, before: &Look, after: &Look, outcome: &Result<(), Error>) {
     let is_in = |node: &NodeSeen, look: &Look| look.nodes.iter().any(|it| it.uid == node.uid);
     let gone = before.nodes.iter().filter(|node| !is_in(node, after));

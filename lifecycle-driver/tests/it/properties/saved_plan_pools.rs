@@ -1,4 +1,4 @@
-//! Whoever has agreed to a plan gets that, or nothing.
+//! Saved plans for machine pools: a run makes only the planned changes, or fails.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +38,7 @@ async fn saved_plan_does_not_release_machines_added_after_it_was_saved() {
     );
     assert_eq!(allocated_hostnames(&client).await.len(), 5);
 
-    // What it says is agreed to anew.
+    // A new plan includes the releases, and succeeds.
     let agreement = saved_plan_for(&driver, &storage_pool(2, "a: 1")).await;
     assert_eq!(agreement.machines_lost(), 3);
     let mine = driver.agreed(&agreement);
@@ -46,12 +46,12 @@ async fn saved_plan_does_not_release_machines_added_after_it_was_saved() {
     assert_eq!(allocated_hostnames(&client).await.len(), 2);
 }
 
-/// The servers that were agreed to are gone, but not by a turn of this plan.
+/// The machines in the plan are gone, but this plan did not release them.
 #[tokio::test(flavor = "multi_thread")]
 async fn saved_plan_is_rejected_after_the_pools_are_recreated() {
     let (testbed, driver, _) = start_region().await;
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
-    // Its turns begin with a new machine.
+    // Expand First starts each replacement with an allocation.
     let mut newer = storage_pool(2, "a: 2");
     newer.document.pools[0].rolling_update = lifecycle_core::Strategy::ExpandFirst;
     let agreement = saved_plan_for(&driver, &newer).await;
@@ -74,7 +74,7 @@ async fn interrupted_apply_resumes_with_the_same_saved_plan() {
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let document = storage_pool(3, "a: 2");
     let preview = driver.preview(&document).await.unwrap();
-    // The first machine that it would take fails, and another one takes its place.
+    // The first planned machine fails to deploy, and another machine is allocated instead.
     let mut actions = preview.plan.steps.iter().flat_map(|step| &step.actions);
     let taking = actions.find(|action| action.verb.name() == "allocate");
     let unlucky = client.machine(taking.unwrap().verb.system_id().unwrap());
@@ -94,7 +94,7 @@ async fn interrupted_apply_resumes_with_the_same_saved_plan() {
         }
         match operation.finish().await {
             Ok(_) => break,
-            // While nobody looked, a second machine may have taken too long.
+            // A second machine may have timed out between two runs.
             Err(error) if error.code() == Code::Frozen.as_str() => {
                 driver.resume("lab").await.unwrap();
             }
@@ -102,13 +102,13 @@ async fn interrupted_apply_resumes_with_the_same_saved_plan() {
         }
     }
     assert_eq!(allocated_hostnames(&client).await.len(), 3);
-    // It is for a document, whatever becomes of the pools.
+    // A plan for `apply` does not authorize a deletion.
     let error = driver.delete("lab").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
     assert!(testbed.leftovers().len() >= 3);
 }
 
-/// An operator has a server replaced while another one is being added.
+/// An operator removes one machine while another is being added.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_removed_during_a_run_is_not_released_without_a_new_plan() {
     let (_testbed, driver, client) = start_region().await;
@@ -175,7 +175,7 @@ async fn max_lost_blocks_a_change_that_replaces_the_whole_pool() {
     let error = driver.apply(&wrong).await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
     assert!(error.message().contains("3 of 3"), "{error}");
-    // What a call says comes first.
+    // The driver's limit overrides the limit in the document.
     let driver = driver.max_lost(Pct::Count(3));
     driver.apply(&wrong).await.unwrap();
     assert_eq!(allocated_hostnames(&client).await.len(), 3);
@@ -208,7 +208,7 @@ async fn mismatched_or_tampered_saved_plan_is_rejected() {
     assert!(allocated_hostnames(&client).await.is_empty());
 }
 
-/// What is deployed by now, with its installation.
+/// The installation ID of each deployed machine, by system ID.
 async fn deployed_installations(client: &Client) -> BTreeMap<String, Option<i64>> {
     let deployed = MachineFilter::new().status([NodeStatus::Deployed]);
     let machines = client.machines().list(&deployed).await.unwrap();
@@ -218,7 +218,7 @@ async fn deployed_installations(client: &Client) -> BTreeMap<String, Option<i64>
         .collect()
 }
 
-/// What somebody does between the plan and its deed.
+/// An action of another user between saving a plan and applying it.
 #[derive(Clone, Debug)]
 enum Interference {
     Applies { size: u32, text: u32 },
@@ -272,7 +272,6 @@ fn service_touches_only_the_machines_in_the_saved_plan() {
     );
 }
 
-/// Somebody else is at work.
 async fn interfere(driver: &PoolDriver, client: &Client, interference: &Interference) {
     match interference {
         Interference::Applies { size, text } => {

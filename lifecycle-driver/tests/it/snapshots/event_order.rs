@@ -1,5 +1,5 @@
-//! What is reported while a cluster or machine pools come, change and go, recorded in order. Each file shows one phase for all back ends: they are to use the
-//! same words for the same thing.
+//! Snapshots of the events during creation, replacement and deletion. Each snapshot shows one phase for all back ends,
+//! which should use the same wording.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ enum BackEnd {
     Machines,
 }
 
-/// Events as text, without times. Machines are called by the order in which they appear.
+/// Records events as text, without timestamps. Machines are numbered in order of appearance.
 #[derive(Default)]
 struct Recorder {
     names: BTreeMap<String, String>,
@@ -63,7 +63,7 @@ fn small_cluster() -> ClusterDocument {
     small
 }
 
-/// What is told of a creation, a change that replaces all nodes, and a deletion.
+/// The events of a creation, an update that replaces all nodes, and a deletion.
 async fn record_lifecycle(back_end: BackEnd) -> Vec<String> {
     let mut recorder = Recorder::default();
     let approved = ApplyOptions::new().approve_repave(true);

@@ -8,8 +8,8 @@ use std::thread;
 use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 
-/// Runs a test for each case, as many at a time as there are processors, and gives the results in the order of the cases. A test may leave something to the
-/// next one of its thread.
+/// Runs `test` for each case on one thread per processor, and returns the results in the order of the cases. Each
+/// thread passes its own state `S` from one case to the next.
 pub(crate) fn run_in_parallel<C: Sync, S: Default, R: Send>(
     cases: &[C],
     test: impl AsyncFn(&mut S, &C) -> R + Sync,
@@ -38,14 +38,14 @@ pub(crate) fn run_in_parallel<C: Sync, S: Default, R: Send>(
     results.into_iter().map(|(_, result)| result).collect()
 }
 
-/// Any number, always the same for the same.
+/// A deterministic pseudo-random number for a seed.
 pub(crate) fn seeded_random(of: impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     of.hash(&mut hasher);
     hasher.finish()
 }
 
-/// Tries something with so many random values.
+/// Runs an async property test on `cases` random values.
 pub(crate) fn check_async_property<S: Strategy>(
     cases: u32,
     values: S,

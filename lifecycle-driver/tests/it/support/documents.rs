@@ -14,13 +14,13 @@ pub(crate) fn example_cluster() -> (ClusterDocument, Positions) {
     read_cluster(EXAMPLE).unwrap()
 }
 
-/// The example with one place changed.
+/// The example document with the first occurrence of `from` replaced.
 pub(crate) fn example_cluster_with(from: &str, to: &str) -> (ClusterDocument, Positions) {
     assert!(EXAMPLE.contains(from), "{from}");
     read_cluster(&EXAMPLE.replacen(from, to, 1)).unwrap()
 }
 
-/// A small cluster on any machine.
+/// A Cluster API cluster with one control plane node, whose pools share the same machine requirements.
 pub(crate) fn small_cluster_api_cluster(name: &str, workers: u32) -> ClusterDocument {
     let (mut small, _) = example_cluster();
     small.name = name.to_owned();
@@ -50,7 +50,8 @@ pub(crate) fn schema_field_paths(schema: &str) -> BTreeSet<String> {
     found
 }
 
-/// The pointers of all fields below `schema`, with `*` for any place in a list. A list of plain values is one field, and so is a map.
+/// Collects the JSON pointers of all fields below `schema`, with `*` for list indices. A map or a list of scalars is
+/// one field.
 fn collect_field_paths(root: &Value, schema: &Value, path: &str, found: &mut BTreeSet<String>) {
     if let Some(name) = schema["$ref"].as_str() {
         let definition = root.pointer(name.trim_start_matches('#')).unwrap();

@@ -3,7 +3,7 @@
 use lifecycle_driver::{EventKind, Operation};
 use sdk_transport::Error;
 
-/// Runs an operation and keeps what it told.
+/// Runs an operation to completion, and returns its result and events.
 pub(crate) async fn run_with_events<T>(
     mut operation: Operation<T>,
 ) -> (Result<T, Error>, Vec<EventKind>) {
@@ -19,7 +19,7 @@ pub(crate) fn format_events(events: &[EventKind]) -> String {
     lines.join("\n")
 }
 
-/// Goes on until an event says this; what was told until then.
+/// Reads events until one contains `needle`, and returns all events that were read.
 pub(crate) async fn read_events_until(operation: &mut Operation<()>, needle: &str) -> Vec<String> {
     let mut log = Vec::new();
     while let Some(event) = operation.next().await {

@@ -1,6 +1,7 @@
-//! A stand-in for a Kubernetes cluster: nodes, one deployment `shop/web`, its disruption budget, and evictions.
+//! A fake Kubernetes cluster with nodes, one deployment `shop/web`, its disruption budget, and evictions.
 //!
-//! The answers have the shape that the API reference gives (`Node`, `Pod`, `Eviction`, `Status`, `SelfSubjectAccessReview`); `kubectl` understands them.
+//! Responses follow the API reference (`Node`, `Pod`, `Eviction`, `Status`, `SelfSubjectAccessReview`), and work with
+//! `kubectl`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -29,21 +30,22 @@ const TOKEN: &str = "a-token-of-the-service-account";
 pub(crate) struct State {
     pub(crate) nodes: BTreeMap<String, Value>,
     pub(crate) pods: BTreeMap<String, Value>,
-    /// So many pods of `shop/web` have to run.
+    /// The `minAvailable` of the disruption budget of `shop/web`.
     pub(crate) min_available: usize,
-    /// Nodes whose kubelet hangs until their server starts anew.
+    /// Nodes whose kubelet hangs until their machine reboots.
     pub(crate) hung: BTreeSet<String>,
-    /// Events that were written.
+    /// The Event objects that clients have created.
     pub(crate) events: Vec<Value>,
-    /// What the user may not do: `delete nodes`.
+    /// Permissions that the user lacks, such as `delete nodes`.
     pub(crate) forbidden: BTreeSet<String>,
     pub(crate) is_expired: bool,
     pub(crate) is_down: bool,
-    /// The rights that were used, as a role names them: `list storage.k8s.io/volumeattachments`.
+    /// The permissions that requests have used, such as `list storage.k8s.io/volumeattachments`.
     pub(crate) used_permissions: BTreeSet<String>,
-    /// Whether one may ask without credentials.
+    /// Whether requests without a token are accepted.
     pub(crate) allows_anonymous: bool,
-    /// Pods that ended by an eviction, by a deletion, and with their machine.
+    /// Number of evicted pods. `deleted` counts deleted pods, and `lost` lists the pods that went down with their
+    /// machine.
     pub(crate) evicted: usize,
     pub(crate) deleted: usize,
     pub(crate) lost: Vec<String>,
@@ -51,9 +53,9 @@ pub(crate) struct State {
     pub(crate) evicted_pods: Vec<String>,
     /// A pod with two disruption budgets.
     pub(crate) pod_with_two_budgets: Option<String>,
-    /// The labels of namespaces that have more than their name.
+    /// Additional labels of namespaces, by name.
     pub(crate) namespaces: BTreeMap<String, Value>,
-    /// PersistentVolumes, and the VolumeAttachments of the drivers.
+    /// PersistentVolume objects. `attachments` holds their VolumeAttachments.
     pub(crate) volumes: Vec<Value>,
     pub(crate) attachments: Vec<Value>,
     count: usize,
@@ -84,7 +86,7 @@ impl FakeKubernetes {
         self.state.lock().unwrap()
     }
 
-    /// Nodes fall silent while their machines are off, and come back with a new start.
+    /// Makes nodes unreachable while their machines are off, and rejoins them with a new boot ID.
     pub(crate) fn sync_with_power_state(&self, testbed: &Testbed) {
         let (region, clock, kubernetes) = (testbed.region(), testbed.clock(), self.clone());
         let boot_count = |machine: &MachineSummary| (machine.hostname.clone(), machine.starts);
@@ -98,7 +100,7 @@ impl FakeKubernetes {
                         continue;
                     };
                     let (is_on, is_up) = (machine.power_state != "off", is_ready(node));
-                    // It may have been off between two looks.
+                    // The machine may have rebooted between two polls.
                     let before = starts.insert(machine.hostname.clone(), machine.starts);
                     let has_started = before != Some(machine.starts);
                     if is_up && (!is_on || has_started) {
@@ -115,7 +117,8 @@ impl FakeKubernetes {
         });
     }
 
-    /// Machines join when they are deployed, as their user data would have them, and fall silent when they are given back.
+    /// Joins machines when they are deployed, as their user data would. Makes their nodes unreachable when they are
+    /// released.
     pub(crate) fn sync_with_deployments(&self, testbed: &Testbed) {
         let (region, kubernetes) = (testbed.region(), self.clone());
         let mut changes = region.subscribe();
@@ -143,7 +146,7 @@ impl FakeKubernetes {
     }
 }
 
-/// Pairs of a certificate and its key, in PEM.
+/// A certificate and its key, in PEM.
 fn issue_certificate(name: &str, authority: &CertifiedIssuer<'_, KeyPair>) -> (String, String) {
     let key = KeyPair::generate().unwrap();
     let certificate = CertificateParams::new(vec![name.to_owned()]).unwrap();
@@ -152,8 +155,8 @@ fn issue_certificate(name: &str, authority: &CertifiedIssuer<'_, KeyPair>) -> (S
 }
 
 impl FakeKubernetes {
-    /// Serves the same by TLS to whoever has a certificate, as `kubeadm` sets clusters up, and writes its `admin.conf`; in `program.conf`, a program
-    /// gives this certificate.
+    /// Serves the API over TLS with client certificates, as `kubeadm` does, and writes `admin.conf`. Also writes
+    /// `program.conf`, in which an exec plugin supplies the certificate.
     pub(crate) async fn write_admin_conf(&self, folder: &Path) {
         install_crypto_provider();
         let mut authority = CertificateParams::new(Vec::new()).unwrap();
@@ -229,7 +232,7 @@ impl State {
         self.count
     }
 
-    /// A kubelet registers. A node that is there already keeps what was said of it.
+    /// Registers a kubelet. An existing node keeps its metadata and spec.
     pub(crate) fn register_node(&mut self, name: &str, system_id: &str) {
         let number = self.next_serial();
         let node = self.nodes.entry(name.to_owned()).or_insert_with(|| {
@@ -287,7 +290,7 @@ impl State {
         self.pods.get_mut(&key).unwrap()
     }
 
-    /// A pod of the system on this node; `drain` is what Cluster API is to do with it. Its full name.
+    /// Adds a `kube-system` pod to a node, with an optional Cluster API drain label. Returns `namespace/name`.
     pub(crate) fn add_system_pod(&mut self, name: &str, node: &str, drain: Option<&str>) -> String {
         let name = format!("{name}-{}", self.next_serial());
         let owner = json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "system", "uid": "system", "controller": true}]);
@@ -298,7 +301,7 @@ impl State {
         format!("kube-system/{name}")
     }
 
-    /// One more pod of `shop/web`.
+    /// Adds a pod to `shop/web`.
     pub(crate) fn add_web_pod(&mut self) {
         let name = format!("web-{}", self.next_serial());
         let owner = json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "web", "controller": true}]);
@@ -306,7 +309,7 @@ impl State {
         self.schedule_pods();
     }
 
-    /// A volume of a driver on this node, for a claim in `kube-system`.
+    /// Attaches a CSI volume to a node, for a claim in `kube-system`.
     pub(crate) fn attach_volume(&mut self, claim: &str, node: &str) {
         let mut volume = new_object("PersistentVolume", "", &format!("pv-{claim}"), 0);
         volume["spec"] = json!({
@@ -354,7 +357,7 @@ impl State {
         }
     }
 
-    /// How many pods of `shop/web` run.
+    /// Number of `shop/web` pods on ready nodes.
     pub(crate) fn count_running_web_pods(&self) -> usize {
         let runs = |pod: &&Value| {
             let node = pod["spec"]["nodeName"]
@@ -383,7 +386,7 @@ impl State {
                 }),
             );
         }
-        // As Kubernetes answers it: `pkg/registry/core/pod/storage/eviction.go`.
+        // The response matches `pkg/registry/core/pod/storage/eviction.go` in Kubernetes.
         if self.pod_with_two_budgets.as_deref() == Some(key) {
             let message = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.";
             let refusal = json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "message": message, "code": 500});
@@ -398,10 +401,10 @@ impl State {
         )
     }
 
-    /// A pod ends, and its controller starts another one.
+    /// Removes a pod, and starts a replacement as its controller would.
     fn terminate_pod(&mut self, key: &str) {
         let pod = self.pods.remove(key);
-        // It tolerates every taint.
+        // The operator pod tolerates every taint, so it returns to the same node.
         if key.starts_with("kube-system/operator-")
             && let Some(node) = pod.as_ref().and_then(|it| it["spec"]["nodeName"].as_str())
         {
@@ -573,7 +576,7 @@ impl State {
     }
 }
 
-/// What a role has to allow for a request.
+/// The RBAC permission that a request needs.
 fn required_permission(method: &str, path: &[&str]) -> Option<String> {
     let (group, path) = match path {
         ["api", "v1", path @ ..] => ("", path),
@@ -596,7 +599,7 @@ fn required_permission(method: &str, path: &[&str]) -> Option<String> {
     Some(format!("{verb} {group}/{kind}{part}"))
 }
 
-/// What `kubectl` asks first.
+/// The discovery endpoints, which `kubectl` queries first.
 fn discovery_response(path: &[&str]) -> ResponseTemplate {
     let group = |name: &str| {
         let version = json!({"groupVersion": format!("{name}/v1"), "version": "v1"});
@@ -639,7 +642,7 @@ fn discovery_response(path: &[&str]) -> ResponseTemplate {
     json_response(200, &found)
 }
 
-/// RFC 7386.
+/// Applies a JSON merge patch (RFC 7386).
 fn merge_patch(object: &mut Value, change: &Value) {
     let Value::Object(fields) = change else {
         *object = change.clone();

@@ -1,5 +1,7 @@
-//! A stand-in for the API server of a management cluster, without controllers: it does at once what they would do. Machines are made from what their pool
-//! refers to, as many as it wants, and are replaced where that changes. `tests/fixtures/cluster-api/ORIGIN.md` says where the objects come from.
+//! A fake management cluster whose API server instantly does the work of the Cluster API controllers.
+//!
+//! It creates the requested number of machines for each pool, and replaces them when the pool's templates change.
+//! `tests/fixtures/cluster-api/ORIGIN.md` describes the source of the objects.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -22,25 +24,25 @@ use crate::support::simulated_time::{maas_client, testbed_builder, watch_options
 const CREATED: &str = include_str!("../../../../tests/fixtures/cluster-api/created.json");
 const CLUSTER_NAME: &str = "/metadata/labels/cluster.x-k8s.io~1cluster-name";
 const MADE_FROM: &str = "made-from";
-/// When everything was created: as simulated time begins.
+/// The creation timestamp of every object, which is the start of simulated time.
 const CREATED_AT: &str = "2026-03-02T10:00:00Z";
 
-/// Objects by kind and name, and what was written.
+/// The stored objects by kind and name, and a log of writes.
 #[derive(Default)]
 pub(crate) struct Objects {
     pub(crate) all: BTreeMap<(String, String), Value>,
     pub(crate) written: Vec<Value>,
-    /// How a list of drain rules is refused: 403, or 404 where there is no such kind.
+    /// The status with which listing drain rules fails: 403, or 404 if the kind does not exist.
     pub(crate) drain_rule_error: Option<u16>,
-    /// What was applied last, by kind and name: fields that are missing the next time go.
+    /// The last server-side apply of each object. Fields that the next apply omits are removed.
     applied: BTreeMap<(String, String), Value>,
-    /// Ids and names of machines that nobody has had.
+    /// System IDs and hostnames of the machines that have not been used yet.
     unused_machines: Vec<(String, String)>,
     count: usize,
     removed: usize,
 }
 
-/// `null` takes a field away, as in a merge patch.
+/// `null` removes a field, as in a JSON merge patch.
 fn merge_patch(into: &mut Value, from: &Value) {
     match (into, from) {
         (Value::Object(into), Value::Object(from)) => {
@@ -56,7 +58,7 @@ fn merge_patch(into: &mut Value, from: &Value) {
     }
 }
 
-/// Takes away what was applied earlier and no longer is.
+/// Removes the fields that the earlier apply set and the current apply omits.
 fn prune_omitted_fields(existing: &mut Value, earlier: &Value, now: &Value) {
     let (Some(existing), Some(earlier)) = (existing.as_object_mut(), earlier.as_object()) else {
         return;
@@ -83,13 +85,14 @@ fn object_key(object: &Value) -> (String, String) {
     (kind.to_owned(), name.to_owned())
 }
 
-/// The recorded objects of a cluster that runs.
+/// The recorded objects of a running cluster.
 fn recorded_objects() -> Vec<Value> {
     let created: Value = serde_json::from_str(CREATED).unwrap();
     created["objects"].as_array().unwrap().clone()
 }
 
-/// The label with the owner of a machine, and what a change of replaces the machine.
+/// For an object that owns machines: the label that selects them, its machine template, and a revision whose change
+/// replaces them.
 fn machine_owner_spec(owner: &Value) -> Option<(&'static str, String, String)> {
     let (label, parts) = match string_at(owner, "/kind") {
         "KubeadmControlPlane" => (
@@ -116,14 +119,14 @@ fn machine_owner_spec(owner: &Value) -> Option<(&'static str, String, String)> {
 }
 
 impl Objects {
-    /// What would become of an object; without `is_applied` the change is merged.
+    /// The object after a server-side apply if `is_applied`, or otherwise after a merge patch. Stores nothing.
     fn patched(&self, key: &(String, String), change: &Value, is_applied: bool) -> Value {
         let mut object = self.all.get(key).cloned().unwrap_or_else(|| {
-            // Its controller is content with it at once.
+            // A new object is immediately reconciled.
             let recorded = recorded_objects();
             let similar = recorded.iter().find(|it| it["kind"] == *key.0);
             let status = similar.map_or(Value::Null, |it| it["status"].clone());
-            // One that is made again is another one.
+            // A recreated object gets a new UID.
             let uid = format!("uid-{}-of-{}-{}", self.removed, key.0, key.1);
             json!({
                 "status": status,
@@ -161,7 +164,7 @@ impl Objects {
         self.run_controllers();
     }
 
-    /// Does what the controllers would do.
+    /// Creates and removes machines as the controllers would.
     fn run_controllers(&mut self) {
         let owners: Vec<Value> = self.all.values().cloned().collect();
         let mut owned = BTreeSet::new();
@@ -266,7 +269,7 @@ impl Objects {
         name
     }
 
-    /// The uids of all machines.
+    /// The UIDs of all Machine objects.
     pub(crate) fn machines(&self) -> BTreeSet<String> {
         let machines = self.all.iter().filter(|((kind, _), _)| kind == "Machine");
         machines
@@ -275,10 +278,10 @@ impl Objects {
     }
 }
 
-/// Answers with the simulated time.
+/// Serves the objects, with the simulated time in the `Date` header.
 struct Responder(Arc<Mutex<Objects>>, SimClock);
 
-/// The kind that a path is about: `maasmachinetemplates` holds each `MaasMachineTemplate`.
+/// The supported kinds. Paths use the lowercase plural, such as `maasmachinetemplates`.
 const KINDS: [&str; 14] = [
     "Cluster",
     "ClusterResourceSet",
@@ -377,7 +380,7 @@ impl Responder {
     }
 }
 
-/// A management cluster, and a driver for it.
+/// A fake management cluster, and a driver for it.
 pub(crate) struct FakeManagementCluster {
     pub(crate) objects: Arc<Mutex<Objects>>,
     pub(crate) driver: ClusterApiDriver,
@@ -402,7 +405,7 @@ fn driver_for_server(server: &MockServer, client: maas_client::Client) -> Cluste
 }
 
 impl FakeManagementCluster {
-    /// The same, whose time passes by itself: a call that watches its own time would move the clock for ever.
+    /// Switches to a running clock. An operation with a background timer would advance a paused clock forever.
     pub(crate) fn with_running_clock(mut self) -> Self {
         let clock = self.testbed.clock();
         clock.set_speed(600.0).unwrap();
@@ -413,12 +416,11 @@ impl FakeManagementCluster {
         self
     }
 
-    /// A client of the region that has the machines.
     pub(crate) fn maas(&self) -> maas_client::Client {
         maas_client(&self.testbed)
     }
 
-    /// One without clusters; MAAS has this image.
+    /// Starts without clusters, and uploads this image to MAAS.
     pub(crate) async fn start(image_name: &str) -> Self {
         let testbed = testbed_builder().start().await.unwrap();
         let client = maas_client(&testbed);
@@ -452,7 +454,7 @@ impl FakeManagementCluster {
         }
     }
 
-    /// One with a cluster that runs as this document describes it.
+    /// Starts with a running cluster that matches the document.
     pub(crate) async fn start_with_cluster(document: &ClusterDocument) -> Self {
         let management = Self::start(document.image.as_deref().unwrap()).await;
         management
@@ -465,7 +467,7 @@ impl FakeManagementCluster {
     }
 }
 
-/// A running cluster with one worker, and the host name of that.
+/// A running cluster with one worker: its management cluster, its workload cluster and the worker's hostname.
 pub(crate) async fn start_cluster_with_one_worker()
 -> (FakeManagementCluster, FakeKubernetes, String) {
     let mut wanted = edge_cluster();

@@ -1,4 +1,4 @@
-//! A testbed, the example's document, and a driver over both.
+//! Fixture for Palette tests: a testbed, a driver and a client.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ pub(crate) struct PaletteFixture {
     pub(crate) driver: Driver,
 }
 
-/// Fast enough that a deployment passes in a blink.
+/// Runs the clock fast enough that a deployment takes a fraction of a second.
 pub(crate) async fn start_palette() -> PaletteFixture {
     start_palette_with(Testbed::builder()).await
 }
@@ -33,7 +33,7 @@ pub(crate) fn driver_with_keys(testbed: &Testbed, maas_key: &str, palette_key: &
         .account_credentials(testbed.maas_url(), testbed.maas_api_key())
 }
 
-/// A driver that does not know with which key a gateway reaches MAAS.
+/// A driver without the MAAS credentials for a cloud account.
 pub(crate) fn driver_without_account_credentials(
     testbed: &Testbed,
     maas_key: &str,
@@ -50,7 +50,7 @@ pub(crate) fn driver_without_account_credentials(
     Driver::new(maas, palette).watch(WatchOptions::new().interval(Duration::from_secs(20)))
 }
 
-/// A cluster that runs before a test begins. Nobody watches it come: the clock jumps from one poll to the next.
+/// Creates a cluster as test setup. The clock jumps from one poll to the next, which is faster than waiting.
 pub(crate) async fn create_cluster(fixture: &PaletteFixture, document: &ClusterDocument) {
     let seldom = simulated_time::watch_options().interval(Duration::from_secs(900));
     let driver = simulated_time::palette_driver(&fixture.testbed).watch(seldom);

@@ -1,4 +1,4 @@
-//! Machine pools on simulated time, with an administrator and an ordinary MAAS user.
+//! Fixtures and documents for machine pool tests.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
@@ -47,8 +47,8 @@ impl PoolsFixture {
         }
     }
 
-    /// The same on a running clock, which `service` and `repair` need for their background timers. MAAS queries a BMC only on request, so a
-    /// stale power state stays stale however busy the test machine is.
+    /// Starts with a running clock, which `service` and `repair` need for their background timers. MAAS queries a BMC
+    /// only on request, so a stale power state stays stale however busy the test host is.
     pub(crate) async fn start_running() -> Self {
         let mut timings = Timings::default();
         (timings.deploy, timings.power_query) = (Duration::from_secs(240), Duration::MAX);
@@ -135,7 +135,7 @@ pub(crate) fn driver_and_client(testbed: &Testbed) -> (PoolDriver, Client) {
     driver_and_client_with_key(testbed, testbed.maas_api_key())
 }
 
-/// The same with the key of any user.
+/// A driver and client that use this MAAS API key.
 pub(crate) fn driver_and_client_with_key(testbed: &Testbed, key: &str) -> (PoolDriver, Client) {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     let clock = Clock::new(
@@ -162,7 +162,7 @@ pub(crate) fn storage_pool(storage: u32, user_data: &str) -> PoolsFile {
     PoolsFile::parse(&text, "pools.yaml").unwrap()
 }
 
-/// The machines that the region says are ours.
+/// Hostnames of the machines that are allocated to the document `lab`.
 pub(crate) async fn allocated_hostnames(client: &Client) -> BTreeSet<String> {
     let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
     let machines = client.machines().list(&members).await.unwrap();
@@ -172,7 +172,7 @@ pub(crate) async fn allocated_hostnames(client: &Client) -> BTreeSet<String> {
         .collect()
 }
 
-/// A pool with this image text whose servers stay, with a disk that is kept.
+/// A `same_machine` pool in the resource pool `store`, with `text` as its cloud-config, that preserves `disk`.
 pub(crate) fn disk_preserving_pool(size: u32, text: &str, disk: &str) -> PoolsFile {
     let mut file = storage_pool(size, text);
     let pool = &mut file.document.pools[0];
@@ -182,7 +182,7 @@ pub(crate) fn disk_preserving_pool(size: u32, text: &str, disk: &str) -> PoolsFi
     file
 }
 
-/// The free machines of a resource pool of their own, which has as many as these.
+/// Creates the resource pool `store`, and moves `count` free machines with power control into it.
 pub(crate) async fn create_store_resource_pool(client: &Client, count: usize) -> Vec<Machine> {
     client
         .resource_pools()

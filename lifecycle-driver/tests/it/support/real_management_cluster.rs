@@ -1,4 +1,4 @@
-//! Cluster API's real controllers, started for a test: `tests/management-cluster/README.md`.
+//! Fixture that runs Cluster API's real controllers. See `tests/management-cluster/README.md`.
 
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -11,10 +11,10 @@ use tokio::sync::{Mutex, MutexGuard};
 
 use crate::support::scaled_time::maas_client;
 
-/// Seconds of the region that pass in one of the controllers.
+/// Simulated seconds per real second.
 const SPEED: f64 = 600.0;
 
-/// Its processes and files are there once.
+/// Only one management cluster can run at a time, because its processes and files are shared.
 static ONE_AT_A_TIME: Mutex<()> = Mutex::const_new(());
 
 /// A management cluster whose provider uses a simulated region.
@@ -47,7 +47,7 @@ impl RealManagementCluster {
             .unwrap();
         let (url, key) = (testbed.maas_url(), testbed.maas_api_key().to_owned());
         let started = tokio::task::spawn_blocking(move || {
-            // A test that failed may have left some of it.
+            // A failed test may have left processes running.
             stdout_text(&run_script(&["stop"]));
             stdout_text(&run_script(&[
                 "start",
@@ -66,7 +66,7 @@ impl RealManagementCluster {
         }
     }
 
-    /// A driver in a namespace of its own. Its polls are a second apart.
+    /// A driver for this namespace, which polls once per real second.
     pub(crate) fn driver(&self, namespace: &str) -> ClusterApiDriver {
         let management = ManagementCluster::new()
             .kubeconfig(&self.kubeconfig)
@@ -79,12 +79,12 @@ impl RealManagementCluster {
         driver.unwrap().watch(watch)
     }
 
-    /// The answer of the API server.
+    /// Sends a request to the management cluster's API server.
     pub(crate) async fn call(&self, method: &str, path: &str, body: Option<Value>) -> Value {
         self.call_cluster(None, method, path, body).await
     }
 
-    /// The answer of a workload cluster's API server: `NAMESPACE-NAME`.
+    /// Sends a request to the workload cluster `NAMESPACE-NAME`, or to the management cluster if `cluster` is `None`.
     pub(crate) async fn call_cluster(
         &self,
         cluster: Option<&str>,
@@ -102,14 +102,14 @@ impl RealManagementCluster {
         serde_json::from_str(&response.await.unwrap()).unwrap()
     }
 
-    /// Makes a namespace. It stays until its finalizers are gone.
+    /// Creates a namespace. After deletion, it keeps terminating until its finalizers are removed.
     pub(crate) async fn create_namespace(&self, name: &str, finalizers: Value) {
         let namespace = json!({"metadata": {"name": name, "finalizers": finalizers}});
         let path = "/api/v1/namespaces";
         self.call("POST", path, Some(namespace)).await;
     }
 
-    /// Creates an object as another program does.
+    /// Creates an object under another field manager.
     pub(crate) async fn create_as(&self, manager: &str, object: Value) {
         let text = |pointer| object.pointer(pointer).and_then(Value::as_str).unwrap();
         let api = text("/apiVersion");
@@ -128,7 +128,7 @@ impl RealManagementCluster {
         names.collect()
     }
 
-    /// Ends a controller, and starts it again after so many seconds.
+    /// Stops a controller, and starts it again after `pause` seconds.
     pub(crate) async fn restart(&self, controller: &str, pause: &str) {
         let (controller, pause) = (controller.to_owned(), pause.to_owned());
         let restarted = tokio::task::spawn_blocking(move || {

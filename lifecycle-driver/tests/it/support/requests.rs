@@ -1,4 +1,4 @@
-//! Queries on the requests that the simulated servers received.
+//! Queries on the requests that the simulated servers received, and helpers for graceful shutdowns.
 
 use std::future::{Ready, ready};
 
@@ -21,7 +21,7 @@ pub(crate) fn write_requests(testbed: &Testbed) -> Vec<SeenRequest> {
     requests
 }
 
-/// The same in short.
+/// The method and path of each write request.
 pub(crate) fn write_summaries(testbed: &Testbed) -> Vec<String> {
     let requests = write_requests(testbed).into_iter();
     requests
@@ -29,18 +29,18 @@ pub(crate) fn write_summaries(testbed: &Testbed) -> Vec<String> {
         .collect()
 }
 
-/// The host names of machines whose running systems have lost their power.
+/// Hostnames of the machines that lost power while their operating system was running.
 pub(crate) fn power_cut_hostnames(testbed: &Testbed) -> Vec<String> {
     let requests = testbed.history().requests().into_iter();
     requests.filter_map(|request| request.power_cut).collect()
 }
 
-/// Whoever services servers has their systems shut down first.
+/// `service` must shut a machine down before powering it off.
 pub(crate) fn assert_no_power_cuts(testbed: &Testbed) {
     assert_eq!(power_cut_hostnames(testbed), Vec::<String>::new());
 }
 
-/// Shuts systems down from inside, as a hook of a program does by `ssh … poweroff`.
+/// A `shut_down` hook that powers the machine off from inside, like `ssh … poweroff`.
 pub(crate) fn shut_down_hook(
     testbed: &Testbed,
 ) -> impl Fn(NodeSeen) -> Ready<Result<(), Error>> + Send + Sync + 'static {

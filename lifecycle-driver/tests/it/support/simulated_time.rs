@@ -1,4 +1,5 @@
-//! Simulated servers whose time passes only while the program under test waits: a day takes as long as its requests, and a busy machine changes nothing.
+//! Testbed and clients whose time advances only while the driver sleeps. A simulated day takes only as long as its
+//! requests, and load on the test host has no effect.
 
 use std::time::Duration;
 
@@ -6,12 +7,11 @@ use lifecycle_driver::{Driver, WatchOptions};
 use sdk_transport::{Clock, RetryPolicy};
 use testbed::{Testbed, TestbedBuilder, Timings};
 
-/// The longest an operation may take.
 const OPERATION_TIMEOUT: Duration = Duration::from_secs(5 * 3600);
-/// The time between two polls.
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Servers on which a machine is deployed within minutes, so that fewer polls are needed. The recorded machines that fail are repaired.
+/// A testbed with short deployments, so that fewer polls are needed. Machines that are faulty in the recorded inventory
+/// are healthy here.
 pub(crate) fn testbed_builder() -> TestbedBuilder {
     let mut timings = Timings::default();
     timings.deploy = Duration::from_secs(240);
@@ -21,7 +21,7 @@ pub(crate) fn testbed_builder() -> TestbedBuilder {
     builder.machines(60)
 }
 
-/// Whoever sleeps by this clock moves it.
+/// A clock that advances when the client sleeps.
 pub(crate) fn advancing_clock(testbed: &Testbed) -> Clock {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Clock::new(
@@ -52,7 +52,7 @@ pub(crate) fn maas_client_with_key(testbed: &Testbed, key: &str) -> maas_client:
     client.build().unwrap()
 }
 
-/// Pauses before another attempt take real time.
+/// Retry delays use real time, so keep them minimal.
 fn immediate_retries() -> RetryPolicy {
     RetryPolicy::default().base_delay(Duration::from_millis(1))
 }

@@ -1,4 +1,4 @@
-//! Pods leave a server that is serviced as they leave one that Cluster API's real controllers give back.
+//! Comparison of the drain in `service` with the drain that Cluster API's real controllers perform before a release.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -13,19 +13,19 @@ use crate::support::events::{format_events, run_with_events};
 use crate::support::real_management_cluster::RealManagementCluster;
 use crate::support::requests::shut_down_hook;
 
-/// Cluster API looks at a drain every 20 seconds.
+/// Cluster API checks a drain only every 20 seconds.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(120);
 const PODS: &str = "/api/v1/namespaces/shop/pods";
 const BUDGETS: &str = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
 const ATTACHMENTS: &str = "/apis/storage.k8s.io/v1/volumeattachments";
 
-/// The cluster `drained` in the namespace `lab`, and one of its workers.
+/// One worker of the cluster `drained` in the namespace `lab`.
 struct Worker<'m> {
     management: &'m RealManagementCluster,
     hostname: String,
 }
 
-/// Rules of the management cluster, by name.
+/// `MachineDrainRule` specs, by name.
 fn drain_rules() -> Vec<(&'static str, Value)> {
     let of = |app: &str| json!([{"selector": {"matchLabels": {"app": app}}}]);
     let mut of_shop = of("batch");
@@ -63,7 +63,7 @@ impl Worker<'_> {
             .await
     }
 
-    /// A pod that runs there, with this label for drains and this claim.
+    /// Creates a running pod on the worker, with an optional drain label and volume claim.
     async fn create_pod(&self, app: &str, label: Option<&str>, claim: Option<&str>) {
         let mut labels = json!({"app": app});
         if let Some(label) = label {
@@ -78,7 +78,8 @@ impl Worker<'_> {
         self.call("POST", PODS, Some(pod)).await;
     }
 
-    /// Pods of every kind, two budgets for one of them, and two volumes, one of which belongs to a pod that stays.
+    /// Creates pods of every kind, two disruption budgets for one pod, and two volumes. One volume belongs to a pod
+    /// that is not evicted.
     async fn create_workloads(&self) {
         self.create_pod("agent", None, None).await;
         self.create_pod("daemon", Some("skip"), Some("of-daemon"))
@@ -115,7 +116,7 @@ impl Worker<'_> {
         self.call("PATCH", &path, Some(change)).await;
     }
 
-    /// Waits until only these pods are left there, which another drainer would leave, too.
+    /// Waits until only the `expected` pods remain, and fails if any of them is evicted.
     async fn wait_for_remaining_pods(&self, expected: &[&str]) {
         let began = std::time::Instant::now();
         loop {
@@ -136,14 +137,14 @@ impl Worker<'_> {
         }
     }
 
-    /// Takes away what keeps the pods there, one after the other. Then only a volume does.
+    /// Removes the obstacles to eviction one by one. Afterwards only a volume blocks the drain.
     async fn unblock_evictions(&self) {
         self.wait_for_remaining_pods(&["agent", "batch", "daemon", "db", "report", "web"])
             .await;
         for pod in ["batch", "report"] {
             self.call("DELETE", &format!("{PODS}/{pod}"), None).await;
         }
-        // The database waits for whoever leaves before it.
+        // The database has a later drain order, so it waits for `web`.
         tokio::time::sleep(Duration::from_secs(4)).await;
         self.wait_for_remaining_pods(&["agent", "daemon", "db", "web"])
             .await;
@@ -174,7 +175,7 @@ async fn service_drains_pods_in_the_same_order_as_the_real_controllers() {
     let management = RealManagementCluster::start().await;
     let driver = management.driver("lab");
     let mut wanted = small_cluster_api_cluster("drained", 1);
-    // An hour lasts six seconds for the driver. Cluster API knows no deadline that does not force pods.
+    // One hour of driver time takes six seconds. Every Cluster API drain deadline forces pod deletion.
     let pool = &mut wanted.workers[0];
     (pool.drain_deadline_s, pool.on_drain_deadline) = (10_000_000, OnDrainDeadline::Force);
     let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
@@ -211,7 +212,7 @@ async fn service_drains_pods_in_the_same_order_as_the_real_controllers() {
     let service = run_with_events(workers.service(&ServiceOptions::new()));
     let helping = async {
         worker.unblock_evictions().await;
-        // So many polls that it would have been restarted.
+        // Wait for enough polls that a premature restart would have happened.
         tokio::time::sleep(Duration::from_secs(4)).await;
         assert_eq!(worker.boot_id().await, before, "it keeps its power");
         worker.detach_database_volume().await;
@@ -233,7 +234,7 @@ async fn service_drains_pods_in_the_same_order_as_the_real_controllers() {
         assert!(events.contains(expected), "{expected}: {events}");
     }
 
-    // The same once more, and Cluster API gives the server back.
+    // Repeat the scenario, this time with Cluster API draining and releasing the machine.
     for path in [PODS, BUDGETS, ATTACHMENTS] {
         worker.call("DELETE", path, None).await;
     }

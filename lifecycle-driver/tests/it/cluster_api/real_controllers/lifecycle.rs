@@ -1,4 +1,4 @@
-//! Clusters through Cluster API, with its real controllers. `make cluster-api` builds what this needs, and runs it.
+//! Cluster lifecycle scenarios against Cluster API's real controllers.
 
 use std::collections::BTreeSet;
 use std::io::Write as _;
@@ -22,7 +22,7 @@ async fn apply(driver: &ClusterApiDriver, document: &ClusterDocument) -> Applied
     driver.apply(document, &ApplyOptions::new()).await.unwrap()
 }
 
-/// The same where machines are replaced, which somebody has to approve.
+/// Applies a change that replaces machines, after checking that it requires approval.
 async fn apply_with_approval(
     driver: &ClusterApiDriver,
     document: &ClusterDocument,
@@ -39,7 +39,7 @@ fn ready_node_uids(cluster: &AppliedCluster) -> BTreeSet<String> {
     nodes.map(|node| node.uid.clone()).collect()
 }
 
-/// Created, applied again, grown, rolled, upgraded over several minor versions, and deleted.
+/// Creates, reapplies, scales up, rolls, upgrades across several minor versions, and deletes a cluster.
 async fn check_full_lifecycle(management: &RealManagementCluster) {
     let driver = management.driver("life");
     let key = management.testbed.maas_api_key().to_owned();
@@ -71,7 +71,7 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     let applied = binding.pointer("/spec/bindings/0/resources/0/applied");
     assert_eq!(applied, Some(&json!(true)), "{binding}");
 
-    // The same again changes nothing, and neither does what `describe` writes.
+    // Neither the same document nor the output of `describe` changes anything.
     for same in [wanted.clone(), driver.describe("edge").await.unwrap()] {
         let preview = driver.preview(&same).await.unwrap();
         assert!(preview.feasible && preview.changes.is_empty(), "{preview}");
@@ -88,7 +88,7 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     let grown = apply(&driver, &wanted).await;
     assert!(ready_node_uids(&grown).is_superset(&first) && grown.look.nodes.len() == 5);
 
-    // Another template for the workers: their machines are replaced, the control plane stays.
+    // A new worker template replaces the workers, but not the control plane.
     wanted.workers[0].machines.min_cpu += 1;
     let preview = driver.preview(&wanted).await.unwrap();
     assert_eq!(preview.replaces.len(), 3, "{preview}");
@@ -96,7 +96,7 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     let rolled = ready_node_uids(&apply_with_approval(&driver, &wanted).await);
     assert_eq!(rolled.intersection(&ready_node_uids(&grown)).count(), 2);
 
-    // Two minor versions further, over the one between.
+    // An upgrade by two minor versions passes through the intermediate version.
     wanted.kubernetes_version = "1.34.1".parse().ok();
     wanted.image = Some("custom/u-2204-0-k-1341-0".to_owned());
     let approved = ApplyOptions::new().approve_repave(true);
@@ -115,7 +115,7 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     let current = driver.describe("edge").await.unwrap();
     assert_eq!(current.kubernetes_version, wanted.kubernetes_version);
 
-    // A smaller pool loses the node that is named.
+    // Scaling down removes the node in `remove_first`.
     let mut nodes = upgraded.look.nodes.iter();
     let named = nodes.rfind(|node| node.pool == "workers").unwrap();
     (wanted.workers[0].size, wanted.workers[0].remove_first) = (2, vec![named.name.clone()]);
@@ -143,7 +143,7 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
-/// Without a free machine a cluster waits, says why, and goes on after an interruption.
+/// Without a free machine, `apply` waits and reports the reason. It can be resumed after an interruption.
 async fn check_wait_for_free_machine(management: &RealManagementCluster) {
     let driver = management.driver("spare");
     let mut wanted = small_cluster_api_cluster("large", 1);
@@ -163,7 +163,7 @@ async fn check_wait_for_free_machine(management: &RealManagementCluster) {
     let left = waiting.left().to_string();
     assert!(left.contains("`apply` again waits for large"), "{left}");
     drop(waiting);
-    // Asking for less replaces the machine that never came.
+    // Lowering the requirements replaces the Machine that was never allocated.
     wanted.workers[0].machines.min_cpu = 2;
     let applied = apply(&driver, &wanted).await;
     assert!(!applied.is_new);
@@ -171,7 +171,7 @@ async fn check_wait_for_free_machine(management: &RealManagementCluster) {
     driver.delete("large").await.unwrap();
 }
 
-/// An image that MAAS lacks would have machines taken and released without end: nothing is applied.
+/// A missing image would make the provider allocate and release machines forever, so nothing is applied.
 async fn check_missing_image_is_rejected(management: &RealManagementCluster) {
     let driver = management.driver("image");
     let mut wanted = small_cluster_api_cluster("blind", 1);
@@ -194,7 +194,7 @@ async fn check_missing_image_is_rejected(management: &RealManagementCluster) {
     );
 }
 
-/// While a controller restarts, writes of its kinds fail; they are repeated.
+/// Writes of a controller's kinds fail while it restarts, and are retried.
 async fn check_controller_restart_is_survived(management: &RealManagementCluster) {
     let driver = management.driver("restart");
     let wanted = small_cluster_api_cluster("patient", 1);
@@ -210,7 +210,7 @@ fn error_message(outcome: Result<AppliedCluster, Error>) -> String {
     outcome.unwrap_err().to_string()
 }
 
-/// What belongs to others is neither overwritten nor deleted.
+/// Fields and clusters of other field managers are neither overwritten nor deleted.
 async fn check_foreign_objects_are_untouched(management: &RealManagementCluster) {
     let driver = management.driver("others");
     let mut wanted = small_cluster_api_cluster("shared", 1);
@@ -252,7 +252,7 @@ async fn check_foreign_objects_are_untouched(management: &RealManagementCluster)
     driver.delete("shared").await.unwrap();
 }
 
-/// A cluster as Argo CD makes it from the manifests in a repository.
+/// Creates a cluster as Argo CD would from manifests in a repository.
 async fn create_as_argo_cd(management: &RealManagementCluster) -> ClusterDocument {
     let mut wanted = small_cluster_api_cluster("kept", 0);
     wanted.workers.clear();
@@ -265,7 +265,7 @@ async fn create_as_argo_cd(management: &RealManagementCluster) -> ClusterDocumen
     wanted
 }
 
-/// What Argo CD keeps as its repository says is not deleted, and nothing of it is overwritten.
+/// A cluster that Argo CD manages is neither deleted nor overwritten.
 async fn check_argo_cd_cluster_is_untouched(
     management: &RealManagementCluster,
     mut wanted: ClusterDocument,
@@ -279,14 +279,14 @@ async fn check_argo_cd_cluster_is_untouched(
     let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
     let conflict = "argocd-controller keeps spec.machineTemplate.spec.infrastructureRef.name";
     assert!(error.contains(conflict), "{error}");
-    // Whoever deletes it there has `delete` wait for the machines.
+    // Once the Cluster object is deleted externally, `delete` waits for its machines.
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/followed/clusters/kept";
     management.call("DELETE", path, None).await;
     let deleted = driver.delete("kept").await.unwrap();
     assert!(deleted.leftovers.is_empty(), "{deleted}");
 }
 
-/// Nothing is applied into a namespace that is being deleted.
+/// Nothing is applied to a terminating namespace.
 async fn check_terminating_namespace_is_rejected(management: &RealManagementCluster) {
     let finalizers = json!(["example.com/waits"]);
     management.create_namespace("going", finalizers).await;
@@ -306,7 +306,7 @@ async fn check_terminating_namespace_is_rejected(management: &RealManagementClus
     assert!(clusters.await.is_empty());
 }
 
-/// Machine pools whose workers are nodes of this API server: cordoned, drained and deleted.
+/// Nodes of machine pools are cordoned, drained and deleted on a real API server.
 async fn check_machine_pool_drain(management: &RealManagementCluster) {
     let (driver, client) = driver_and_client(&management.testbed);
     let workers = |size: u32| {
@@ -352,7 +352,7 @@ async fn check_machine_pool_drain(management: &RealManagementCluster) {
     assert_eq!(nodes["items"], json!([]));
 }
 
-/// Workers are away for longer than their health check allows, and none is replaced.
+/// Serviced workers are not replaced, although they are down for longer than their health check allows.
 async fn check_serviced_workers_are_not_replaced(management: &RealManagementCluster) {
     let driver = management.driver("tended");
     let before = ready_node_uids(&apply(&driver, &small_cluster_api_cluster("tended", 2)).await);
@@ -383,7 +383,7 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
         let error = workers.service(&test).await.unwrap_err().to_string();
         assert!(error.contains(message), "{error}");
     }
-    // Somebody thinks it over, while the others look after the cluster.
+    // Leave the machine out of service for a while, so that the controllers could react to it.
     tokio::time::sleep(Duration::from_secs(5)).await;
     let (tested, events) = run_with_events(workers.service(&test)).await;
     assert_eq!(
@@ -399,7 +399,7 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
     let left = management.call("GET", path, None).await.to_string();
     assert!(!left.contains("cluster.x-k8s.io/paused"), "{left}");
 
-    // One that somebody deletes meanwhile is the last that leaves service.
+    // If a Machine is deleted while it is serviced, `service` stops before the next machine.
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/tended/machines";
     let mut service = workers.service(&restart);
     while let Some(event) = service.next().await {
@@ -417,7 +417,7 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
     let error = service.finish().await.unwrap_err().to_string();
     let expected = format!("tended has replaced {first} while it was out of service");
     assert!(error.contains(&expected), "{error}");
-    // No server leaves service before the one in its place is there.
+    // `service` can start again only after the replacement is ready.
     for _ in 0..120 {
         let look = driver.status("tended").await.unwrap();
         let ready = look.nodes.iter().filter(|node| node.ready);
@@ -428,7 +428,7 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
         tokio::time::sleep(Duration::from_secs(1)).await;
     }
 
-    // A server that has failed goes with its cluster.
+    // Deleting the cluster also releases a machine that failed its tests.
     let restarted = workers.service(&restart).await.unwrap();
     let first = &restarted.machines[0];
     region.fail_test(first, "memtester", message, None);
@@ -439,7 +439,7 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
     region.pass_tests(first);
 }
 
-/// The machines that somebody uses.
+/// Hostnames of the allocated, deploying and deployed machines.
 async fn hostnames_in_use(maas: &maas_client::Client) -> BTreeSet<String> {
     let used = [
         NodeStatus::Allocated,
@@ -458,7 +458,7 @@ async fn cluster_lifecycle_scenarios_pass_with_the_real_controllers() {
     let key = management.testbed.maas_api_key().to_owned();
     let maas = maas_client(&management.testbed, &key);
     let before = hostnames_in_use(&maas).await;
-    // Before a controller restarts, which others would have to wait for.
+    // Do this first, because writes fail while another scenario restarts a controller.
     let followed = create_as_argo_cd(&management).await;
     tokio::join!(
         check_full_lifecycle(&management),
@@ -470,7 +470,8 @@ async fn cluster_lifecycle_scenarios_pass_with_the_real_controllers() {
         check_terminating_namespace_is_rejected(&management),
         check_machine_pool_drain(&management),
     );
-    // By itself: an hour lasts six seconds here, and the stand-in for the provider needs some of them for many machines.
+    // Run this alone: one hour takes six seconds here, and the fake provider needs several seconds when it has many
+    // machines.
     check_serviced_workers_are_not_replaced(&management).await;
     assert_eq!(hostnames_in_use(&maas).await, before);
 }

@@ -1,4 +1,4 @@
-//! Labels on nodes of a cluster whose real controllers run, as NVSentinel sets them.
+//! Repairs that NVSentinel's node labels request, against Cluster API's real controllers.
 
 use std::time::{Duration, Instant};
 
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use crate::support::documents::small_cluster_api_cluster;
 use crate::support::real_management_cluster::RealManagementCluster;
 
-/// So long one of these takes at most.
+/// Maximum real time for one repair.
 const REPAIR_TIMEOUT: Duration = Duration::from_secs(180);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -73,7 +73,7 @@ async fn node_labels_trigger_restart_and_replacement_with_the_real_controllers()
     }
     drop(repair);
     println!("{log}");
-    // Another server has come in its place, and nothing is left to be done.
+    // The machine has been replaced, and the cluster is up to date.
     let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
     assert!(
         applied.look.nodes.iter().all(|node| node.name != *name),

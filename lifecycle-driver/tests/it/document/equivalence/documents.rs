@@ -1,4 +1,4 @@
-//! Documents that hold something in each field from which machines are made.
+//! Generators for documents that set every field that affects how machines are built.
 
 use proptest::collection::btree_map;
 use proptest::prelude::*;
@@ -29,7 +29,7 @@ fn labels_and_taints() -> impl Strategy<Value = (Value, Value)> {
     })
 }
 
-/// The values of a pack, as a value.
+/// The YAML values of a pack.
 fn pack_values() -> impl Strategy<Value = String> {
     let mode = select(&["true", "\"true\"", "null", "1480", "1.5", "text"][..]);
     (mode, 1..9000_u32, any::<bool>()).prop_map(|(mode, mtu, audits)| {
@@ -40,7 +40,7 @@ fn pack_values() -> impl Strategy<Value = String> {
     })
 }
 
-/// A document that Palette and Cluster API both carry out.
+/// A cluster document that is valid for both Palette and Cluster API.
 pub(crate) fn cluster_documents() -> impl Strategy<Value = Value> {
     let keys = shuffled_subset(&["ssh-ed25519 AAAA", "ssh-rsa BBBB", "ssh-ed25519 CCCC"]);
     let servers = shuffled_subset(&["ntp1.lab.test", "ntp2.lab.test", "10.0.0.1"]);
@@ -66,7 +66,7 @@ pub(crate) fn cluster_documents() -> impl Strategy<Value = Value> {
     )
 }
 
-/// A document of machine pools that says its user data itself.
+/// A machine pools document with inline user data.
 pub(crate) fn pools_documents() -> impl Strategy<Value = Value> {
     let text = select(
         &[

@@ -1,4 +1,4 @@
-//! Documents that say the same in other words replace no machine: neither in pools, nor through Palette or Cluster API.
+//! Equivalent documents replace no machine, on any back end.
 
 mod documents;
 mod writer;
@@ -20,7 +20,7 @@ use writer::{StyleRng, equivalent_value, format_yaml, vary_line_endings};
 use crate::support::documents::EXAMPLE;
 use crate::support::palette::start_palette;
 
-/// A file with the same document as somebody else would save it.
+/// Serializes the document in a style that `seed` selects, and decodes it like a file.
 fn serialize_in_random_style(document: &Value, seed: u64) -> String {
     let choices = &mut StyleRng(seed);
     let variant = equivalent_value(document, "", choices);
@@ -42,7 +42,7 @@ fn reparse_pools(document: &Value, seed: u64) -> PoolsDocument {
         .document
 }
 
-/// What Cluster API makes machines from, by the names of the objects that make them.
+/// The specs from which Cluster API builds machines, by the name of the owning object. Replica counts are omitted.
 fn machine_specs(manifests: &Manifests) -> BTreeMap<&str, Value> {
     let kinds = ["KubeadmControlPlane", "MachineDeployment"];
     let owners = manifests.objects.iter();
@@ -56,7 +56,7 @@ fn machine_specs(manifests: &Manifests) -> BTreeMap<&str, Value> {
     made.collect()
 }
 
-/// Palette's own cluster is compared with the document, not another document.
+/// Compares the document with Palette's live cluster instead of with another document.
 #[tokio::test(flavor = "multi_thread")]
 async fn equivalent_document_causes_no_change_on_a_running_cluster() {
     let fixture = start_palette().await;
@@ -89,7 +89,7 @@ proptest! {
         let replaced = rebuilds(&before, &after);
         prop_assert!(replaced.iter().all(|pool| !pool.replaced), "{replaced:?}");
 
-        // Through Cluster API, with a look at the objects in use.
+        // For Cluster API, the second manifests are generated with the existing objects as input.
         let through = |document: &ClusterDocument, options: &Options| {
             let document = ClusterDocument { managed_by: ManagedBy::ClusterApi, ..document.clone() };
             manifests(&document, options).unwrap()

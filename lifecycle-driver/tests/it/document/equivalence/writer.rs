@@ -1,8 +1,8 @@
-//! The same document as other people, editors and tools would write it.
+//! Serializer that writes one document in the styles of different people, editors and tools.
 
 use serde_json::{Map, Value};
 
-/// Choices that follow from a number: the same one gives the same text.
+/// A seeded random number generator: the same seed produces the same text.
 pub(crate) struct StyleRng(pub(crate) u64);
 
 impl StyleRng {
@@ -26,7 +26,7 @@ impl StyleRng {
     }
 }
 
-/// A text with line ends, a byte order mark and a last line end as editors have them.
+/// Varies line endings, the byte order mark and the final newline, as editors do.
 pub(crate) fn vary_line_endings(text: &str, choices: &mut StyleRng) -> String {
     let mut text = text.to_owned();
     if choices.one_in(3) {
@@ -41,7 +41,7 @@ pub(crate) fn vary_line_endings(text: &str, choices: &mut StyleRng) -> String {
     text
 }
 
-/// The same lists in another order, other comments behind SSH keys, and values of packs written anew.
+/// Shuffles unordered lists, changes SSH key comments and reformats pack values.
 pub(crate) fn equivalent_value(value: &Value, name: &str, choices: &mut StyleRng) -> Value {
     match value {
         Value::Object(fields) => {
@@ -90,7 +90,7 @@ pub(crate) fn equivalent_value(value: &Value, name: &str, choices: &mut StyleRng
     }
 }
 
-/// YAML in some style: order of fields, quotes, notations of numbers, lists in lines or brackets, and comments.
+/// Writes YAML with random field order, quoting, number notation, block or flow style, and comments.
 pub(crate) fn format_yaml(value: &Value, choices: &mut StyleRng) -> String {
     let mut text = String::new();
     write_block(value, 0, &mut text, choices);
@@ -135,7 +135,7 @@ fn write_block(value: &Value, indent: usize, text: &mut String, choices: &mut St
     }
 }
 
-/// A value behind its name or its dash.
+/// Writes the value that follows a mapping key or a list dash.
 fn write_nested_value(value: &Value, indent: usize, text: &mut String, choices: &mut StyleRng) {
     let is_nested = match value {
         Value::Object(fields) => !fields.is_empty(),
@@ -157,7 +157,7 @@ fn write_nested_value(value: &Value, indent: usize, text: &mut String, choices: 
     }
 }
 
-/// Whether it can be written line by line.
+/// Whether the text can be written as a literal block scalar.
 fn fits_literal_block(text: &str) -> bool {
     let is_plain = |letter: char| letter == '\n' || (' '..='~').contains(&letter);
     text.ends_with('\n')
@@ -211,7 +211,7 @@ fn format_scalar(value: &Value, choices: &mut StyleRng) -> String {
             match choices.below(3) {
                 0 if is_word => text.clone(),
                 1 if is_in_one_line => format!("'{}'", text.replace('\'', "''")),
-                // YAML's double quotes take what JSON writes.
+                // A JSON string is a valid double-quoted YAML scalar.
                 _ => value.to_string().replace('\u{feff}', "\\ufeff"),
             }
         }

@@ -1,4 +1,4 @@
-//! A cluster that runs through Cluster API. The controllers do everything at once: what they take their time for is tested with the real ones.
+//! Edits of a Cluster API cluster. The fake controllers act instantly; timing is tested with the real controllers.
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
@@ -11,7 +11,7 @@ use super::edit::{Baseline, Edit, apply_patch};
 use super::verify::{BackEnd, verify_edit};
 use crate::support::fake_management_cluster::FakeManagementCluster;
 
-/// A cluster that is as its document says.
+/// A cluster that is up to date with its document.
 pub(crate) struct EditFixture {
     management: FakeManagementCluster,
     document: Value,
@@ -44,7 +44,7 @@ impl EditFixture {
         }
     }
 
-    /// The one that an earlier edit has left as it was, or a new one.
+    /// Reuses the previous fixture if it has this baseline and received no writes. Otherwise starts a new one.
     pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
         match previous.take() {
             Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
@@ -52,7 +52,7 @@ impl EditFixture {
         }
     }
 
-    /// Edits the cluster; the error says what is not as announced.
+    /// Applies an edit. The error describes how the result differs from the preview.
     pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
         let look = self.status().await;
         let worker = look.pool("workers").last().map(|node| node.name.clone());

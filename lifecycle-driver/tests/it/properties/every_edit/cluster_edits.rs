@@ -1,4 +1,4 @@
-//! Edits of every field of a cluster's document, each field in all ways in which it can change.
+//! Test edits for every field of a cluster document, covering each way in which the field can change.
 
 use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{CLUSTER_FIELDS, ClusterDocument};
@@ -14,7 +14,7 @@ pub(crate) fn parse_cluster(document: &Value) -> ClusterDocument {
     read.unwrap_or_else(|findings| panic!("{findings:?}"))
 }
 
-/// The example with one node of the control plane, and with something in every field that an edit could empty.
+/// The example with one control plane node, and a value in every field that an edit could clear.
 pub(crate) fn full_document() -> Value {
     let mut document = read_tree(EXAMPLE).unwrap().to_json();
     let taints = json!([{"key": "lab.test/dear", "value": "yes", "effect": "PreferNoSchedule"}]);
@@ -34,13 +34,12 @@ pub(crate) fn full_document() -> Value {
     document
 }
 
-/// Stands for the uid of the newer version of the profile, which the simulated Palette chooses.
+/// Placeholder for the UID of the newer profile version, which the simulated Palette assigns.
 pub(crate) const NEWER_PROFILE: &str = "uid of the newer version";
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
 
-/// All edits.
 pub(crate) fn all_edits() -> Vec<Edit> {
     let mut all = top_level_edits();
     all.extend(feature_edits());
@@ -49,7 +48,7 @@ pub(crate) fn all_edits() -> Vec<Edit> {
     all
 }
 
-/// Two edits at once, of those that are carried out.
+/// `count` combinations of two supported edits.
 pub(crate) fn edit_pairs(count: usize) -> Vec<Edit> {
     let mut carried_out = all_edits();
     carried_out.retain(|edit| {
@@ -199,18 +198,18 @@ fn feature_edits() -> Vec<Edit> {
     ]
 }
 
-/// The field of the table with this name within a part of the document.
+/// The path of the field `name` in the section `part`, as listed in the field table.
 fn field_path(part: &str, name: &str) -> &'static str {
     let wanted = format!("{part}/{name}");
     let field = CLUSTER_FIELDS.iter().find(|field| field.path == wanted);
     field.unwrap_or_else(|| panic!("no field {wanted}")).path
 }
 
-/// What the control plane has in common with workers.
+/// Edits of the fields that control plane and worker pools share.
 fn common_pool_edits(pool: &str) -> Vec<Edit> {
     let set_field =
         |name: &str, variant: &str, value| set_field(field_path(pool, name), variant, value);
-    // These have such machines, too.
+    // These resource pools also have matching machines.
     let other_pool = if pool == "/workers/*" {
         "default"
     } else {
@@ -383,5 +382,5 @@ fn worker_edits() -> Vec<Edit> {
     all
 }
 
-/// Stands for the host name of a worker, the second one by its name.
+/// Placeholder for the hostname of the second worker in name order.
 pub(crate) const WORKER_PLACEHOLDER: &str = "a-worker";

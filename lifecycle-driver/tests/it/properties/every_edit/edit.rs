@@ -1,4 +1,4 @@
-//! An edit of a document: which field changes, and how.
+//! Test edits: a change to one field of a document, and its expected outcome.
 
 use std::fmt::Debug;
 
@@ -6,47 +6,47 @@ use serde_json::{Value, json};
 
 use crate::support::cases::seeded_random;
 
-/// What is expected of an edit, beside what holds for all.
+/// The expected outcome of an edit, in addition to the checks for all edits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Expected {
-    /// What the table of fields says of the field.
+    /// The outcome that the field table specifies.
     ByTable,
-    /// There is a reason to refuse this edit.
+    /// The edit is rejected.
     Refused,
-    /// It means what is there already.
+    /// The edited document is equivalent to the current one.
     NoChange,
 }
 
-/// What is there before an edit.
+/// The state to set up before an edit.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Baseline {
-    /// What the first document says, other than the usual one.
+    /// Changes to the default document for the initial creation.
     pub(crate) created: Value,
-    /// What was changed then, if anything.
+    /// Changes that are applied after the creation.
     pub(crate) changed: Option<Value>,
 }
 
-/// One edit of a document that is carried out already.
+/// One edit of a document that has already been applied.
 #[derive(Clone, Debug)]
 pub(crate) struct Edit {
-    /// As in the table of fields.
+    /// The path of the field, as listed in the field table.
     pub(crate) field: &'static str,
-    /// In which way the field changes.
+    /// How the field changes, such as "emptied".
     pub(crate) variant: String,
     pub(crate) before: Baseline,
-    /// New values by their JSON pointers. `null` takes an item out of a list.
+    /// New values by JSON pointer. `null` removes an item from a list.
     pub(crate) change: Value,
     pub(crate) expected: Expected,
 }
 
 impl Edit {
-    /// The same edit of what was created like this.
+    /// Sets the changes to the default document for the initial creation.
     pub(crate) fn created_with(mut self, created: Value) -> Self {
         self.before.created = created;
         self
     }
 
-    /// The same edit of what was changed like this.
+    /// Sets changes that are applied between the creation and this edit.
     pub(crate) fn after_update(mut self, changed: Value) -> Self {
         self.before.changed = Some(changed);
         self
@@ -67,7 +67,7 @@ impl Edit {
         self.variant.contains(", /")
     }
 
-    /// Whether only Palette has what it is about, or refuses what Cluster API waits for.
+    /// Whether the field exists only in Palette, or Palette rejects a change that Cluster API waits for.
     pub(crate) fn is_palette_specific(&self) -> bool {
         let places = [
             "/cluster_profile",
@@ -98,7 +98,7 @@ pub(crate) fn new_edit(field: &'static str, variant: &str, change: Value) -> Edi
     }
 }
 
-/// Changes a document at these JSON pointers.
+/// Sets the values in `changes`, whose keys are JSON pointers.
 pub(crate) fn apply_patch(document: &mut Value, changes: &Value) {
     for (pointer, value) in changes.as_object().unwrap() {
         let (parent, name) = pointer.rsplit_once('/').unwrap();
@@ -118,18 +118,18 @@ pub(crate) fn apply_patch(document: &mut Value, changes: &Value) {
     }
 }
 
-/// The field itself gets another value; in a list, that of the first item.
+/// An edit that sets the field to `value`. In a list, it changes the first item.
 pub(crate) fn set_field(field: &'static str, variant: &str, value: Value) -> Edit {
     new_edit(field, variant, field_patch(field, value))
 }
 
-/// One value at the place of a field.
+/// A patch that sets one field.
 pub(crate) fn field_patch(field: &str, value: Value) -> Value {
     let place = field.replace('*', "0");
     Value::Object([(place, value)].into_iter().collect())
 }
 
-/// An error that says what differs.
+/// Returns an error that shows both values if they differ.
 pub(crate) fn check_equal<T: PartialEq + Debug + ?Sized>(
     what: &str,
     now: &T,
@@ -141,7 +141,7 @@ pub(crate) fn check_equal<T: PartialEq + Debug + ?Sized>(
     }
 }
 
-/// Edits of two fields at once: so many of those that could be made, always the same ones.
+/// Combines edits that do not overlap into `count` pairs. The selection is deterministic.
 pub(crate) fn combine_in_pairs(edits: &[Edit], count: usize) -> Vec<Edit> {
     let is_apart = |one: &Edit, other: &Edit| {
         let places = |edit: &Edit| -> Vec<String> {

@@ -1,4 +1,4 @@
-//! Edits of machine pools that the engine carries out on MAAS alone.
+//! Edits of machine pools.
 
 use std::collections::BTreeSet;
 use std::net::TcpListener;
@@ -19,7 +19,7 @@ use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::requests::write_summaries;
 use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
 
-/// Pools whose machines are as their document says.
+/// Machine pools that are up to date with their document.
 pub(crate) struct EditFixture {
     testbed: Testbed,
     driver: PoolDriver,
@@ -34,7 +34,7 @@ impl EditFixture {
     async fn start(before: &Baseline) -> Self {
         let testbed = testbed_builder().start().await.unwrap();
         let client = maas_client(&testbed);
-        // The addresses of simulated machines belong to nobody; these are this machine's own.
+        // Move the simulated subnets to loopback addresses, so that the test can listen on them.
         for (number, subnet) in client.subnets().list().await.unwrap().iter().enumerate() {
             let own = UpdateSubnet::new()
                 .cidr(format!("127.78.{number}.0/24"))
@@ -62,7 +62,7 @@ impl EditFixture {
         fixture
     }
 
-    /// Those that an earlier edit has left as they were, or new ones.
+    /// Reuses the previous fixture if it has this baseline and received no writes. Otherwise starts a new one.
     pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
         match previous.take() {
             Some(previous)
@@ -79,7 +79,7 @@ impl EditFixture {
         PoolsFile::parse(&document.to_string(), path.to_str().unwrap()).unwrap()
     }
 
-    /// The machines that were installed and are no longer, since it was asked last.
+    /// Hostnames of the machines that have left the Deployed state since the last call.
     fn take_released_hostnames(&mut self) -> BTreeSet<String> {
         let mut released = BTreeSet::new();
         while let Ok(change) = self.machines.try_recv() {
@@ -91,7 +91,7 @@ impl EditFixture {
         released
     }
 
-    /// Edits the pools; the error says what is not as announced.
+    /// Applies an edit. The error describes how the result differs from the preview.
     pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
         let (mut document, mut listeners) = (self.document.clone(), Vec::new());
         apply_patch(&mut document, &edit.change);
@@ -115,7 +115,7 @@ impl EditFixture {
         let file = self.to_pools_file(&document);
         let preview = self.driver.preview(&file).await;
         let preview = match preview {
-            // A file that the document names is read before anything else.
+            // Files that the document refers to are read first.
             Err(error) if error.kind() == ErrorKind::InvalidInput => {
                 let applied = self.driver.apply(&file).await.map_err(|it| it.kind());
                 let refusal = applied.map(drop);
@@ -168,13 +168,13 @@ impl EditFixture {
         self.check_describe_replaces_nothing(&document).await
     }
 
-    /// The document that `describe` gives replaces no machine, once it has the user data that MAAS does not tell.
+    /// Checks that the output of `describe` replaces no machine. MAAS does not return user data, so it is added first.
     async fn check_describe_replaces_nothing(&self, document: &Value) -> Result<(), String> {
         let described = self
             .driver
             .describe(document["name"].as_str().unwrap())
             .await;
-        // Pools are known by their machines.
+        // Pools are discovered through their machines, so empty pools cannot be described.
         if document["pools"]
             .as_array()
             .unwrap()
@@ -200,7 +200,8 @@ impl EditFixture {
         check_equal("machines that go as described", &*preview.releases, &[])
     }
 
-    /// Machines are replaced where the table of fields says so, and otherwise only surplus ones go.
+    /// Checks that machines are replaced if the field table says so, and that otherwise only surplus machines are
+    /// released.
     fn check_preview_against_table(
         &self,
         edit: &Edit,

@@ -1,7 +1,7 @@
-//! Every field of a document, edited in every way on something that runs: what `preview` announces is what `apply` does, through every back end.
+//! Edits of every document field on running resources: `apply` must do what `preview` says, on every back end.
 //!
-//! A field that is added to the tables of fields without an edit here is named by a test. Usually one edit of each field is made, and a few at once; with
-//! `PROVE=1` in the environment all of them and 200 pairs, and with `EDIT=/ssh_keys` those whose name contains that.
+//! A test fails if a field in the field tables has no edit here. By default, one edit per field and a few pairs are
+//! run. `PROVE=1` runs all edits and 200 pairs. `EDIT=/ssh_keys` runs the edits whose name contains that text.
 
 mod cluster_api;
 mod cluster_edits;
@@ -52,13 +52,13 @@ fn assert_every_field_is_edited(fields: impl Iterator<Item = &'static str>, edit
     let edited: BTreeSet<&str> = edits.iter().map(|edit| edit.field).collect();
     let names: BTreeSet<String> = edits.iter().map(Edit::name).collect();
     assert_eq!(names.len(), edits.len(), "two edits have one name");
-    // It has one value.
+    // The schema version has only one valid value.
     let fields = fields.filter(|field| *field != "/schema_version");
     let missing: Vec<&str> = fields.filter(|field| !edited.contains(field)).collect();
     assert!(missing.is_empty(), "add edits of {missing:?}");
 }
 
-/// Edits that are always made, beside the first one of each field: once each of them did something else than was announced.
+/// Regression cases, which always run in addition to the first edit of each field.
 const REGRESSION_EDITS: [&str; 7] = [
     "/workers/*/labels with one without a value",
     "/pools/*/keep_disks without such a disk, with another image",
@@ -69,7 +69,7 @@ const REGRESSION_EDITS: [&str; 7] = [
     "/workers/*/remove_first with a smaller size",
 ];
 
-/// What the environment names, or the first edit of each field; with `PROVE` all.
+/// The edits that `EDIT` selects, all edits with `PROVE`, or otherwise the default selection.
 fn select_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
     if let Ok(wanted) = std::env::var("EDIT") {
         edits.retain(|edit| edit.name().contains(&wanted));

@@ -1,4 +1,4 @@
-//! A cluster that runs through Palette.
+//! Edits of a Palette cluster.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use crate::support::simulated_time::{
     palette_client, palette_driver, testbed_builder, watch_options,
 };
 
-/// A cluster that is as its document says.
+/// A cluster that is up to date with its document.
 pub(crate) struct EditFixture {
     testbed: Testbed,
     driver: Driver,
@@ -30,7 +30,7 @@ pub(crate) struct EditFixture {
 impl EditFixture {
     async fn start(before: &Baseline) -> Self {
         let testbed = testbed_builder().start().await.unwrap();
-        // What happens between two polls is tested elsewhere.
+        // Poll rarely: intermediate states are tested elsewhere.
         let driver =
             palette_driver(&testbed).watch(watch_options().interval(Duration::from_secs(300)));
         let region = VariableOptions::new().name("region");
@@ -58,7 +58,7 @@ impl EditFixture {
         }
     }
 
-    /// The one that an earlier edit has left as it was, or a new one.
+    /// Reuses the previous fixture if it has this baseline and received no writes. Otherwise starts a new one.
     pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
         match previous.take() {
             Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
@@ -66,7 +66,7 @@ impl EditFixture {
         }
     }
 
-    /// Edits the cluster; the error says what is not as announced.
+    /// Applies an edit. The error describes how the result differs from the preview.
     pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
         let look = self.status().await;
         let workers: BTreeSet<&str> = look.pool("workers").map(|node| &*node.name).collect();

@@ -1,11 +1,11 @@
-//! Edits of every field of a document of machine pools, each field in all ways in which it can change.
+//! Test edits for every field of a machine pools document, covering each way in which the field can change.
 
 use lifecycle_core::spec::{POOLS_FIELDS, Replaces};
 use serde_json::{Value, json};
 
 use super::edit::{Edit, Expected, field_patch, new_edit, set_field};
 
-/// Three machines, installed with a text.
+/// A pool of three machines with user data.
 pub(crate) fn full_document() -> Value {
     json!({
         "schema_version": 1, "name": "lab",
@@ -16,10 +16,9 @@ pub(crate) fn full_document() -> Value {
     })
 }
 
-/// Stands for a port at which all machines answer.
+/// Placeholder for a port on which all machines accept connections.
 pub(crate) const PORT_PLACEHOLDER: u32 = 1;
 
-/// All edits.
 pub(crate) fn all_edits() -> Vec<Edit> {
     let mut all = document_edits();
     all.extend(machine_requirement_edits());
@@ -29,7 +28,7 @@ pub(crate) fn all_edits() -> Vec<Edit> {
     all
 }
 
-/// What is refused is refused also where a machine would go before the next one is taken.
+/// Repeats a rejected edit under Contract First, which releases a machine before it allocates the next.
 fn under_contract_first(edit: &Edit) -> Option<Edit> {
     let mut edit = edit.clone();
     let replaces = POOLS_FIELDS.contains(&(edit.field, Replaces::Pool));
@@ -62,7 +61,7 @@ fn document_edits() -> Vec<Edit> {
         .created_with(kubernetes())
         .expect_rejection(),
         set_field("/kubernetes/context", "set", json!("lab")).created_with(kubernetes()),
-        // Nobody says what is to become of the machines of the pool that is gone.
+        // The document does not say what should happen to the machines of the old pool.
         set_field("/pools/*/name", "changed", json!("batch")).expect_rejection(),
         new_edit("/pools/*/name", "new pool", compute()),
         new_edit("/pools/*/name", "removed pool", json!({"/pools/1": null}))
@@ -98,7 +97,7 @@ fn document_edits() -> Vec<Edit> {
     ]
 }
 
-/// The pool can be scaled without its document.
+/// Bounds allow scaling the pool without its document.
 fn size_bounds_patch(least: u32, most: u32) -> Value {
     json!({"/pools/0/min_size": least, "/pools/0/max_size": most})
 }
@@ -153,7 +152,7 @@ fn rollout_edits() -> Vec<Edit> {
         set_field("/pools/*/max_parallel", "changed", json!(2)),
         set_field("/pools/*/same_machine", "set", json!(true)).created_with(contract()),
         set_field("/pools/*/keep_disks", "set", json!(["sdb"])).created_with(same()),
-        // It matters once the machines are installed anew.
+        // A missing disk matters only once the machines are redeployed.
         set_field("/pools/*/keep_disks", "without such a disk", json!(["sdz"])).created_with(same()),
         new_edit(
             "/pools/*/keep_disks",

@@ -1,4 +1,4 @@
-//! Whether an edit of a running cluster does what its preview announces, whatever carries it out.
+//! Checks that an edit of a running cluster does what its preview says, on any back end.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,13 +12,15 @@ use serde_json::json;
 
 use super::edit::{Edit, Expected, check_equal};
 
-/// The control plane has no zones there, and these limits are those of "Expand First".
+/// Edits that change nothing in Cluster API: the control plane has no zones there, and the custom limits equal those of
+/// Expand First.
 const NO_OPS_IN_CLUSTER_API: [&str; 2] = [
     "/control_plane/machines/availability_zones emptied",
     "/workers/*/rolling_update custom",
 ];
 
-/// Palette does not hold the first two, a description names the profile, and equal bounds are a size.
+/// Edits that `describe` does not reflect. Palette does not store the first two, profiles are described by name, and
+/// equal bounds are described as a size.
 const NOT_IN_DESCRIBE: [&str; 4] = [
     "/update_order",
     "/workers/*/remove_first",
@@ -26,10 +28,10 @@ const NOT_IN_DESCRIBE: [&str; 4] = [
     "/workers/*/min_size larger",
 ];
 
-/// What carries clusters out.
+/// A running cluster and the driver that manages it.
 pub(crate) trait BackEnd {
     const MANAGED_BY: ManagedBy;
-    /// The name of the cluster that runs.
+    /// The name of the running cluster.
     const CLUSTER: &'static str;
 
     async fn preview(&self, document: &ClusterDocument) -> Result<ClusterPreview, Error>;
@@ -40,11 +42,11 @@ pub(crate) trait BackEnd {
     ) -> Result<AppliedCluster, Error>;
     async fn describe(&self, name: &str) -> Result<ClusterDocument, Error>;
     async fn status(&self) -> Look;
-    /// How many requests wanted to change something.
+    /// Number of write requests so far.
     fn write_count(&self) -> usize;
 }
 
-/// Edits the cluster; the error says what is not as announced.
+/// Applies an edit. The error describes how the result differs from the preview.
 pub(crate) async fn verify_edit<B: BackEnd>(
     back_end: &B,
     edit: &Edit,
@@ -78,7 +80,7 @@ pub(crate) async fn verify_edit<B: BackEnd>(
         check_equal("without approval", &*code, APPROVAL_NEEDED)?;
         check_equal("requests without approval", &back_end.write_count(), &0)?;
     }
-    // Without need nothing is approved: it would hide what is replaced all the same.
+    // Approve only if the preview requires it. Otherwise an unannounced replacement would go unnoticed.
     let options = ApplyOptions::new().approve_repave(preview.needs_approval);
     let applied = back_end.apply(wanted, &options).await;
     let applied = applied.map_err(|error| format!("fails: {error}"))?;
@@ -92,7 +94,7 @@ pub(crate) async fn verify_edit<B: BackEnd>(
     }
 }
 
-/// Nothing is left to do, also by the document that `describe` gives.
+/// Checks that neither the document nor the output of `describe` has anything left to apply.
 async fn check_converged<B: BackEnd>(
     back_end: &B,
     edit: &Edit,
@@ -116,7 +118,8 @@ async fn check_converged<B: BackEnd>(
     check_equal("requests afterwards", &back_end.write_count(), &sent)
 }
 
-/// A description has the field that was edited. Applying it would not show that of one which Palette keeps where a document leaves it out.
+/// Checks that `describe` includes the edited field. Applying its output would not reveal a missing field, because
+/// Palette keeps some fields that a document omits.
 fn check_describe_has_field(
     edit: &Edit,
     wanted: &ClusterDocument,
@@ -138,7 +141,7 @@ fn check_describe_has_field(
     }
 }
 
-/// What the preview says is what the table of fields says.
+/// Checks the preview against the field table.
 fn check_preview_against_table<B: BackEnd>(
     edit: &Edit,
     preview: &ClusterPreview,
@@ -148,7 +151,7 @@ fn check_preview_against_table<B: BackEnd>(
     let is_passed_on =
         matches!(field.edit, lifecycle_driver::Edit::CarriedOut) && !edit.is_palette_specific();
     let expected = match (edit.expected, field.edit) {
-        // What only Palette has is left out.
+        // Other back ends ignore the fields that only Palette has.
         (Expected::Refused | Expected::NoChange, _)
             if B::MANAGED_BY != ManagedBy::Palette && edit.is_palette_specific() =>
         {
@@ -156,7 +159,7 @@ fn check_preview_against_table<B: BackEnd>(
         }
         (Expected::Refused, _) => "a refusal",
         (Expected::NoChange, _) => "nothing",
-        // The table has one answer to edits, that of Palette.
+        // The table's update rules describe only Palette.
         _ if B::MANAGED_BY != ManagedBy::Palette => match field.replaces(B::MANAGED_BY) {
             Replaces::Nothing
                 if is_passed_on && !NO_OPS_IN_CLUSTER_API.contains(&&*edit.name()) =>
@@ -164,7 +167,7 @@ fn check_preview_against_table<B: BackEnd>(
                 "something"
             }
             Replaces::Nothing => return Ok(()),
-            // Pools that come and go replace none, and those that skip updates only what they have missed.
+            // Adding or removing a pool replaces no node, and `skip_update` replaces nodes only after a skipped update.
             _ if ["/workers/*/name", "/workers/*/skip_update"].contains(&edit.field) => {
                 return Ok(());
             }
@@ -190,7 +193,7 @@ fn check_preview_against_table<B: BackEnd>(
     }
 }
 
-/// The announced nodes are gone, and of the others only as many as their pool has become smaller.
+/// Checks that the previewed nodes are gone, and that other nodes were removed only by scaling down.
 fn check_replaced_nodes(
     preview: &ClusterPreview,
     before: &Look,

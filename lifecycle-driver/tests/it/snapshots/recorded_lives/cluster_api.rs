@@ -1,4 +1,5 @@
-//! The life of a cluster through Cluster API. The stand-in for its controllers does everything at once: what takes time or fails is written into its objects.
+//! Lifecycle of a Cluster API cluster. The fake controllers act instantly, so delays and failures are written directly
+//! into the objects.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,7 +16,7 @@ use crate::support::simulated_time::watch_options;
 const NO_MACHINE: &str = "No available machine matches constraints: [('agent_name', [''])] (resolved to \"cpu_count=8.0 mem=16384 pool=pool-a\")";
 const NO_IMAGE: &str = "failed to deploy: status: 400, message: {\"distro_series\": [\"'nope' is not a valid distro_series.\"]}";
 
-/// Has the controllers say that no machine is ready, and why; without a reason all are.
+/// Marks all machines as not ready with this reason, or as ready if the reason is empty.
 fn set_not_ready_reason(management: &FakeManagementCluster, reason: &str) {
     let status = if reason.is_empty() { "True" } else { "False" };
     let now = management.testbed.clock().now().to_string();
@@ -36,7 +37,7 @@ fn set_not_ready_reason(management: &FakeManagementCluster, reason: &str) {
     }
 }
 
-/// Has the provider give a machine back and take another one for the same node.
+/// Releases a machine and assigns another to the same node, as the provider does after a failed deployment.
 fn replace_machine(management: &FakeManagementCluster, system_id: &str) {
     let region = management.testbed.region();
     region
@@ -56,7 +57,7 @@ fn replace_machine(management: &FakeManagementCluster, system_id: &str) {
     machine["status"]["nodeRef"]["name"] = other.hostname.into();
 }
 
-/// Has somebody else make the pool smaller.
+/// Scales the worker pool down to one node, as another client would.
 fn scale_to_one_worker(management: &FakeManagementCluster) {
     let pool = (
         "MachineDeployment".to_owned(),
@@ -67,7 +68,7 @@ fn scale_to_one_worker(management: &FakeManagementCluster) {
     objects.put(pool, &smaller, false);
 }
 
-/// The id of a machine.
+/// The system ID in a machine event.
 fn match_machine(event: &EventKind) -> Option<String> {
     match event {
         EventKind::Machine { system_id, .. } => Some(system_id.clone()),

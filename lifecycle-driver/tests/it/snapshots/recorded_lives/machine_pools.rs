@@ -1,4 +1,4 @@
-//! The life of machine pools.
+//! Lifecycle of machine pools.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,7 @@
-//! Whole lives of clusters and of machine pools, with faults and refusals: what is previewed, reported, answered, sent and stored is as recorded under
-//! `snapshots`. With `INSTA_UPDATE=always` in the environment the records are written anew, and `git diff` shows what has changed.
+//! Snapshots of whole lifecycles, including faults and rejections: previews, events, results, requests and stored
+//! state.
+//!
+//! Set `INSTA_UPDATE=always` to rewrite the snapshots, and review them with `git diff`.
 
 mod cluster_api;
 mod machine_pools;
@@ -24,12 +26,12 @@ fn small_cluster() -> ClusterDocument {
     small
 }
 
-/// Polls are seldom, so that a life takes few seconds.
+/// Polls rarely, so that a lifecycle takes only a few seconds.
 fn slow_polling() -> WatchOptions {
     watch_options().interval(Duration::from_secs(120))
 }
 
-/// The id of a machine that begins to be deployed.
+/// The system ID of a machine that starts deploying.
 fn match_deploying(event: &EventKind) -> Option<String> {
     match event {
         EventKind::Machine { system_id, to, .. } if to == "Deploying" => Some(system_id.clone()),
@@ -37,7 +39,7 @@ fn match_deploying(event: &EventKind) -> Option<String> {
     }
 }
 
-/// Whether a step begins like this.
+/// Matches a step event whose message starts with `prefix`.
 fn match_step(event: &EventKind, prefix: &str) -> Option<()> {
     let is_step = matches!(event, EventKind::Step { message } if message.starts_with(prefix));
     is_step.then_some(())

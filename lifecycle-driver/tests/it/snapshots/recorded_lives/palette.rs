@@ -1,4 +1,4 @@
-//! The life of a cluster through Palette.
+//! Lifecycle of a Palette cluster.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! What operations report, answer, send and store, as text that can be compared line by line.
+//! Transcript of the events, results, requests and stored state of operations, for line-by-line comparison.
 
 use std::fmt::Write as _;
 use std::sync::{Arc, Mutex};
@@ -13,7 +13,7 @@ use url::form_urlencoded;
 use crate::support::fake_management_cluster::Objects;
 use crate::support::requests::write_requests;
 
-/// A longer value is spread over several lines.
+/// Longer values are split across lines.
 const MAX_LINE_LENGTH: usize = 160;
 
 pub(super) struct Transcript<'t> {
@@ -24,7 +24,6 @@ pub(super) struct Transcript<'t> {
 }
 
 impl<'t> Transcript<'t> {
-    /// A record of what happens on these servers.
     pub(super) fn new(testbed: &'t Testbed, objects: Arc<Mutex<Objects>>) -> Self {
         testbed.history().clear();
         Self {
@@ -35,13 +34,13 @@ impl<'t> Transcript<'t> {
         }
     }
 
-    /// Begins a part; its times count from here.
+    /// Starts a section. Event times are relative to this call.
     pub(super) fn begin_section(&mut self, title: &str) {
         self.began_ms = self.testbed.clock().now_millis();
         writeln!(self.text, "\n## {title}").unwrap();
     }
 
-    /// Records what an operation reports until something is found in it.
+    /// Records events until `find` matches one.
     pub(super) async fn record_until<T, F>(
         &mut self,
         operation: &mut Operation<T>,
@@ -56,7 +55,8 @@ impl<'t> Transcript<'t> {
         panic!("it is not reported:\n{}", self.text);
     }
 
-    /// Records the rest of an operation, what it leaves, what was sent meanwhile, and what the machines say of whose they are.
+    /// Records the remaining events, the created resources, the result, the write requests and the machines'
+    /// annotations.
     pub(super) async fn record_to_end<T: Serialize>(&mut self, mut operation: Operation<T>) {
         while let Some(event) = operation.next().await {
             self.write_event(&event);
@@ -88,7 +88,7 @@ impl<'t> Transcript<'t> {
         match result {
             Ok(result) => {
                 let mut result = json!(result);
-                // The servers have other ports each time.
+                // These fields depend on the ports of the simulated servers.
                 if let Some(agreement) = result["agreement"].as_object_mut() {
                     agreement.retain(|field, _| !["id", "place"].contains(&&**field));
                 }
@@ -133,7 +133,7 @@ impl<'t> Transcript<'t> {
         self.normalize(&self.text)
     }
 
-    /// A text without what is another one each time.
+    /// Replaces the values that differ between runs.
     fn normalize(&self, text: &str) -> String {
         let address = self.testbed.maas_url();
         let address = address.trim_end_matches("/MAAS");
@@ -151,7 +151,7 @@ fn parse_form(body: &str) -> Value {
     )
 }
 
-/// Programs note their host and their process on machines: `lab1/4711.82736455.3`.
+/// Replaces controller IDs, which contain the hostname and the process ID: `lab1/4711.82736455.3`.
 fn mask_controller_ids(text: &str) -> String {
     let process = format!("/{}.", std::process::id());
     let mut parts = text.split(&process);
