@@ -27,7 +27,7 @@ fn plan_check(preflight: &Preflight) -> &Check {
     plan.unwrap_or_else(|| panic!("{preflight}"))
 }
 
-fn errors(preflight: &Preflight) -> Vec<&Problem> {
+fn error_problems(preflight: &Preflight) -> Vec<&Problem> {
     let problems = preflight.problems();
     problems.filter(|problem| problem.is_error()).collect()
 }
@@ -54,7 +54,7 @@ async fn new_cluster_gets_the_creation_preflight_checks() {
     let mut large = document.clone();
     large.workers[0].size = 20;
     let found = fixture.driver.check((&large, &positions)).await;
-    let [missing] = errors(&found)[..] else {
+    let [missing] = error_problems(&found)[..] else {
         panic!("{found}");
     };
     assert_eq!(missing.code, "E_CAPACITY", "once, and not again as a plan");
@@ -86,13 +86,13 @@ async fn running_cluster_fails_check_only_for_problems_that_block_the_update() {
     );
     larger.workers[0].size = 20;
     let found = fixture.driver.check(&larger).await;
-    let codes: Vec<&str> = errors(&found).iter().map(|it| &*it.code).collect();
+    let codes: Vec<&str> = error_problems(&found).iter().map(|it| &*it.code).collect();
     assert_eq!(codes, ["E_CAPACITY"], "{found}");
 
     let text = EXAMPLE.replace("domain: lab.test", "domain: other.test");
     let elsewhere = AnyDocument::parse(&text, "cluster.yaml").unwrap();
     let found = fixture.driver.check(&elsewhere.cluster().unwrap()).await;
-    let [refused] = errors(&found)[..] else {
+    let [refused] = error_problems(&found)[..] else {
         panic!("{found}");
     };
     let line = refused.position.map(|position| position.line as usize);
@@ -142,7 +142,7 @@ async fn renamed_pool_needs_capacity_in_addition_to_the_old_pool() {
     let mut document = create_example_cluster(&fixture).await;
     document.workers[0].name = "renamed".to_owned();
     let found = fixture.driver.check(&document).await;
-    let [missing] = errors(&found)[..] else {
+    let [missing] = error_problems(&found)[..] else {
         panic!("{found}");
     };
     let found = (missing.code.as_str(), missing.path.as_str());

@@ -299,7 +299,7 @@ async fn change_to_any_field_is_planned_rejected_or_warned_about() {
     let mut wrong = Vec::new();
     for field in cluster_schema_fields() {
         if field == "/schema_version" {
-            continue; // it has one value
+            continue; // It has only one valid value.
         }
         let outcome = fixture
             .driver

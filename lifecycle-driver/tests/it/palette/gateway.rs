@@ -420,11 +420,11 @@ async fn concurrent_installations_of_one_document_create_one_gateway() {
             .api_key(testbed.palette_api_key())
             .build()
             .unwrap();
-        let left = palette.gateways().list().await.unwrap();
-        let left = left
+        let unclaimed = palette.gateways().list().await.unwrap();
+        let unclaimed = unclaimed
             .iter()
             .filter(|it| it.spec.cloud_account_uid.is_empty());
-        assert_eq!(left.count(), 0, "{seed}");
+        assert_eq!(unclaimed.count(), 0, "{seed}");
     }
 }
 

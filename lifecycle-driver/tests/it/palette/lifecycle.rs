@@ -199,13 +199,13 @@ async fn creation_with_a_lost_response_is_found_by_name_and_not_repeated() {
         write_summaries(&fixture.testbed),
         [format!("POST {ACCOUNTS}"), format!("POST {CLUSTERS}")]
     );
-    let left: Vec<String> = fixture
+    let remainder: Vec<String> = fixture
         .testbed
         .leftovers()
         .into_iter()
-        .map(|left| left.id)
+        .map(|remainder| remainder.id)
         .collect();
-    assert!(left.contains(&uid), "{left:?}");
+    assert!(remainder.contains(&uid), "{remainder:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -408,7 +408,7 @@ async fn force_delete_after_fifteen_minutes_lists_unreleased_machines() {
     let machines = gone
         .leftovers
         .iter()
-        .filter(|left| left.resource.kind == ResourceKind::Machine)
+        .filter(|remainder| remainder.resource.kind == ResourceKind::Machine)
         .count();
     assert_eq!(machines, 5, "{:?}", gone.leftovers);
     assert!(
@@ -519,17 +519,19 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     while !matches!(&update.next().await.unwrap().kind, EventKind::Node { state, .. } if state != "Running")
     {
     }
-    let left = update.left();
+    let remainder = update.left();
     drop(update);
-    let machines = left.created.resources();
+    let machines = remainder.created.resources();
     assert_eq!(
         machines.len(),
         1,
-        "only the new machine is there because of it: {left}"
+        "only the new machine is there because of it: {remainder}"
     );
     assert!(
-        left.to_string().contains("`update` with the same document"),
-        "{left}"
+        remainder
+            .to_string()
+            .contains("`update` with the same document"),
+        "{remainder}"
     );
     let resumed = fixture
         .driver
@@ -542,11 +544,11 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     while !matches!(&deletion.next().await.unwrap().kind, EventKind::State { state, .. } if state == "Deleting")
     {
     }
-    let left = deletion.left().to_string();
+    let remainder = deletion.left().to_string();
     drop(deletion);
     assert!(
-        left.contains("cloud account maas-lab") && left.contains("goes on deleting"),
-        "{left}"
+        remainder.contains("cloud account maas-lab") && remainder.contains("goes on deleting"),
+        "{remainder}"
     );
     fixture
         .testbed
@@ -577,13 +579,16 @@ async fn operation_dropped_at_a_step_event_does_not_execute_the_step() {
     while !matches!(&creation.next().await.unwrap().kind, EventKind::Step { message } if message.starts_with("creating the cluster"))
     {
     }
-    let left = creation.left();
+    let remainder = creation.left();
     drop(creation);
     assert_eq!(
         write_summaries(&fixture.testbed),
         [format!("POST {ACCOUNTS}")]
     );
-    assert_eq!((left.created.resources().len(), left.goes_on), (1, None));
+    assert_eq!(
+        (remainder.created.resources().len(), remainder.goes_on),
+        (1, None)
+    );
     assert_eq!(
         fixture.driver.delete("edge-lab").await.unwrap().leftovers,
         []
@@ -648,12 +653,12 @@ async fn engine_rollout_defers_a_machine_in_maintenance() {
         (machine, others_left)
     };
     let update = fixture.driver.update(&document, &approved);
-    let (updated, (machine, left)) = tokio::join!(update, repair);
+    let (updated, (machine, remainder)) = tokio::join!(update, repair);
     assert_eq!(
         (machine.status.as_str(), machine.power_state.as_str()),
         ("Deployed", "off")
     );
-    assert_eq!(left, 1, "all others were replaced meanwhile");
+    assert_eq!(remainder, 1, "all others were replaced meanwhile");
     let look = updated.unwrap().look;
     assert_eq!(
         look.nodes.iter().filter(|node| node.ready).count(),
@@ -764,6 +769,6 @@ async fn apply_creates_resumes_and_updates_a_cluster() {
 
     let deletion = fixture.driver.delete(&next.name);
     deletion.await.unwrap();
-    let anew = fixture.driver.apply(written, &options).await.unwrap();
-    assert!(anew.is_new && anew.look.is_running_and_healthy());
+    let recreated = fixture.driver.apply(written, &options).await.unwrap();
+    assert!(recreated.is_new && recreated.look.is_running_and_healthy());
 }

@@ -30,8 +30,8 @@ async fn scale_down_removes_the_nodes_in_remove_first() {
         if going == &nodes[1] {
             let updated = fixture.driver.update(&smaller, &UpdateOptions::new());
             let look = updated.await.unwrap().look;
-            let left: Vec<&str> = look.pool("workers").map(|node| &*node.name).collect();
-            assert_eq!(left, [staying]);
+            let remaining: Vec<&str> = look.pool("workers").map(|node| &*node.name).collect();
+            assert_eq!(remaining, [staying]);
             let again = fixture.driver.preview(&smaller).await.unwrap();
             assert_eq!(again.changes, []);
         }

@@ -248,8 +248,8 @@ async fn concurrent_applies_of_one_document_converge() {
         );
         one.0.unwrap();
         two.0.unwrap();
-        let seen = |kind: &EventKind| kind.to_string().contains("works on lab, too");
-        assert!(one.1.iter().chain(&two.1).any(seen));
+        let mentions_other = |kind: &EventKind| kind.to_string().contains("works on lab, too");
+        assert!(one.1.iter().chain(&two.1).any(mentions_other));
         assert_eq!(allocated_hostnames(&client).await.len(), 3);
     }
     driver.delete("lab").await.unwrap();

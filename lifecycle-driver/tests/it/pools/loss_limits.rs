@@ -135,10 +135,10 @@ async fn repairs_and_removals_do_not_count_toward_the_limit() {
 
     let after = fixture.deployed_by("admin").await;
     assert_eq!(after.len(), 3, "{events}");
-    let kept = before
+    let unchanged = before
         .iter()
         .filter(|(name, id)| after.get(*name) == Some(id));
-    assert_eq!(kept.count(), 1, "{events}");
+    assert_eq!(unchanged.count(), 1, "{events}");
     assert!(!events.contains(TOO_MANY_LOST), "{events}");
 }
 

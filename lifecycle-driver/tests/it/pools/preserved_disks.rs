@@ -270,8 +270,11 @@ async fn invalid_keep_disks_is_rejected_by_preview_and_apply_without_leftovers()
     assert!(!preview.feasible && driver.apply(&replaced).await.is_err());
     assert_eq!(allocated_hostnames(&client).await.len(), 1);
     driver.delete("lab").await.unwrap();
-    let left = testbed.leftovers();
-    assert!(left.iter().all(|it| it.name == "store"), "{left:?}");
+    let leftovers = testbed.leftovers();
+    assert!(
+        leftovers.iter().all(|it| it.name == "store"),
+        "{leftovers:?}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

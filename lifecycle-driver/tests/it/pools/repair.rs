@@ -424,10 +424,10 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
             );
         }
         if machine.status == "Broken" {
-            let seen = client.machine(&machine.system_id).get().await.unwrap();
+            let details = client.machine(&machine.system_id).get().await.unwrap();
             assert!(
-                !seen.error_description.is_empty() || is_other(&machine.hostname),
-                "{seen:?}"
+                !details.error_description.is_empty() || is_other(&machine.hostname),
+                "{details:?}"
             );
         }
     }

@@ -457,13 +457,14 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
         .await
         .unwrap();
     driver.delete("lab").await.unwrap();
-    let left = client.machines().list(&MachineFilter::new()).await.unwrap();
+    let all_machines = client.machines().list(&MachineFilter::new()).await.unwrap();
     assert!(
-        left.iter()
+        all_machines
+            .iter()
             .all(|it| it.status != NodeStatus::Deployed || it.workload_annotations.is_empty())
     );
-    let mended = left.iter().find(|it| it.hostname == bad).unwrap();
-    assert!(mended.status == NodeStatus::Ready && mended.workload_annotations.is_empty());
+    let fixed = all_machines.iter().find(|it| it.hostname == bad).unwrap();
+    assert!(fixed.status == NodeStatus::Ready && fixed.workload_annotations.is_empty());
 }
 
 /// The timeout applies at any step. The next call resumes with the machine that is out of service.

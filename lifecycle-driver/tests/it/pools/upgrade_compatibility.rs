@@ -45,7 +45,7 @@ async fn annotations_from_an_earlier_release_cause_no_replacement() {
         let annotations = annotations.map(|(key, value)| (&**key, &**value));
         region.annotate(&id, annotations).unwrap();
         for tag in &machine.tags {
-            let _there_is_one = client.tags().create(tag, &CreateTag::new()).await;
+            let _may_already_exist = client.tags().create(tag, &CreateTag::new()).await;
             let options = UpdateTagNodes::new().add([id.clone()]);
             client.tags().update_nodes(tag, &options).await.unwrap();
         }

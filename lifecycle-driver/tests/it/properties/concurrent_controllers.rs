@@ -91,12 +91,12 @@ fn pools_document(task: Task) -> PoolsFile {
 /// Runs an operation, and drops it without cleanup after `steps` polls, as if its process were killed. Returns `None`
 /// in that case.
 async fn run_for_polls<T>(operation: Operation<T>, steps: u64) -> Option<Result<(), Error>> {
-    let (mut running, mut left) = (pin!(operation.finish()), steps);
+    let (mut running, mut remaining) = (pin!(operation.finish()), steps);
     poll_fn(|context| {
-        if left == 0 {
+        if remaining == 0 {
             return Poll::Ready(None);
         }
-        left -= 1;
+        remaining -= 1;
         running
             .as_mut()
             .poll(context)
@@ -138,7 +138,7 @@ impl Environment {
     }
 
     fn check_no_leftovers(&self) -> Result<(), String> {
-        let left = match self {
+        let remaining = match self {
             Self::Region(testbed, _) => format!("{:?}", testbed.leftovers()),
             // Templates and add-ons remain, and `delete` lists them.
             Self::FakeManagementCluster(management) => {
@@ -148,9 +148,9 @@ impl Environment {
                 format!("{:?}", kinds.filter(stays).collect::<Vec<_>>())
             }
         };
-        match &*left {
+        match &*remaining {
             "[]" => Ok(()),
-            left => Err(format!("left over: {left}")),
+            remaining => Err(format!("left over: {remaining}")),
         }
     }
 }
@@ -243,9 +243,9 @@ async fn run_lifecycle(environment: Environment, seed: u64) -> Result<(), String
     let watcher = environment.new_controller();
     for task in [Task::Create, Task::Change] {
         run_concurrently(&environment, task, seeded_random((seed, task))).await?;
-        let left = watcher.pending_work(task).await;
-        if let Some(left) = left.map_err(|error| error.to_string())? {
-            return Err(format!("{task:?}: something is left: {left}"));
+        let remaining = watcher.pending_work(task).await;
+        if let Some(remaining) = remaining.map_err(|error| error.to_string())? {
+            return Err(format!("{task:?}: something is left: {remaining}"));
         }
     }
     run_concurrently(&environment, Task::Delete, seed).await?;

@@ -223,8 +223,12 @@ async fn cluster_api_driver_enforces_the_saved_plan() {
             break;
         }
     }
-    let left = objects.lock().unwrap().machines();
-    assert_eq!(left.intersection(&before).count(), 1, "the control plane");
+    let remaining = objects.lock().unwrap().machines();
+    assert_eq!(
+        remaining.intersection(&before).count(),
+        1,
+        "the control plane"
+    );
 }
 
 /// The parameters of a generated cluster document.

@@ -18,14 +18,14 @@ pub(crate) fn run_in_parallel<C: Sync, S: Default, R: Send>(
     let work = || {
         let mut runtime = tokio::runtime::Builder::new_current_thread();
         let runtime = runtime.enable_all().build().unwrap();
-        let (mut left, mut results) = (S::default(), Vec::new());
+        let (mut state, mut results) = (S::default(), Vec::new());
         loop {
             let number = next.fetch_add(1, Ordering::Relaxed);
             let Some(case) = cases.get(number) else {
-                drop(left);
+                drop(state);
                 return results;
             };
-            results.push((number, runtime.block_on(test(&mut left, case))));
+            results.push((number, runtime.block_on(test(&mut state, case))));
         }
     };
     let threads = thread::available_parallelism().map_or(2, NonZero::get);

@@ -160,8 +160,11 @@ async fn check_wait_for_free_machine(management: &RealManagementCluster) {
     {
         last_event = waiting.next().await.expect("it waits").to_string();
     }
-    let left = waiting.left().to_string();
-    assert!(left.contains("`apply` again waits for large"), "{left}");
+    let remaining = waiting.left().to_string();
+    assert!(
+        remaining.contains("`apply` again waits for large"),
+        "{remaining}"
+    );
     drop(waiting);
     // Lowering the requirements replaces the Machine that was never allocated.
     wanted.workers[0].machines.min_cpu = 2;
@@ -396,8 +399,11 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
     let after: BTreeSet<String> = after.nodes.iter().map(|node| node.uid.clone()).collect();
     assert_eq!(after, before, "{}", format_events(&events));
     let path = "/apis/infrastructure.cluster.x-k8s.io/v1beta1/namespaces/tended/maasmachines";
-    let left = management.call("GET", path, None).await.to_string();
-    assert!(!left.contains("cluster.x-k8s.io/paused"), "{left}");
+    let remaining = management.call("GET", path, None).await.to_string();
+    assert!(
+        !remaining.contains("cluster.x-k8s.io/paused"),
+        "{remaining}"
+    );
 
     // If a Machine is deleted while it is serviced, `service` stops before the next machine.
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/tended/machines";

@@ -7,7 +7,7 @@ pub(crate) struct StyleRng(pub(crate) u64);
 
 impl StyleRng {
     /// A number below `count` (splitmix64).
-    pub(crate) fn below(&mut self, count: usize) -> usize {
+    pub(crate) fn next_below(&mut self, count: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -16,12 +16,12 @@ impl StyleRng {
     }
 
     fn one_in(&mut self, count: usize) -> bool {
-        self.below(count) == 0
+        self.next_below(count) == 0
     }
 
     pub(crate) fn shuffle<T>(&mut self, items: &mut [T]) {
         for last in (1..items.len()).rev() {
-            items.swap(last, self.below(last + 1));
+            items.swap(last, self.next_below(last + 1));
         }
     }
 }
@@ -73,7 +73,7 @@ pub(crate) fn equivalent_value(value: &Value, name: &str, choices: &mut StyleRng
             let mut words = key.split_whitespace();
             let (kind, key) = (words.next().unwrap(), words.next().unwrap());
             let comments = ["", " anna@laptop", "  anna@new-laptop", " ben\r\n", "\n"];
-            Value::from(format!("{kind} {key}{}", comments[choices.below(5)]))
+            Value::from(format!("{kind} {key}{}", comments[choices.next_below(5)]))
         }
         Value::String(values) if name == "values" => {
             let tree = lifecycle_driver::document::read_tree(values)
@@ -150,10 +150,10 @@ fn write_nested_value(value: &Value, indent: usize, text: &mut String, choices: 
         }
     } else if is_nested && !choices.one_in(4) {
         text.push('\n');
-        write_block(value, indent + 2 + 2 * choices.below(2), text, choices);
+        write_block(value, indent + 2 + 2 * choices.next_below(2), text, choices);
     } else {
         text.push_str(&format!(" {}", format_flow(value, choices)));
-        text.push_str(["\n", " # as before\n"][choices.below(2)]);
+        text.push_str(["\n", " # as before\n"][choices.next_below(2)]);
     }
 }
 
@@ -187,14 +187,14 @@ fn format_flow(value: &Value, choices: &mut StyleRng) -> String {
 
 fn format_scalar(value: &Value, choices: &mut StyleRng) -> String {
     match value {
-        Value::Null => ["null", "~", "Null"][choices.below(3)].to_owned(),
+        Value::Null => ["null", "~", "Null"][choices.next_below(3)].to_owned(),
         Value::Bool(value) => {
             let word = value.to_string();
             let capital = word[..1].to_uppercase() + &word[1..];
-            [word.to_uppercase(), capital, word][choices.below(3)].clone()
+            [word.to_uppercase(), capital, word][choices.next_below(3)].clone()
         }
         Value::Number(number) => match number.as_u64() {
-            Some(number) => match choices.below(4) {
+            Some(number) => match choices.next_below(4) {
                 0 => format!("{number:#x}"),
                 1 => format!("{number:#o}"),
                 _ => number.to_string(),
@@ -208,7 +208,7 @@ fn format_scalar(value: &Value, choices: &mut StyleRng) -> String {
                     .all(|letter| letter.is_ascii_alphanumeric() || "_-./".contains(letter))
                 && !["true", "false", "null", "yes", "no", "on", "off"].contains(&&**text);
             let is_in_one_line = text.chars().all(|letter| (' '..='~').contains(&letter));
-            match choices.below(3) {
+            match choices.next_below(3) {
                 0 if is_word => text.clone(),
                 1 if is_in_one_line => format!("'{}'", text.replace('\'', "''")),
                 // A JSON string is a valid double-quoted YAML scalar.
