@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Publishes the npm packages in the folder PACKAGES whose version is not on the registry yet. Further arguments go to npm.
 set -euo pipefail
-packages=$1
+# The path must be absolute, because npm takes `packages/x.tgz` for a GitHub repository.
+packages=$(CDPATH='' cd "$1" && pwd)
 shift
 if [ -n "${NPM_TOKEN:-}" ]; then
     # Only if there is one: without, npm shows the registry which workflow it runs in.
@@ -19,7 +20,7 @@ for package in "$packages"/palette-maas-{[a-z]*,[0-9]*}.tgz; do
         echo "$name is published already"
         continue
     fi
-    # Nobody gets a version such as 1.0.0-rc.1 who did not ask for it.
-    case $name in *@*-*) tag=next ;; *) tag=latest ;; esac
+    # `npm install` must not select a prerelease such as 1.0.0-rc.1. Names have hyphens too, so test the version.
+    case ${name##*@} in *-*) tag=next ;; *) tag=latest ;; esac
     npm publish --access public --tag "$tag" "$@" "$package"
 done
