@@ -1,4 +1,5 @@
-# What takes too long for every change: the engine's searches, and whether Rust programs of the last release still compile.
+# Weekly checks that take too long for every change: the engine's searches, the tests against the real Cluster API
+# controllers, and the compatibility of the Rust API with the last release.
 name: prove
 on:
   schedule:
@@ -16,6 +17,19 @@ jobs:
         with:
           persist-credentials: false
       - run: make prove
+
+  cluster-api:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with:
+          go-version-file: tests/management-cluster/server/go.mod
+          cache-dependency-path: tests/management-cluster/server/go.sum
+      - run: make cluster-api
 
   rust-api:
     runs-on: ubuntu-24.04
