@@ -41,3 +41,17 @@ pub(crate) fn of_kind<'m>(manifests: &'m Manifests, kind: &str) -> Vec<&'m Value
     let objects = manifests.objects.iter();
     objects.filter(|object| object["kind"] == kind).collect()
 }
+
+/// Returns the objects of each stored document. Together, the documents use every field.
+pub(crate) fn stored_manifests() -> Vec<Vec<Value>> {
+    let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
+    let stored: Value = text.parse().unwrap();
+    let clusters = stored["clusters"].as_array().unwrap().iter();
+    clusters
+        .filter(|cluster| !cluster["manifests"].is_null())
+        .map(|cluster| {
+            let document = ClusterDocument::read(&Node::from_json(&cluster["document"])).unwrap();
+            manifests(&document).objects
+        })
+        .collect()
+}

@@ -6,34 +6,19 @@ use std::sync::LazyLock;
 use jsonschema::Validator;
 use serde_json::{Value, json};
 
-macro_rules! definitions {
-    ($($kind:literal)*) => {
-        [$(($kind, include_str!(concat!("../definitions/", $kind, ".json")))),*]
-    };
-}
+use crate::kinds::manifest_kinds;
 
-/// The version and the `spec` of each kind.
-static DEFINITIONS: LazyLock<BTreeMap<&str, (String, Validator)>> = LazyLock::new(|| {
-    let texts = definitions![
-        "Cluster"
-        "KubeadmConfigTemplate"
-        "KubeadmControlPlane"
-        "MaasCluster"
-        "MaasMachineTemplate"
-        "MachineDeployment"
-        "MachineHealthCheck"
-    ];
-    let read = texts.map(|(kind, text)| {
-        let definition: Value = serde_json::from_str(text).unwrap();
-        let version = definition["apiVersion"].as_str().unwrap().to_owned();
-        let spec = jsonschema::validator_for(&definition["spec"]).unwrap();
-        (kind, (version, spec))
+/// The `apiVersion` of each kind, and the validator of its `spec`.
+static DEFINITIONS: LazyLock<BTreeMap<String, (String, Validator)>> = LazyLock::new(|| {
+    let described = manifest_kinds().into_iter().map(|kind| {
+        let spec = jsonschema::validator_for(&kind.strict_spec_schema()).unwrap();
+        (kind.name, (kind.api_version, spec))
     });
-    read.into_iter().chain([addons()]).collect()
+    described.chain([addons()]).collect()
 });
 
 /// Written by what Cluster API's documentation says of a ClusterResourceSet.
-fn addons() -> (&'static str, (String, Validator)) {
+fn addons() -> (String, (String, Validator)) {
     let resource = json!({
         "type": "object", "additionalProperties": false, "required": ["kind", "name"],
         "properties": {"kind": {"enum": ["ConfigMap", "Secret"]}, "name": {"type": "string", "minLength": 1}},
@@ -48,7 +33,7 @@ fn addons() -> (&'static str, (String, Validator)) {
     });
     let version = "addons.cluster.x-k8s.io/v1beta2".to_owned();
     (
-        "ClusterResourceSet",
+        "ClusterResourceSet".to_owned(),
         (version, jsonschema::validator_for(&spec).unwrap()),
     )
 }
@@ -161,4 +146,11 @@ fn fields_that_no_definition_has_are_found() {
     objects[0]["spec"]["dnsDomian"] = json!("lab.test");
     let found = faults(&objects);
     assert!(found[0].contains("dnsDomian"), "{found:?}");
+}
+
+#[test]
+fn stored_documents_generate_only_described_fields() {
+    for objects in crate::common::stored_manifests() {
+        assert_eq!(faults(&objects), [""; 0]);
+    }
 }

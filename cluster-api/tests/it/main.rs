@@ -3,11 +3,15 @@
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod common;
+mod conformance;
 mod definitions;
 mod expressible;
 mod generated;
+mod kinds;
 mod pools;
 mod reading;
 mod replaced;
 mod template_names;
+#[path = "../../../tests/support/vendor_specs.rs"]
+mod vendor_specs;
 mod yaml;

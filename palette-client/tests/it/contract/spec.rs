@@ -9,6 +9,7 @@ use std::{
 use jsonschema::Validator;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
+use testbed::palette::Palette;
 
 /// What is demanded beyond the specification, corrected in it, and left out on purpose.
 #[derive(Deserialize)]
@@ -77,23 +78,7 @@ fn read(path: &str) -> Vec<u8> {
 pub(crate) fn spec() -> &'static Spec {
     static SPEC: OnceLock<Spec> = OnceLock::new();
     SPEC.get_or_init(|| {
-        let mut published: Value = serde_json::from_slice(&read(
-            "simulated-servers/testbed/spec/palette-maas-subset.json",
-        ))
-        .unwrap();
-        let more: Value = serde_json::from_slice(&read(
-            "simulated-servers/testbed/spec/palette-maas-subset-more.json",
-        ))
-        .unwrap();
-        for part in ["paths", "definitions"] {
-            merge(&mut published[part], &more[part]);
-        }
-        for (name, properties) in more["x-newer-properties"].as_object().unwrap() {
-            merge(
-                &mut published["definitions"][name]["properties"],
-                properties,
-            );
-        }
+        let published = Palette::specification();
         let hardening: Hardening =
             serde_json::from_slice(&read("tests/fixtures/palette/hardening.json")).unwrap();
         let mut hardened = published.clone();
@@ -118,12 +103,7 @@ pub(crate) fn spec() -> &'static Spec {
         }
         for path in hardened["paths"].as_object_mut().unwrap().values_mut() {
             for operation in path.as_object_mut().unwrap().values_mut() {
-                let parameters = match operation {
-                    Value::Array(parameters) => Some(parameters),
-                    operation => operation
-                        .get_mut("parameters")
-                        .and_then(Value::as_array_mut),
-                };
+                let parameters = operation["parameters"].as_array_mut();
                 for parameter in parameters.into_iter().flatten() {
                     if let Some(schema) = parameter.get_mut("schema") {
                         close(schema);
@@ -137,19 +117,6 @@ pub(crate) fn spec() -> &'static Spec {
             hardening,
         }
     })
-}
-
-/// Adds what is not there yet.
-fn merge(object: &mut Value, more: &Value) {
-    match (object, more) {
-        (Value::Object(object), Value::Object(more)) => {
-            for (name, value) in more {
-                merge(object.entry(name.clone()).or_insert(Value::Null), value);
-            }
-        }
-        (object, more) if object.is_null() => *object = more.clone(),
-        _ => {}
-    }
 }
 
 /// Makes objects refuse unknown fields. Maps and free-form objects stay open.
@@ -215,12 +182,7 @@ impl Spec {
     pub(crate) fn describe(&self, method: &str, template: &str) -> Option<Described<'_>> {
         let path = self.hardened["paths"].get(template)?;
         let operation = path.get(method.to_ascii_lowercase())?;
-        let parameters = [path.get("parameters"), operation.get("parameters")]
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_array)
-            .flatten()
-            .collect();
+        let parameters = operation["parameters"].as_array()?.iter().collect();
         Some(Described { parameters })
     }
 

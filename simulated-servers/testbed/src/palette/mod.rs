@@ -36,6 +36,7 @@ mod cluster_feature;
 mod cluster_profile;
 mod cluster_search;
 mod cluster_setting;
+mod description;
 mod edge_host;
 mod event;
 mod gateway;
@@ -70,6 +71,7 @@ mod schema;
 mod session;
 mod spec;
 mod state;
+mod swagger;
 mod tenant;
 mod trouble;
 mod user;
@@ -535,10 +537,12 @@ impl Palette {
         spec::Spec::published().check_answer(method, path, status, body)
     }
 
-    /// Returns the parts of Palette's API specification that apply to clusters on MAAS.
+    /// Returns the parts of Palette's API specification that apply to clusters on MAAS, as a Swagger 2.0 document.
+    ///
+    /// The document has the operations, parameters and schemas, but no documentation, tags or code generator hints.
     #[must_use]
     pub fn specification() -> Value {
-        spec::document().unwrap_or_default()
+        swagger::document()
     }
 
     /// Validates a value against a schema in Palette's API specification, such as `v1MaasClusterEntity`, and returns

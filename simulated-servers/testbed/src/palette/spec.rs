@@ -1,4 +1,4 @@
-//! Palette's published API specification: its operations and their request and response schemas.
+//! Routing and validation by the operations and schemas of Palette's API specification, as `spec/` describes them.
 //!
 //! The specification makes request bodies optional. The simulator requires them, except where Spectro Cloud's own
 //! clients send none.
@@ -9,47 +9,20 @@ use std::sync::LazyLock;
 use serde_json::{Value, json};
 
 use super::schema::{self, Definitions, NameOf, Violation};
+use super::swagger;
 
-/// The published document in two parts, of which the second also has what newer versions added to the first.
-const PARTS: [&str; 2] = [
-    include_str!("../../spec/palette-maas-subset.json"),
-    include_str!("../../spec/palette-maas-subset-more.json"),
-];
+static PUBLISHED: LazyLock<Spec> = LazyLock::new(|| Spec::read(swagger::document()));
 
-/// A document that cannot be read leaves no operation; the test `every_published_operation_is_served` would fail.
-static PUBLISHED: LazyLock<Spec> = LazyLock::new(|| document().map(Spec::read).unwrap_or_default());
-
-/// Both parts as one.
-pub(super) fn document() -> Result<Value, serde_json::Error> {
-    let mut whole: Value = serde_json::from_str(PARTS[0])?;
-    let mut more: Value = serde_json::from_str(PARTS[1])?;
-    for name in ["paths", "definitions"] {
-        if let (Some(known), Value::Object(more)) = (whole[name].as_object_mut(), more[name].take())
-        {
-            known.extend(more);
-        }
-    }
-    // Declared as an object, but any value is meant.
-    whole["definitions"]["v1HttpPatch"]["properties"]["value"] = json!({});
-    for (definition, newer) in object(&more["x-newer-properties"]) {
-        for (name, schema) in object(newer) {
-            whole["definitions"][definition]["properties"][name] = schema.clone();
-        }
-    }
-    Ok(whole)
-}
-
-/// What the vendor's clients use beyond that document.
+/// The operations that the vendor's clients use and that `spec/operations.txt` omits.
 const NOT_SIMULATED: &str = include_str!("../../spec/not-simulated.txt");
 
-/// Operations beyond the document, by method and path.
+/// Returns the method and path of each operation in `spec/not-simulated.txt`.
 pub(crate) fn not_simulated() -> impl Iterator<Item = (&'static str, &'static str)> {
     let lines = NOT_SIMULATED.lines().filter(|line| !line.starts_with('#'));
     lines.filter_map(|line| line.split_once(' '))
 }
 
 /// The operations of the specification.
-#[derive(Default)]
 pub(crate) struct Spec {
     operations: Vec<Operation>,
     /// Their indices by the [`outline`] of their paths.
@@ -120,7 +93,7 @@ impl Spec {
                 else {
                     continue;
                 };
-                operations.push(Operation::read(method, template, item, operation));
+                operations.push(Operation::read(method, template, operation));
             }
         }
         let definitions = match document["definitions"].take() {
@@ -286,17 +259,15 @@ pub(crate) fn fits(template: &str, path: &str) -> Option<(Vec<bool>, BTreeMap<St
 const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
 
 impl Operation {
-    fn read(method: &'static str, template: &str, item: &Value, operation: &Value) -> Self {
-        let parameters: Vec<&Value> = [&item["parameters"], &operation["parameters"]]
-            .into_iter()
-            .filter_map(Value::as_array)
-            .flatten()
-            .collect();
+    fn read(method: &'static str, template: &str, operation: &Value) -> Self {
+        let parameters = operation["parameters"]
+            .as_array()
+            .map_or(&[][..], Vec::as_slice);
         let of = |place: &str| {
             parameters
                 .iter()
                 .filter(|p| p["in"] == place)
-                .map(|p| Parameter::read(p))
+                .map(Parameter::read)
                 .collect()
         };
         let body = parameters

@@ -25,6 +25,8 @@ mod soak;
 mod states;
 mod subnets;
 mod users;
+#[path = "../../../../tests/support/vendor_specs.rs"]
+mod vendor_specs;
 mod vm_hosts;
 
 #[global_allocator]

@@ -5,7 +5,9 @@
 
 mod answers;
 mod api_server;
+mod conformance;
 mod console;
+mod description;
 mod gateway;
 mod health_check;
 mod lifecycle;
