@@ -48,9 +48,9 @@ use lifecycle_core::{Millis, Policy};
 use sdk_transport::{Clock, Error};
 use serde::Serialize;
 
+use crate::WatchOptions;
 use crate::kubernetes::ApiServer;
 use crate::plan::limits::{OperationLimits, limit_setters};
-use crate::{Driver, WatchOptions};
 
 /// Where Cluster API's controllers run, and in which namespace a cluster's objects are.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -73,8 +73,9 @@ impl<P: AsRef<Path>> From<P> for ManagementCluster {
 
 /// Checks, creates, updates and deletes clusters through Cluster API and its MAAS provider, without Palette.
 ///
-/// Create it with [`Driver::cluster_api`]. It accepts the same cluster documents as [`Driver`]. It is cheap to clone
-/// and stateless: each call reads the current state from the management cluster and from MAAS.
+/// Create it with [`Driver::cluster_api`](crate::Driver::cluster_api). It accepts the same cluster documents as
+/// [`Driver`](crate::Driver). It is cheap to clone and stateless: each call reads the current state from the management
+/// cluster and from MAAS.
 ///
 /// ```no_run
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
@@ -100,24 +101,11 @@ pub struct ClusterApiDriver {
     pub(crate) limits: OperationLimits,
 }
 
-impl Driver {
-    /// Creates a driver that manages clusters through a Cluster API management cluster, without Palette.
-    ///
-    /// The clusters use the machines of the given MAAS region. See [`ClusterApiDriver`] for an example.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the kubeconfig is missing or invalid. This function
-    /// sends no requests.
-    pub fn cluster_api(
-        management: impl Into<ManagementCluster>,
-        maas: maas_client::Client,
-    ) -> Result<ClusterApiDriver, Error> {
-        ClusterApiDriver::open(&management.into(), maas)
-    }
-}
-
 impl ClusterApiDriver {
-    fn open(management: &ManagementCluster, maas: maas_client::Client) -> Result<Self, Error> {
+    pub(crate) fn new(
+        management: &ManagementCluster,
+        maas: maas_client::Client,
+    ) -> Result<Self, Error> {
         let context = management.context.as_deref();
         let api = match &management.kubeconfig {
             Some(path) => ApiServer::from_kubeconfig(path, context),

@@ -1,4 +1,4 @@
-//! Public methods of [`Driver`] that delegate to the machine pool back end or to the FFI layer.
+//! Public methods of [`Driver`] that delegate to the other back ends or to the FFI layer.
 //!
 //! They are apart from the driver's other methods so that the rest of this back end imports nothing above it.
 
@@ -11,9 +11,23 @@ use serde_json::Value;
 use crate::any::AnyDriver;
 use crate::ffi::start_without_hooks;
 use crate::pools::Servers;
-use crate::{Driver, Operation};
+use crate::{ClusterApiDriver, Driver, ManagementCluster, Operation};
 
 impl Driver {
+    /// Creates a driver that manages clusters through a Cluster API management cluster, without Palette.
+    ///
+    /// The clusters use the machines of the given MAAS region. See [`ClusterApiDriver`] for an example.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the kubeconfig is missing or invalid. This function
+    /// sends no requests.
+    pub fn cluster_api(
+        management: impl Into<ManagementCluster>,
+        maas: maas_client::Client,
+    ) -> Result<ClusterApiDriver, Error> {
+        ClusterApiDriver::new(&management.into(), maas)
+    }
+
     /// Returns the worker machines of a cluster as the target of a rolling restart or a repair.
     #[must_use]
     pub fn workers(&self, cluster: &str) -> Servers {
