@@ -1,4 +1,4 @@
-//! Clusters whose machines somebody else keeps, as far as servers of them are serviced.
+//! The interface through which rolling restarts and repairs reach the workers of Palette and Cluster API clusters.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -9,15 +9,14 @@ use sdk_transport::Error;
 
 use crate::kubernetes::drain::DrainRule;
 
-/// Who keeps the machines of clusters, and replaces one that is away for too long.
+/// A system that manages the machines of clusters, and replaces machines that are unavailable for too long.
 #[async_trait]
 pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
     async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error>;
 
-    /// The workers of a cluster as they are now.
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error>;
 
-    /// Has it leave a server alone while this `run` has it out of service, or look after it again without one.
+    /// Suspends remediation of a machine while `run` has it out of service. `None` resumes remediation.
     async fn set_remediation_hold(
         &self,
         cluster: &str,
@@ -25,33 +24,32 @@ pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
         run: Option<&str>,
     ) -> Result<(), Error>;
 
-    /// Has it take another server in place of this one, which it gives back.
+    /// Requests that the machine be released and replaced.
     async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error>;
 }
 
-/// The workers of a cluster.
+/// The current workers of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ManagedWorkers {
-    /// The pools, each with the seconds that pods get to leave a node of it.
+    /// The drain deadline of each pool, in seconds.
     pub(crate) pools: BTreeMap<String, u32>,
     pub(crate) workers: Vec<ManagedWorker>,
-    /// Why no server should be missing now.
+    /// The reason why no machine may be taken out of service now.
     pub(crate) busy_reason: Option<String>,
-    /// What becomes of a server that is away for too long, if nothing keeps the cluster from that.
+    /// Describes how the cluster remediates an unavailable machine, if remediation cannot be suspended.
     pub(crate) remediation_warning: Option<String>,
-    /// Seconds after which the cluster itself replaces a server that does not answer, as far as that is known.
+    /// Seconds after which the cluster replaces an unreachable machine, if known.
     pub(crate) remediation_timeout_s: Option<u32>,
-    /// Why no server can be tested, if that is so.
+    /// The reason why hardware tests cannot run on these machines.
     pub(crate) tests_unsupported_reason: Option<String>,
-    /// Why the rules are not known by which pods leave servers, if that is so.
+    /// The reason why the drain rules could not be read.
     pub(crate) drain_rules_error: Option<String>,
 }
 
 impl ManagedWorkers {
-    /// So long pods get to leave a node where nothing else is said.
     pub(crate) const DEFAULT_DRAIN_DEADLINE_S: u32 = 900;
 
-    /// The worker on this server, unless its cluster gives it back.
+    /// Returns the worker on a machine, unless it is stranded.
     pub(crate) fn worker(&self, system_id: &str) -> Option<&ManagedWorker> {
         let mut workers = self.workers.iter();
         workers.find(|it| it.system_id == system_id && !it.is_stranded)
@@ -62,10 +60,10 @@ impl ManagedWorkers {
 pub(crate) struct ManagedWorker {
     pub(crate) system_id: String,
     pub(crate) pool: String,
-    /// Whether an earlier run had it left alone, and the cluster gives it back now.
+    /// Whether an earlier run suspended its remediation and the cluster is now releasing it.
     pub(crate) is_stranded: bool,
-    /// Why it has no turn.
+    /// The reason to skip this worker.
     pub(crate) skip_reason: Option<String>,
-    /// By which its pods leave it, by name.
+    /// The rules for draining its node, sorted by name.
     pub(crate) drain_rules: Vec<DrainRule>,
 }

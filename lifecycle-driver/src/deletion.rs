@@ -1,4 +1,5 @@
-//! Deleting a cluster: until MAAS has its machines back, and what is left then.
+//! Cluster deletion, shared by Palette and Cluster API: waits until MAAS has released the machines, and finds
+//! leftovers.
 
 use std::fmt;
 use std::future::Future;
@@ -15,23 +16,23 @@ use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::{Look, MachineSeen, count};
 use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions};
 
-/// How long machines may take to come back to MAAS once Palette calls the cluster deleted. Those that MAAS is releasing may take longer: erasing disks
-/// can last a day.
+/// Maximum wait for machines after the cluster is deleted. It does not apply while MAAS is releasing a machine, because
+/// erasing disks can take a day.
 const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
 
-/// The setting of MAAS that has every machine erase its disks when it is released.
+/// The MAAS setting that erases the disks of every released machine.
 pub(crate) const ERASE_ON_RELEASE_SETTING: &str = "enable_disk_erasing_on_release";
 
-/// What deleting something would do.
+/// The effects of deleting a cluster, a gateway or machine pools.
 #[plain]
 pub struct DeletionPreview {
-    /// Its name.
+    /// The name of the cluster, gateway or machine pools.
     pub name: String,
-    /// The host names of the machines that MAAS gets back.
+    /// The hostnames of the machines that will be released.
     pub machines: Vec<String>,
-    /// Why it cannot be deleted now.
+    /// Problems that prevent the deletion.
     pub blockers: Vec<Problem>,
-    /// What is lost, to agree to; absent if it cannot be deleted.
+    /// The plan to save and approve. Absent if there are blockers.
     pub agreement: Option<Agreement>,
 }
 
@@ -49,7 +50,7 @@ impl DeletionPreview {
         }
     }
 
-    /// Whether it can be carried out.
+    /// Returns whether the deletion can proceed.
     #[must_use]
     pub fn feasible(&self) -> bool {
         self.blockers.is_empty()
@@ -79,28 +80,27 @@ impl fmt::Display for DeletionPreview {
     }
 }
 
-/// A cluster that is gone.
+/// The result of deleting a cluster or a gateway.
 #[plain]
 pub struct DeletedCluster {
-    /// Its name.
+    /// The name of the cluster or gateway.
     pub name: String,
-    /// The uid that it had in Palette; absent if it was gone already.
+    /// The UID that it had. Absent if it was already deleted.
     pub uid: Option<String>,
-    /// How long it took until everything was given back, seconds on the driver's clock.
+    /// Seconds until all machines were released, on the driver's clock.
     pub duration_s: u32,
-    /// The machines that it had, as MAAS shows them now.
+    /// Its former machines, with their current MAAS status.
     pub machines: Vec<MachineSeen>,
-    /// What is left over and has to be removed by hand; empty when all is well.
+    /// Resources that you must remove manually. Normally empty.
     pub leftovers: Vec<Leftover>,
-    /// The names of its API server in MAAS's DNS, which Palette never removes. They are in nobody's way.
+    /// MAAS DNS names of its API server, which Palette never removes. They are harmless.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub dns_names: Vec<Leftover>,
-    /// What was applied for it in a management cluster of Cluster API and stays there. It is in nobody's way.
+    /// Objects that remain in the Cluster API management cluster. They are harmless.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub objects: Vec<Leftover>,
 }
 
-/// How long it took, and what is left over.
 impl fmt::Display for DeletedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(
@@ -127,12 +127,12 @@ impl fmt::Display for DeletedCluster {
     }
 }
 
-/// Something that should be gone and is not.
+/// A resource that still exists after a deletion.
 #[plain(Eq)]
 pub struct Leftover {
-    /// What.
+    /// The remaining resource.
     pub resource: Resource,
-    /// Why it counts as left over.
+    /// The reason why it counts as a leftover.
     pub detail: String,
 }
 
@@ -148,8 +148,9 @@ impl fmt::Display for Leftover {
     }
 }
 
-/// The names in MAAS's DNS under which the API server of a cluster that is gone was reached: the MAAS provider of Cluster API leaves them. Without
-/// `hosts` those are meant that look like it and lead nowhere.
+/// Returns the MAAS DNS names of a deleted cluster's API server, which the Cluster API provider leaves behind.
+///
+/// If `hosts` is empty, returns the names that match the provider's pattern and have no address.
 pub(crate) async fn leftover_dns_names(
     maas: &maas_client::Client,
     cluster: &str,
@@ -179,7 +180,7 @@ pub(crate) async fn leftover_dns_names(
         .collect()
 }
 
-/// Whether the provider gives the API server of this cluster such a name: `edge-lab-3f9a0c.maas`.
+/// Returns whether the name matches the provider's pattern for this cluster, such as `edge-lab-3f9a0c.maas`.
 fn is_api_server_name(fqdn: &str, cluster: &str) -> bool {
     let name = fqdn.split('.').next().unwrap_or_default();
     let suffix = name
@@ -190,12 +191,11 @@ fn is_api_server_name(fqdn: &str, cluster: &str) -> bool {
     })
 }
 
-/// Whether MAAS is at work on giving the machine back.
 fn is_releasing(machine: &MachineSeen) -> bool {
     !machine.back && is_being_released(machine.status)
 }
 
-/// The machines that MAAS does not have back, and will not have by itself.
+/// Returns the machines that are neither released nor being released.
 pub(crate) fn leftover_machines(
     look: &Look,
     resource_of: impl Fn(&MachineSeen) -> Resource,
@@ -210,29 +210,27 @@ pub(crate) fn leftover_machines(
     left.collect()
 }
 
-/// Why nothing is done with a cluster that is on its way out.
 pub(crate) fn being_deleted_error(name: &str) -> Error {
     Error::new(ErrorKind::StateConflict, format!("{name} is being deleted"))
         .with_hint("apply the document again when it is gone, or choose another name")
 }
 
-/// A cluster that goes: what each back end has of its own.
+/// The part of a cluster deletion that differs between back ends.
 pub(crate) trait DeletionBackend: Send {
-    /// The cluster as it is now, and the machines that it had. What is new is reported.
+    /// Reads the cluster and its former machines, and reports changes.
     fn observe(&mut self, report: &Reporter) -> impl Future<Output = Result<Look, Error>> + Send;
 
-    /// Has it deleted. That it is gone already is no failure.
+    /// Requests the deletion. Succeeds if the cluster is already deleted.
     fn delete(&mut self) -> impl Future<Output = Result<(), Error>> + Send;
 
-    /// The error of a deletion that takes too long.
     fn timeout_error(&self) -> Error;
 }
 
-/// The deletion of a cluster, until MAAS has its machines back.
+/// Deletes a cluster and waits until MAAS has released its machines.
 pub(crate) struct DeletionReconciler<'a, L> {
     cluster: &'a mut L,
     is_requested: bool,
-    /// Whether it ends as soon as the cluster is forgotten.
+    /// Whether to finish as soon as the cluster is deleted, without waiting for its machines.
     is_forced: bool,
     deleted_at_ms: Option<Millis>,
     last_status: Look,
@@ -249,13 +247,13 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
         }
     }
 
-    /// Only waits for a deletion that was sent.
+    /// Skips the request and only waits.
     pub(crate) fn already_requested(mut self) -> Self {
         self.is_requested = true;
         self
     }
 
-    /// Deletes the cluster and waits. Gives what was seen last.
+    /// Runs the deletion and returns the last status.
     pub(crate) async fn run(
         mut self,
         clock: &Clock,
@@ -264,7 +262,7 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
     ) -> Result<Look, Error> {
         let outcome = Box::pin(reconcile(&mut self, clock, options, report)).await;
         match outcome {
-            // What is being released then comes back without anybody's help.
+            // MAAS finishes releasing the remaining machines by itself.
             Err(error) if error.kind() == ErrorKind::Timeout && self.deleted_at_ms.is_some() => {}
             outcome => outcome?,
         }
@@ -282,7 +280,7 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<'_, L> {
         }
         self.last_status = self.cluster.observe(report).await?;
         let mut machines = self.last_status.machines.iter();
-        // Also where the region's settings do not say so: the provider of a cluster may ask for it.
+        // The cluster's provider can request disk erasure even if the region's setting is off.
         if machines.any(|machine| machine.status == MachineStatus::DiskErasing) {
             report.clear_eta();
         }

@@ -1,5 +1,4 @@
-//! The calls that this package reads with, each made once against a server: what became of it, and what the server sends that is not expected here.
-//! Nothing is changed.
+//! Read-only compatibility checks. Makes each read call once, and records errors and unknown response fields.
 
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -8,40 +7,40 @@ use sdk_transport::definition::{Answer, Api, Given, Type, find, invoke};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
-/// The oldest and the newest MAAS that this package was tried with.
+/// The oldest MAAS version that this package was tested with.
 pub const OLDEST_MAAS: (u32, u32) = (2, 9);
-/// See [`OLDEST_MAAS`].
+/// The newest MAAS version that this package was tested with.
 pub const NEWEST_MAAS: (u32, u32) = (3, 8);
 
-/// What became of a call.
+/// The result of one call.
 #[derive(Debug)]
 pub struct Made {
-    /// The call, such as `cluster.get`.
+    /// The name of the call, such as `cluster.get`.
     pub name: String,
-    /// How long it took.
+    /// The duration of the call.
     pub took: Duration,
-    /// Why it failed, or the first thing in its answer that could not be read.
+    /// The error of the call, or of the first response item that could not be decoded.
     pub error: Option<Error>,
-    /// Fields of the answer that this version has no name for, such as `Subnet.colour`. They do no harm.
+    /// Response fields that this version does not know, such as `Subnet.colour`. They are harmless.
     pub unknown: BTreeSet<String>,
 }
 
-/// Makes calls one after the other. One that fails is reported, and the rest goes on.
+/// Makes calls in sequence and records their results. A failure does not stop later calls.
 #[derive(Debug)]
 pub struct Calls {
-    /// What has been made so far.
+    /// The results so far.
     pub made: Vec<Made>,
     report: fn(&Made),
 }
 
 impl Calls {
-    /// Begins without any; `report` is told of each as it ends.
+    /// Creates an empty list. `report` is called with each result.
     pub const fn new(report: fn(&Made)) -> Self {
         let made = Vec::new();
         Self { made, report }
     }
 
-    /// Makes a call, and answers its value if it succeeds.
+    /// Makes and records a call. Returns its value if it succeeds.
     pub async fn make<T>(
         &mut self,
         name: &str,
@@ -52,7 +51,8 @@ impl Calls {
         self.record(name, started, ended, BTreeSet::new())
     }
 
-    /// Makes the call of this class and function, such as `Clusters.list`, and looks through its answer. Of several pages it reads the first.
+    /// Makes a call by name, such as `Clusters.list`, and looks for unknown fields. Reads only the first page of a
+    /// list.
     async fn read<A: Api>(&mut self, client: &A, call: &str, keys: Value) -> Option<Value> {
         let started = Instant::now();
         let ended = match find::<A>(call) {
@@ -92,13 +92,13 @@ impl Calls {
         value
     }
 
-    /// How many failed.
+    /// Returns the number of failed calls.
     #[must_use]
     pub fn failed(&self) -> usize {
         self.made.iter().filter(|made| made.error.is_some()).count()
     }
 
-    /// Whether the server was not reached or does not take the key, so that no other call can succeed.
+    /// Returns whether the server is unreachable or rejects the API key, so that no further call can succeed.
     #[must_use]
     pub fn is_cut_off(&self) -> bool {
         let mut errors = self.made.iter().filter_map(|made| made.error.as_ref());
@@ -111,7 +111,7 @@ impl Calls {
     }
 }
 
-/// `ClusterHandle.get` as people write it: `cluster.get`.
+/// Converts `ClusterHandle.get` to the form that users write, `cluster.get`.
 fn display_name<A: Api>(call: &str) -> String {
     let (class, function) = call.split_once('.').unwrap_or(("", call));
     let mut blocks = A::BLOCKS.iter().filter(|block| block.class == class);
@@ -140,7 +140,6 @@ async fn invoke_as_json<A: Api>(client: &A, call: &str, keys: Value) -> Result<V
     }
 }
 
-/// Collects the fields that have no name in this version.
 fn collect_unknown_fields(kind: &Type, value: &Value, unknown: &mut BTreeSet<String>) {
     match (kind.required().0, value) {
         (Type::List(inner) | Type::Elements(inner) | Type::Pages(inner), Value::Array(items)) => {
@@ -166,7 +165,8 @@ fn collect_unknown_fields(kind: &Type, value: &Value, unknown: &mut BTreeSet<Str
     }
 }
 
-/// Reads what every user may see of a MAAS region, and of one machine everything: of the one that something happened to last. Answers the region's version.
+/// Reads the lists that every MAAS user may see, and the details of the machine with the latest event. Returns the MAAS
+/// version.
 pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<(u32, u32)> {
     let none = || json!({});
     let version = calls.make("version", maas.version()).await;
@@ -197,7 +197,7 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
         return version;
     };
     let key = || json!({ "system_id": node });
-    // Events are about controllers, too.
+    // The event may concern a controller, so use a filter instead of `get`.
     let machine = json!({ "system_id": [node] });
     calls.read(maas, "Machines.list", machine).await;
     calls.read(maas, "Interfaces.list", key()).await;
@@ -206,8 +206,8 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     version
 }
 
-/// Reads what the key may see of Palette, and of one cluster everything: of the one with this name, or else of the first on MAAS. Answers which one that was,
-/// if there is one.
+/// Reads the lists that the Palette API key may see, and the details of one cluster: the one called `name`, or else the
+/// first MAAS cluster. Returns the name of that cluster.
 pub async fn read_palette(
     palette: &palette_client::Client,
     name: Option<&str>,

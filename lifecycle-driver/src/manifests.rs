@@ -1,4 +1,4 @@
-//! Clusters as manifests for Cluster API, as text: with the files that a document names, and read back from text.
+//! Conversion between cluster documents and the text of Cluster API manifests, including addon files.
 
 use std::fmt;
 use std::path::Path;
@@ -17,19 +17,18 @@ pub use crate::cluster_api::check;
 use crate::Problem;
 use crate::document::{ReferencedFiles, read_trees};
 
-/// A cluster as manifests for Cluster API.
+/// The Cluster API manifests of a cluster.
 #[plain]
 pub struct Manifests {
-    /// The text for `kubectl apply -f`, Argo or Flux.
+    /// The YAML text for `kubectl apply -f`, Argo or Flux.
     pub yaml: String,
-    /// The same objects as values.
+    /// The objects in `yaml`, as values.
     pub objects: Vec<Value>,
-    /// What of the document they cannot say: where it stands there, what is missing then, and the way round.
+    /// Fields of the document that the manifests cannot express, each with its position, the effect and a workaround.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
 }
 
-/// The text.
 impl fmt::Display for Manifests {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.yaml)
@@ -37,11 +36,11 @@ impl fmt::Display for Manifests {
 }
 
 impl Manifests {
-    /// Writes a document that was read from `file`, beside which its addons lie. Asks no server.
+    /// Generates the manifests for a document. Addon paths are relative to `file`. Contacts no server.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput): an addon cannot be read, or everything at once that Cluster API cannot carry out, in
-    /// the details as `problems`.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if an addon cannot be read, or with every field that
+    /// Cluster API does not support under `problems` in the details.
     pub fn of(
         document: &ClusterDocument,
         positions: &Positions,
@@ -60,10 +59,11 @@ impl Manifests {
     }
 }
 
-/// A document with the texts of the addons that it names as files. They lie beside `file`, from which it was read.
+/// Returns the document with its addon files inlined. Their paths are relative to `file`.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a file that cannot be read, and for a text that holds no Kubernetes objects.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if a file cannot be read or does not hold Kubernetes
+/// objects.
 pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocument, Error> {
     let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let mut document = document.clone();
@@ -93,7 +93,7 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
             let error = Error::invalid_input(format!("{called} is no Kubernetes manifest"));
             return Err(error.with_hint("each object has `apiVersion` and `kind`; charts of Helm become manifests with `helm template`"));
         }
-        // An object on one line would be taken for the name of a file.
+        // A single line would later be mistaken for a file name.
         if !addon.trim_end().contains('\n') {
             addon.insert_str(0, "---\n");
         }
@@ -101,10 +101,10 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
     Ok(document)
 }
 
-/// The objects in the YAML or JSON text of manifests, as [`Options::earlier`] takes them. Mistakes are said to be in `file`.
+/// Parses YAML or JSON manifests into objects for [`Options::earlier`]. `file` names the source in errors.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for text that is no YAML.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for invalid YAML.
 pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
     let trees = read_trees(text).map_err(|error| {
         let error = Error::from(error.in_file(file));
@@ -118,10 +118,12 @@ pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
     Ok(trees.iter().map(Node::to_json).collect())
 }
 
-/// Reads manifests from YAML or JSON text into a document, with what has no place there. Mistakes are said to be in `file`.
+/// Converts YAML or JSON manifests to a cluster document, with warnings for what a document cannot express. `file`
+/// names the source in errors.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for text that is no YAML, and everything that keeps the objects from becoming a document.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for invalid YAML, or with every problem that prevents the
+/// conversion.
 pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Problem>), Error> {
     let objects = objects_of(text, file)?;
     let described = cluster_api::document(&objects)
@@ -130,7 +132,7 @@ pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Probl
     Ok((described.document, warnings))
 }
 
-/// All findings in the message, line by line, and under `problems` of the details.
+/// Puts one finding on each line of the message, and all of them under `problems` in the details.
 fn to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
     let problems = refused.findings.into_iter().map(Problem::from);
     let problems: Vec<Problem> = problems.map(|problem| problem.located(positions)).collect();

@@ -1,4 +1,4 @@
-//! Something to say about a document or about what it meets.
+//! [`Problem`], its conversions to and from errors, and helpers for expected errors and name suggestions.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -10,35 +10,34 @@ use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use strsim::normalized_damerau_levenshtein;
 
-/// A finding with a stable code and, where it concerns the document, its place there.
+/// An error or warning with a stable code and, if it concerns the document, a position.
 #[plain(Eq)]
 pub struct Problem {
-    /// The stable code: `E_…` and `W_…` of the rules, or a client's, such as `UNAUTHORIZED`.
+    /// The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`.
     pub code: String,
-    /// Error or warning.
+    /// Whether this is an error or a warning.
     pub severity: Severity,
-    /// Line and column in the document, if it was text.
+    /// The line and column, if the document was parsed from text.
     pub position: Option<Position>,
-    /// JSON pointer into the document; empty if it does not concern the document.
+    /// A JSON pointer into the document. Empty if the problem does not concern the document.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub path: String,
-    /// What is the matter.
+    /// The description of the problem.
     pub message: String,
-    /// What to do.
+    /// The suggested fix.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub hint: String,
-    /// The values in the message.
+    /// The values that the message mentions, by name.
     #[serde(default, skip_serializing_if = "Args::is_empty")]
     pub args: Args,
 }
 
 impl Problem {
-    /// A finding of the rules about a place in the document.
+    /// Creates a problem with one of the engine's codes, at a JSON pointer.
     pub(crate) fn new(code: Code, path: impl Into<String>, message: impl Into<String>) -> Self {
         Finding::new(code, path, message).into()
     }
 
-    /// An error of a client.
     pub(crate) fn from_error(error: &Error) -> Self {
         let mut message = String::new();
         if let Some(operation) = error.operation() {
@@ -63,18 +62,17 @@ impl Problem {
         }
     }
 
-    /// Something that should be known, with a code that the rules do not have.
+    /// Creates a warning with a code that the engine does not define.
     pub(crate) fn warning(code: &'static str, message: impl Into<String>) -> Self {
         Self::from_error(&Error::refused(code, message.into())).into_warning()
     }
 
-    /// The same about this place in the document.
+    /// Sets the JSON pointer.
     pub(crate) fn at(mut self, path: impl Into<String>) -> Self {
         self.path = path.into();
         self
     }
 
-    /// The same, as something that should only be known.
     pub(crate) fn into_warning(mut self) -> Self {
         self.severity = Severity::Warning;
         self
@@ -97,7 +95,7 @@ impl Problem {
         self
     }
 
-    /// Whether it must be mended before anything is done.
+    /// Returns whether this is an error, which you must fix before the operation can start.
     #[must_use]
     pub fn is_error(&self) -> bool {
         self.severity == Severity::Error
@@ -127,7 +125,7 @@ impl From<Finding> for Problem {
     }
 }
 
-/// `12:5: E_CAPACITY: message (hint)`; without a place in a text the path stands in its place.
+/// `12:5: E_CAPACITY: message (hint)`. Shows the path if there is no position.
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.position {
@@ -143,7 +141,7 @@ impl fmt::Display for Problem {
     }
 }
 
-/// The refusal of a request as an error: same code, hint and values.
+/// Converts the engine's refusal of a request to an error with the same code, hint and arguments.
 pub(crate) fn refusal_to_error(refusal: Refusal) -> Error {
     let details =
         serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
@@ -157,7 +155,7 @@ pub(crate) fn refusal_to_error(refusal: Refusal) -> Error {
     error
 }
 
-/// The findings that an error was made of, or itself as one.
+/// Returns the problems in the error's details, or else the error itself as a problem.
 pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     let listed = error.details().and_then(|details| details.get("problems"));
     listed
@@ -165,7 +163,7 @@ pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
         .unwrap_or_else(|| vec![Problem::from_error(error)])
 }
 
-/// Several findings as one error: the kind and code of the first, all of them in its message and under `problems`.
+/// Combines problems into one error with the kind and code of the first. The message and `problems` list all of them.
 pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     let errors: Vec<&Problem> = problems.iter().filter(|p| p.is_error()).collect();
     let Some(first) = errors.first() else {
@@ -194,14 +192,14 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     }
 }
 
-/// Why a plan can never end by itself.
+/// Returns the reasons why a plan can never complete.
 pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
     if plan.feasible {
         return Vec::new();
     }
     plan.blockers
         .iter()
-        // A plan that is only too long to write down is none.
+        // A plan that is only too long to list is not blocked.
         .filter(|finding| finding.code != Code::MaxSteps)
         .map(|finding| Problem {
             severity: Severity::Error,
@@ -210,7 +208,7 @@ pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
         .collect()
 }
 
-/// The answer; nothing if it is an error of one of these kinds.
+/// Converts an error of one of the given kinds to `None`.
 pub(crate) fn tolerate<T>(
     kinds: &[ErrorKind],
     answer: Result<T, Error>,
@@ -221,12 +219,12 @@ pub(crate) fn tolerate<T>(
     }
 }
 
-/// The answer; nothing if the server has no such thing.
+/// Converts a `NotFound` error to `None`.
 pub(crate) fn if_found<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
     tolerate(&[ErrorKind::NotFound], answer)
 }
 
-/// The known name nearest to a wrong one, if any is near.
+/// Returns the known name that is most similar to `wrong`, if any is similar enough.
 pub(crate) fn nearest_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str>,
@@ -239,7 +237,7 @@ pub(crate) fn nearest_name<'a>(
         .map(|(_, name)| name)
 }
 
-/// What to do about an unknown name: the nearest known one, else all of them.
+/// Returns a hint for an unknown name: the most similar known name, or else a list of known names.
 pub(crate) fn suggest_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str> + Clone,

@@ -1,4 +1,4 @@
-//! Files that are written as a whole: a program that is killed leaves the old one, and nobody reads a half of one.
+//! Atomic file writes and file locks. A killed process leaves the old file, and readers never see a partial file.
 
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, Write};
@@ -9,21 +9,22 @@ use tempfile::NamedTempFile;
 /// Maximum length of a chain of symbolic links, as on Linux.
 const MAX_LINKS: usize = 40;
 
-/// Who can read what is written.
+/// The read permissions of a written file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Readers {
-    /// Only the owner: for passwords, keys and codes. That is so from the beginning, also if others could read the old file.
+    /// Only the owner, for passwords, keys and codes. Applies from the first byte, even if others could read the old
+    /// file.
     Owner,
-    /// Those who could read the old file; a new one has the usual permissions.
+    /// The permissions of the old file, or the default permissions for a new file.
     Usual,
 }
 
-/// Puts a new file in the place of one that is there or not. A symbolic link stays, and what it leads to is replaced.
+/// Atomically creates or replaces a file. Follows symbolic links and replaces their target.
 ///
-/// Where that is impossible, as in a folder that takes no new files or for `/dev/stdout`, the file itself is written.
+/// Writes in place if replacing is impossible, such as in a read-only folder or for `/dev/stdout`.
 ///
 /// # Errors
-/// Those of the file system; the old file is then as it was, unless it had to be written itself.
+/// File system errors. The old file is then unchanged, unless it was written in place.
 pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     match descriptor_number(file).as_deref() {
         Some("1") => {
@@ -48,7 +49,7 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
         .and_then(|new| new.persist(file).map_err(|error| error.error));
     match replaced {
         Ok(_) => Ok(()),
-        // A folder may take no new file, and what is mounted by itself, as into a container, cannot be renamed.
+        // The folder can be read-only, and a bind-mounted file cannot be replaced by renaming.
         Err(error)
             if there.is_some()
                 && matches!(
@@ -62,10 +63,10 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     }
 }
 
-/// Writes a file that is not there yet, with the usual permissions.
+/// Atomically creates a new file with the default permissions.
 ///
 /// # Errors
-/// [`ErrorKind::AlreadyExists`] if there is one, which stays as it is; those of the file system.
+/// [`ErrorKind::AlreadyExists`] if the file exists, which leaves it unchanged, and other file system errors.
 pub fn create(file: &Path, bytes: &[u8]) -> io::Result<()> {
     if fs::symlink_metadata(file).is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
@@ -96,7 +97,7 @@ fn descriptor_number(file: &Path) -> Option<String> {
     Some(found.file_name()?.to_str()?.to_owned())
 }
 
-/// Where symbolic links lead to, whether there is something or not.
+/// Follows symbolic links to their final target, which need not exist.
 fn resolve_symlinks(file: &Path) -> io::Result<PathBuf> {
     let mut file = file.to_owned();
     for _ in 0..MAX_LINKS {
@@ -108,7 +109,6 @@ fn resolve_symlinks(file: &Path) -> io::Result<PathBuf> {
     Err(io::Error::other("symbolic links lead in a circle"))
 }
 
-/// A file in the same folder with this content.
 fn write_sibling_temp_file(
     file: &Path,
     bytes: &[u8],
@@ -120,7 +120,7 @@ fn write_sibling_temp_file(
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
     if readers == Readers::Usual {
-        // As far as the user's mask allows.
+        // The umask still applies.
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
     }
     let new = builder.tempfile_in(folder.unwrap_or(Path::new(".")));
@@ -137,7 +137,7 @@ fn write_sibling_temp_file(
     Ok(new)
 }
 
-/// The cause alone: nobody knows the name of the file that takes the place of the old one.
+/// Strips the temporary file's path from an error, because it means nothing to the user.
 fn without_path(error: io::Error) -> io::Error {
     let cause = error.get_ref().and_then(|error| error.source());
     match cause.map(ToString::to_string) {
@@ -146,7 +146,7 @@ fn without_path(error: io::Error) -> io::Error {
     }
 }
 
-/// An administrator who writes a user's file leaves it to the user. Nobody else can give files away, and need not.
+/// Keeps the owner when root replaces a user's file. For other users, the call may fail and is not needed.
 #[cfg(unix)]
 fn keep_owner(new: &File, there: &Metadata) {
     use std::os::unix::fs::{MetadataExt, fchown};
@@ -163,24 +163,24 @@ fn overwrite(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     fs::write(file, bytes)
 }
 
-/// Keeps other programs from changing a file until it is dropped.
+/// An exclusive lock on a file, which is released on drop.
 #[derive(Debug)]
 pub struct Lock {
     _file: File,
 }
 
-/// Waits until no other program changes this file, for one that reads it, changes something and writes it again.
+/// Blocks until it holds an exclusive lock for a read-modify-write of the file.
 ///
-/// The lock is a file of its own beside it, since the file itself is replaced.
+/// The lock is a separate `.lock` file, because the file itself gets replaced.
 ///
 /// # Errors
-/// Those of the file system.
+/// File system errors.
 pub fn lock(file: &Path) -> io::Result<Lock> {
     let file = resolve_symlinks(file)?;
     let mut name = file.clone().into_os_string();
     name.push(".lock");
     let opened = match open_lock(Path::new(&name)) {
-        // In a folder that takes no new file it is the file itself that is written.
+        // In a read-only folder the file is written in place, so lock the file itself.
         Err(error) if error.kind() == ErrorKind::PermissionDenied => open_lock(&file),
         opened => opened,
     };
@@ -193,14 +193,14 @@ fn open_lock(name: &Path) -> io::Result<File> {
     options.write(true).create(true).truncate(false);
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let file = options.open(name)?;
-    // Some file systems know no locks: one program at a time goes well there, too.
+    // Ignore other errors: some file systems have no locks, and a single process still works there.
     while rustix::fs::flock(&file, rustix::fs::FlockOperation::LockExclusive)
         == Err(rustix::io::Errno::INTR)
     {}
     Ok(file)
 }
 
-/// Windows lets nobody else open a file that is not shared.
+/// On Windows, opening a file without sharing locks it.
 #[cfg(windows)]
 fn open_lock(name: &Path) -> io::Result<File> {
     const IN_USE: i32 = 32;
@@ -241,7 +241,7 @@ mod tests {
             (fs::read(&file).unwrap().as_slice(), mode(&file)),
             (&b"secret"[..], 0o600)
         );
-        // Who has the old file open goes on reading the old one.
+        // A reader that opened the old file still reads the old content.
         let old = io::read_to_string(&mut reader).unwrap();
         assert_eq!(old, "old and long");
         let left = fs::read_dir(folder.path()).unwrap();

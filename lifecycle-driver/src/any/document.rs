@@ -1,4 +1,4 @@
-//! A document of any kind: which kinds there are, how each is recognised and read, and who carries it out.
+//! Documents of any kind: detection, parsing and conversion to the typed documents.
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::tree::{Node, Positions, Value as Tree};
@@ -14,17 +14,17 @@ use crate::document::{
 use crate::pools::PoolsFile;
 use crate::{ClusterFile, Problem};
 
-/// Each kind with its type, in words, and how text and plain values become one.
+/// Defines the document kinds. Each entry has a type, a name for messages, a parser for text and one for JSON values.
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident = $document:ident, $words:literal, $checked:ident, $of_values:ident;)*) => {
-        /// The kinds of documents.
+        /// The kind of a document: cluster, gateway or machine pools.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum DocumentKind {
             $($(#[$doc])* $kind,)*
         }
 
-        /// What a document says.
+        /// The content of a document.
         #[derive(Clone, Debug, PartialEq, Serialize)]
         #[serde(untagged)]
         #[non_exhaustive]
@@ -33,10 +33,10 @@ macro_rules! kinds {
         }
 
         impl DocumentKind {
-            /// The kind whose type has this name in every language, such as `GatewayDocument`.
+            /// Returns the kind for the name of a document type, such as `GatewayDocument`.
             ///
             /// # Errors
-            /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if there is none.
+            /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name.
             pub fn named(class: &str) -> Result<Self, Error> {
                 match class {
                     $(stringify!($document) => Ok(Self::$kind),)*
@@ -46,10 +46,10 @@ macro_rules! kinds {
         }
 
         impl AnyDocument {
-            /// Reads the text of a document of this kind. Mistakes are said to be in `file`.
+            /// Parses and validates a document of the given kind. `file` names the source in errors.
             ///
             /// # Errors
-            /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong, each with its place.
+            /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem and its position.
             pub fn parse_as(kind: DocumentKind, text: &str, file: &str) -> Result<Self, Error> {
                 let (described, positions, warnings) = match kind {
                     $(DocumentKind::$kind => $checked(text).map(|(document, positions, warnings)| {
@@ -60,10 +60,11 @@ macro_rules! kinds {
                 Ok(Self { described, positions, warnings, file: file.to_owned() })
             }
 
-            /// A document of plain values. They were read from `text`, if that is given, and may have been changed since.
+            /// Builds a document from JSON values. If the values were parsed from `text`, errors have positions in that
+            /// text, even if the values were edited since.
             ///
             /// # Errors
-            /// As [`AnyDocument::parse_as`].
+            /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every invalid field.
             pub fn of_values(kind: DocumentKind, values: &Value, text: Option<&str>, file: &str) -> Result<Self, Error> {
                 let tree = text.map(read_tree).transpose()?;
                 let positions = tree.as_ref().map(Positions::of).unwrap_or_default();
@@ -77,7 +78,7 @@ macro_rules! kinds {
                 match &self.described { $(Described::$kind(_) => $words,)* }
             }
 
-            /// The name of what it describes.
+            /// Returns the name of the cluster, gateway or machine pools.
             #[must_use]
             pub fn name(&self) -> &str {
                 match &self.described { $(Described::$kind(document) => &document.name,)* }
@@ -91,11 +92,11 @@ kinds! {
     Cluster = ClusterDocument, "a cluster", read_checked_cluster, cluster_of;
     /// A private cloud gateway.
     Gateway = GatewayDocument, "a gateway", read_checked_gateway, gateway_of;
-    /// Pools of machines.
+    /// Machine pools.
     Pools = PoolsDocument, "a document of machine pools", read_checked_pools, pools_of;
 }
 
-/// Fields of a gateway's document that a cluster's does not have.
+/// Top-level fields that only a gateway document has.
 const GATEWAY_FIELDS: [&str; 5] = [
     "maas",
     "machines",
@@ -105,7 +106,7 @@ const GATEWAY_FIELDS: [&str; 5] = [
 ];
 
 impl DocumentKind {
-    /// The kind of a document with these fields.
+    /// Detects the kind of a document from its top-level fields.
     pub(crate) fn detect(has: impl Fn(&str) -> bool) -> Self {
         if has("pools") {
             Self::Pools
@@ -117,38 +118,38 @@ impl DocumentKind {
     }
 }
 
-/// A document of any kind, as it was read and perhaps changed since.
+/// A parsed document of any kind, which you can edit before you apply it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AnyDocument {
-    /// What it says.
+    /// The content of the document.
     pub described: Described,
-    /// Where each of its fields stands.
+    /// The line and column of each field.
     pub positions: Positions,
-    /// What should be known about the document as it was read.
+    /// Warnings from parsing and validation.
     pub warnings: Vec<Problem>,
-    /// Where it was read from. Files that it names lie beside that.
+    /// The path of the source file. Files that the document refers to are relative to it.
     pub file: String,
 }
 
 impl AnyDocument {
-    /// Reads YAML or JSON text, of whichever kind it is.
+    /// Parses and validates YAML or JSON text, and detects its kind. `file` names the source in errors.
     ///
     /// # Errors
-    /// As [`AnyDocument::parse_as`].
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem and its position.
     pub fn parse(text: &str, file: &str) -> Result<Self, Error> {
         let entries = match read_tree(text) {
             Ok(Node {
                 value: Tree::Map(entries),
                 ..
             }) => entries,
-            // What is no document at all is named below.
+            // `parse_as` reports the error.
             _ => Vec::new(),
         };
         let has = |name: &str| entries.iter().any(|entry| entry.key == name);
         Self::parse_as(DocumentKind::detect(has), text, file)
     }
 
-    /// Reads each document of a text in which several stand, with `---` between them. Mistakes have their places in the whole text.
+    /// Parses each document of a YAML stream, separated by `---`. Positions in errors refer to the whole text.
     #[must_use]
     pub fn parse_all(text: &str, file: &str) -> Vec<Result<Self, Error>> {
         match split_documents(text) {
@@ -157,7 +158,7 @@ impl AnyDocument {
         }
     }
 
-    /// Who carries it out: Palette or Cluster API, or this program itself where MAAS is enough.
+    /// Returns the back end that applies the document: Palette, Cluster API or, for machine pools, the engine.
     #[must_use]
     pub fn managed_by(&self) -> ManagedBy {
         match &self.described {
@@ -169,10 +170,10 @@ impl AnyDocument {
         }
     }
 
-    /// The cluster that it describes.
+    /// Returns the document as a cluster.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if it describes something else.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
     pub fn cluster(&self) -> Result<ClusterFile, Error> {
         let Described::Cluster(document) = &self.described else {
             return Err(self.wrong_kind_error("cluster"));
@@ -184,10 +185,10 @@ impl AnyDocument {
         })
     }
 
-    /// The gateway that it describes.
+    /// Returns the document as a gateway.
     ///
     /// # Errors
-    /// As [`AnyDocument::cluster`].
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
     pub fn gateway(&self) -> Result<&GatewayDocument, Error> {
         match &self.described {
             Described::Gateway(document) => Ok(document),
@@ -195,10 +196,10 @@ impl AnyDocument {
         }
     }
 
-    /// The pools that it describes.
+    /// Returns the document as machine pools.
     ///
     /// # Errors
-    /// As [`AnyDocument::cluster`].
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
     pub fn pools(&self) -> Result<PoolsFile, Error> {
         let Described::Pools(document) = &self.described else {
             return Err(self.wrong_kind_error("document of machine pools"));

@@ -1,4 +1,4 @@
-//! One driver for documents of every kind. Nothing else knows which of the three drivers carries out which document.
+//! [`AnyDriver`]: one interface over the three drivers. Only this module selects the driver for a kind of document.
 
 mod document;
 mod output;
@@ -33,11 +33,11 @@ pub enum AnyDriver {
     Clusters(Box<Driver>),
     /// Clusters through Cluster API.
     ClusterApi(Box<ClusterApiDriver>),
-    /// Pools of machines on MAAS.
+    /// Machine pools on MAAS.
     Pools(Box<PoolDriver>),
 }
 
-/// The same call of both drivers of clusters.
+/// Makes a call that both cluster drivers have, and fails for machine pools.
 macro_rules! with_cluster_driver {
     ($any:expr, $driver:ident => $call:expr) => {
         match $any {
@@ -49,7 +49,7 @@ macro_rules! with_cluster_driver {
 }
 
 impl AnyDriver {
-    /// The same driver, whose operations take so long at most.
+    /// Sets the maximum duration of an operation.
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {
         let watch = match &mut self {
@@ -61,7 +61,8 @@ impl AnyDriver {
         self
     }
 
-    /// The same driver, whose operations do no more than was agreed to, and do not begin if more machines in use would be lost than `max_lost`.
+    /// Restricts operations to the saved plan `agreed`, and rejects those that would release or redeploy more than
+    /// `max_lost` in-use machines. `None` keeps the current setting.
     #[must_use]
     pub fn with_limits(mut self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
         let limits = match &mut self {
@@ -77,11 +78,13 @@ impl AnyDriver {
         self
     }
 
-    /// Looks at everything that applying a document needs, changes nothing, and says everything that it found at once. Of a cluster that exists only
-    /// that counts as an error which keeps it from becoming as described.
+    /// Checks everything that applying the document needs and returns all findings. Changes nothing.
+    ///
+    /// For an existing cluster, only findings that prevent the update are errors.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document of another kind. What the servers refuse is a finding.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document that this driver cannot apply. Errors
+    /// from the servers are returned as findings.
     pub async fn check(&self, document: &AnyDocument) -> Result<Preflight, Error> {
         Ok(match (self, &document.described) {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
@@ -93,10 +96,11 @@ impl AnyDriver {
         })
     }
 
-    /// What applying a document would do. Changes nothing.
+    /// Returns what applying the document would do. Changes nothing.
     ///
     /// # Errors
-    /// As [`AnyDriver::check`], and those of the clients.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document that this driver cannot apply, and
+    /// errors of the API clients.
     pub async fn preview(&self, document: &AnyDocument) -> Result<AnyPreview, Error> {
         Ok(match (self, &document.described) {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
@@ -112,10 +116,11 @@ impl AnyDriver {
         })
     }
 
-    /// A plan for people: each action is a sentence with the host names that they know, and bookkeeping is left out.
+    /// Returns the plan for display: each action ID becomes a phrase with a hostname, and bookkeeping actions are
+    /// omitted.
     ///
     /// # Errors
-    /// Those of the client of MAAS, which knows the host names.
+    /// Errors of the MAAS client, which looks up the hostnames.
     pub async fn describe_plan(&self, plan: &Plan) -> Result<Plan, Error> {
         match self {
             Self::Clusters(driver) => driver.plan_in_words(plan).await,
@@ -137,11 +142,13 @@ impl AnyDriver {
         self.describe_plan(plan).await
     }
 
-    /// Creates what a document describes, makes it as described, or goes on with what an earlier run left. The options are for clusters and gateways;
-    /// `manifest` is where the manifest is written that registers a new gateway.
+    /// Creates or updates the resources in a document, or resumes an interrupted run.
+    ///
+    /// `options` apply to clusters and gateways. `manifest` is the path for the manifest that registers a new gateway.
     ///
     /// # Errors
-    /// As [`AnyDriver::check`]; the operation has its own.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document that this driver cannot apply. The
+    /// operation returns all later errors.
     pub fn apply(
         &self,
         document: &AnyDocument,
@@ -163,11 +170,13 @@ impl AnyDriver {
         Ok(applying.map(|it| Ok(it.into())))
     }
 
-    /// Deletes what has this name and gives its machines back. With the `document` of pools whose machines are workers of a Kubernetes cluster, these are
-    /// drained first.
+    /// Deletes the named cluster, gateway or machine pools and releases the machines.
+    ///
+    /// For machine pools that are Kubernetes workers, pass `document` to drain the nodes first.
     ///
     /// # Errors
-    /// As [`AnyDriver::check`]; the operation has its own.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document of the wrong kind. The operation returns
+    /// all later errors.
     pub fn delete(
         &self,
         name: &str,
@@ -190,10 +199,10 @@ impl AnyDriver {
         Ok(deleting.map(|it| Ok(it.into())))
     }
 
-    /// What [`AnyDriver::delete`] would do. Changes nothing.
+    /// Returns what [`AnyDriver::delete`] would do. Changes nothing.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and those of the clients.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and errors of the API clients.
     pub async fn preview_delete(
         &self,
         name: &str,
@@ -212,10 +221,10 @@ impl AnyDriver {
         }
     }
 
-    /// The nodes and machines of what has this name.
+    /// Returns the nodes and machines of the named cluster or machine pools.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and those of the clients.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and errors of the API clients.
     pub async fn status(&self, name: &str) -> Result<Look, Error> {
         match self {
             Self::Clusters(driver) => driver.status(name).await,
@@ -224,10 +233,11 @@ impl AnyDriver {
         }
     }
 
-    /// Reports what has this name as it is now and each change from there on, until it is gone. Nothing is changed.
+    /// Reports the current status and then every change, until the named resource is deleted. Changes nothing.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) at the beginning; those of the clients that do not pass.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the resource does not exist at the start, and permanent
+    /// errors of the API clients.
     pub fn follow(&self, name: &str, document: Option<&AnyDocument>) -> Operation<()> {
         match self {
             Self::Clusters(driver) if document.is_some_and(|it| it.gateway().is_ok()) => {
@@ -239,10 +249,12 @@ impl AnyDriver {
         }
     }
 
-    /// The servers of machine pools, by their document, or the workers of the cluster of this name: to be restarted or tested in turns.
+    /// Returns the target of a rolling restart, hardware tests or a repair: the machines in the pools of `document`, or
+    /// the workers of the named cluster.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for pools without their document, and for gateways.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools without their document, and for
+    /// gateways.
     pub fn servers(&self, name: &str, document: Option<&AnyDocument>) -> Result<Servers, Error> {
         match (self, document) {
             (Self::Pools(driver), Some(document)) => {
@@ -262,26 +274,28 @@ impl AnyDriver {
         }
     }
 
-    /// The document of the running cluster of this name.
+    /// Returns a document that describes the named running cluster.
     ///
     /// # Errors
-    /// Those of the driver; [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for pools, whose documents nobody else keeps.
+    /// Errors of the cluster driver, and [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools,
+    /// whose documents are not stored on any server.
     pub async fn describe(&self, cluster: &str) -> Result<ClusterDocument, Error> {
         with_cluster_driver!(self, driver => driver.describe(cluster).await)
     }
 
-    /// The kubeconfig of the cluster of this name.
+    /// Returns the kubeconfig of the named cluster.
     ///
     /// # Errors
-    /// Those of the driver; [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for pools, which have none.
+    /// Errors of the cluster driver, and [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools,
+    /// which have no kubeconfig.
     pub async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
         with_cluster_driver!(self, driver => driver.kubeconfig(cluster).await)
     }
 
-    /// The driver of calls that only Palette has. `what` is called so in the error.
+    /// Returns the Palette driver. `what` names the call that needs it, for the error message.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if this driver has no Palette.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other driver.
     pub fn palette(&self, what: &str) -> Result<&Driver, Error> {
         match self {
             Self::Clusters(driver) => Ok(driver),
@@ -294,10 +308,10 @@ impl AnyDriver {
         }
     }
 
-    /// The driver of calls that only pools have. `what` is called so in the error.
+    /// Returns the machine pool driver. `what` names the call that needs it, for the error message.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if this driver is for clusters.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other driver.
     pub fn pools(&self, what: &str) -> Result<&PoolDriver, Error> {
         match self {
             Self::Pools(driver) => Ok(driver),
@@ -308,10 +322,11 @@ impl AnyDriver {
     }
 }
 
-/// Checks the document of a cluster for Cluster API where no management cluster is known: says what MAAS lacks, and that the rest was skipped and why.
+/// Checks a Cluster API document against MAAS only, because no management cluster is available. The other checks are
+/// reported as skipped, with `why` as the reason.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document of another kind.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document does not describe a cluster.
 pub async fn check_without_management(
     maas: &Client,
     document: &AnyDocument,
@@ -321,7 +336,7 @@ pub async fn check_without_management(
     Ok(without_management(maas, (&cluster).into(), why).await)
 }
 
-/// A cluster's document with the texts of its addons, which lie beside its file.
+/// Returns the cluster with its addon files inlined.
 fn cluster_with_addons(document: &AnyDocument) -> Result<ClusterFile, Error> {
     let mut cluster = document.cluster()?;
     cluster.document = with_addons(&cluster, &document.file)?;

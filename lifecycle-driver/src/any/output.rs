@@ -1,4 +1,4 @@
-//! What calls for documents of any kind answer. Each value prints, and becomes JSON, as the one that it holds.
+//! Previews and results for documents of any kind. Each is displayed and serialized like the value that it wraps.
 
 use std::fmt;
 
@@ -32,7 +32,7 @@ macro_rules! one_of {
         }
 
         impl $name {
-            /// The name of what the document describes.
+            /// Returns the name of the cluster, gateway or machine pools.
             #[must_use]
             pub fn name(&self) -> &str {
                 match self { $(Self::$kind(answer) => &answer.name,)* }
@@ -42,7 +42,7 @@ macro_rules! one_of {
 }
 
 one_of! {
-    /// What applying a document would do.
+    /// The changes that applying a document would make.
     AnyPreview {
         ClusterPreview: "With a cluster.",
         PoolsPreview: "With pools of machines.",
@@ -50,7 +50,7 @@ one_of! {
 }
 
 one_of! {
-    /// What an operation has done.
+    /// The result of applying or deleting a document.
     AnyOutcome {
         AppliedCluster: "A cluster is as described.",
         AppliedPools: "Pools of machines are as described.",
@@ -61,7 +61,7 @@ one_of! {
 }
 
 impl AnyPreview {
-    /// Whether it can be carried out.
+    /// Returns whether the document can be applied.
     #[must_use]
     pub fn feasible(&self) -> bool {
         match self {
@@ -70,7 +70,7 @@ impl AnyPreview {
         }
     }
 
-    /// Whether anything is left to do, also if it is only waited for.
+    /// Returns whether `apply` has anything to do, including waiting for an earlier change.
     #[must_use]
     pub fn has_work(&self) -> bool {
         match self {
@@ -79,13 +79,13 @@ impl AnyPreview {
         }
     }
 
-    /// Whether nodes are replaced that nobody has approved yet.
+    /// Returns whether the change replaces nodes and still needs approval.
     #[must_use]
     pub fn needs_approval(&self) -> bool {
         matches!(self, Self::ClusterPreview(preview) if preview.needs_approval)
     }
 
-    /// What may be taken and lost, to agree to; absent if it cannot be carried out.
+    /// Returns the plan to save and approve, or `None` if the document cannot be applied.
     #[must_use]
     pub fn agreement(&self) -> Option<&Agreement> {
         match self {
@@ -94,7 +94,7 @@ impl AnyPreview {
         }
     }
 
-    /// Step by step, with its risks.
+    /// Returns the steps and risks of the change.
     #[must_use]
     pub fn plan(&self) -> &Plan {
         match self {
@@ -105,7 +105,7 @@ impl AnyPreview {
 }
 
 impl AnyOutcome {
-    /// Whether nothing is left over that has to be removed by hand.
+    /// Returns whether nothing remains that you must remove manually.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         !matches!(self, Self::DeletedCluster(deleted) if !deleted.leftovers.is_empty())

@@ -1,4 +1,4 @@
-//! A cluster document in a file.
+//! Document files: decoding their text, reading the files that they refer to, and cluster documents with positions.
 
 use std::ops::{Deref, DerefMut};
 use std::path::Path;
@@ -25,28 +25,29 @@ use crate::Problem;
 /// ```
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterFile {
-    /// What it says.
+    /// The content of the document.
     pub document: ClusterDocument,
-    /// Where each of its fields stands.
+    /// The line and column of each field.
     pub positions: Positions,
-    /// What should be known about the document as it was read.
+    /// Warnings from parsing and validation.
     pub warnings: Vec<Problem>,
 }
 
 impl ClusterFile {
-    /// Reads a YAML or JSON file.
+    /// Reads and validates a YAML or JSON file.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput): the file cannot be read, or every mistake of the document with its line.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be read, or with every problem in
+    /// the document and its line.
     pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
         let (text, file) = read_file(path.as_ref())?;
         Self::parse(&text, &file)
     }
 
-    /// Reads YAML or JSON text; mistakes are said to be in `file`.
+    /// Parses and validates YAML or JSON text. `file` names the source in errors.
     ///
     /// # Errors
-    /// As [`ClusterFile::read`].
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem in the document and its line.
     pub fn parse(text: &str, file: &str) -> Result<Self, Error> {
         let (document, positions, warnings) =
             read_checked_cluster(text).map_err(|error| error.in_file(file))?;
@@ -78,7 +79,7 @@ impl<'a> From<&'a ClusterFile> for DocumentRef<'a> {
     }
 }
 
-/// A document, and where its fields stand if it was text: pass `&document`, or `(&document, &positions)` so that findings have a line.
+/// A borrowed cluster document. Pass `&document`, or `(&document, &positions)` to get line numbers in findings.
 #[derive(Clone, Copy, Debug)]
 pub struct DocumentRef<'a> {
     pub(crate) document: &'a ClusterDocument,
@@ -112,7 +113,7 @@ impl<'a> DocumentRef<'a> {
         &self.document.name
     }
 
-    /// The problem with its line, if the document was text.
+    /// Adds the line and column to a problem, if positions are known.
     pub(crate) fn locate(&self, problem: Problem) -> Problem {
         match self.positions {
             Some(positions) => problem.located(positions),
@@ -120,14 +121,13 @@ impl<'a> DocumentRef<'a> {
         }
     }
 
-    /// The same for an operation, which outlives it.
     pub(crate) fn into_owned(self) -> (ClusterDocument, Positions) {
         let positions = self.positions.cloned().unwrap_or_default();
         (self.document.clone(), positions)
     }
 }
 
-/// The text of a file, and its name for people.
+/// Returns the text of a file, and its name for messages.
 pub(crate) fn read_file(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
     let bytes = file::read(path)
@@ -189,10 +189,11 @@ impl<'a> ReferencedFiles<'a> {
     }
 }
 
-/// The text of a file: UTF-8, or UTF-16 with its byte-order mark, as some editors on Windows save it. The mark is no part of the text.
+/// Decodes a file as UTF-8, or as UTF-16 with a byte order mark, which some Windows editors write. Strips the mark.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other encoding, with the line, and for more than 32 MiB.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other encoding, with the line number, and for more
+/// than 32 MiB.
 pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
     if bytes.len() > file::MAX_FILE_BYTES {
         let error = file::too_large(file::MAX_FILE_BYTES);
@@ -209,7 +210,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
     let text = match bytes {
         [0xff, 0xfe, ..] => wide(u16::from_le_bytes),
         [0xfe, 0xff, ..] => wide(u16::from_be_bytes),
-        // UTF-16 without its mark would pass for UTF-8 with a zero behind each letter.
+        // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
         _ if bytes.contains(&0) => None,
         _ => std::str::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
             .ok()

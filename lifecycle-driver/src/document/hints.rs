@@ -1,4 +1,4 @@
-//! What people get wrong in YAML, and the parser explains badly or blames on the next line.
+//! Better messages for common YAML mistakes, which the parser explains poorly or reports on the wrong line.
 
 use std::borrow::Cow;
 
@@ -6,15 +6,14 @@ use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::Position;
 use lifecycle_core::{Code, Finding};
 
-/// Characters that look like a space and are none.
 const SPACE_LOOKALIKES: [char; 7] = [
     '\u{a0}', '\u{2007}', '\u{202f}', '\u{3000}', '\u{200b}', '\u{2060}', '\u{feff}',
 ];
 
-/// A line of the text, with its number from 0.
+/// A line with its zero-based index.
 type Line<'t> = (usize, &'t str);
 
-/// The text without the ``` lines of a Markdown block that it was copied from. Lines keep their numbers.
+/// Blanks the fence lines of text that was copied from a Markdown code block. Line numbers do not change.
 pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
     let is_fence = |line: &&str| line.trim_start().starts_with("```");
     let first = text.lines().find(|line| !line.trim().is_empty());
@@ -27,10 +26,10 @@ pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
     Cow::Owned(lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// A usual mistake, looked for on one line.
+/// Detects one common mistake in a line.
 type Detector = fn(Line<'_>) -> Option<Cause>;
 
-/// The fault of a value, with its cause.
+/// Replaces the error for an invalid value with its likely cause, if one is detected.
 pub(super) fn explain_value_error(text: &str, fault: Located<Finding>) -> Located<Finding> {
     let (line, own) = (line_index(&fault), text.lines().enumerate());
     let own = own.skip(line).take(1);
@@ -40,7 +39,7 @@ pub(super) fn explain_value_error(text: &str, fault: Located<Finding>) -> Locate
     with_cause(fault, found)
 }
 
-/// The fault that the parser found, with its cause and the line where that is.
+/// Replaces a parser error with its likely cause and position, if one is detected.
 pub(super) fn explain_syntax_error(text: &str, fault: Located<Finding>) -> Located<Finding> {
     const DETECTORS: [Detector; 5] = [
         detect_tab_indent,
@@ -51,7 +50,7 @@ pub(super) fn explain_syntax_error(text: &str, fault: Located<Finding>) -> Locat
     ];
     let line = line_index(&fault);
     let lines: Vec<Line<'_>> = text.lines().enumerate().collect();
-    // The parser notices many mistakes only on a line after, and a tab on the line before.
+    // The parser reports many mistakes on a later line, and a tab on the previous line.
     let after = lines.get(line + 1).copied().and_then(detect_tab_indent);
     let near = lines
         .iter()
@@ -69,7 +68,6 @@ pub(super) fn explain_syntax_error(text: &str, fault: Located<Finding>) -> Locat
     with_cause(fault, found)
 }
 
-/// The line of a fault, from 0.
 fn line_index(fault: &Located<Finding>) -> usize {
     let line = fault.position.map_or(1, |position| position.line);
     usize::try_from(line).unwrap_or_default().saturating_sub(1)
@@ -89,10 +87,9 @@ fn with_cause(fault: Located<Finding>, found: Option<Cause>) -> Located<Finding>
     }
 }
 
-/// Line and column from 0, what is wrong, what to do.
+/// The zero-based line and column, the message and the hint.
 type Cause = (usize, usize, String, String);
 
-/// Whether a value begins or ends with a character that looks like a space.
 pub(super) fn has_space_lookalike_at_edge(text: &str) -> bool {
     text.starts_with(SPACE_LOOKALIKES) || text.ends_with(SPACE_LOOKALIKES)
 }
@@ -138,7 +135,7 @@ fn detect_space_lookalike((index, line): Line<'_>) -> Option<Cause> {
     Some((index, column, message, hint))
 }
 
-/// A group's name without its colon, on the line before the group.
+/// Detects a key that stands alone on its line without a colon.
 fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     let name = line.trim();
     let is_name = |letter: char| letter.is_ascii_lowercase() || letter == '_';
@@ -153,7 +150,7 @@ fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     })
 }
 
-/// `size:3` is one word to YAML, and so is `-name`.
+/// Detects `size:3` and `-name: x`, where YAML needs a space.
 fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
     let content = line.trim_start().trim_start_matches("- ");
     if let Some(rest) = content.strip_prefix('-')
@@ -177,7 +174,7 @@ fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
     Some((index, column, message, format!("write `{name}: …`")))
 }
 
-/// A line that begins where no line above it does.
+/// Detects a line whose indentation matches no enclosing level.
 fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
     let (index, line) = lines
         .get(last)
@@ -191,7 +188,7 @@ fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
         .filter(|(_, line)| has_content(line))
     {
         let mut columns = vec![indent_width(above)];
-        // What stands behind the dash of a list begins there.
+        // The content of a list item starts after the dash.
         if above.trim_start().starts_with("- ") {
             columns.insert(0, indent_width(above) + 2);
         }

@@ -1,4 +1,4 @@
-//! What is wrong with a text, and how much it may hold.
+//! Size limits for YAML input, and the syntax error type.
 
 use std::collections::HashMap;
 
@@ -7,17 +7,16 @@ use lifecycle_core::spec::tree::Position;
 use lifecycle_core::{Code, Finding};
 use saphyr_parser::{Event, Marker, Parser};
 
-/// How much a text may hold.
+/// The maximum size of a YAML text.
 #[derive(Clone, Copy)]
 pub(super) struct Limits {
     pub(super) bytes: usize,
     pub(super) depth: usize,
-    /// With what aliases copy.
+    /// Includes the values that aliases copy.
     pub(super) values: usize,
-    /// What aliases may copy.
     pub(super) alias_copies: usize,
     pub(super) documents: usize,
-    /// What to do with a text that is too long.
+    /// The hint for a text that exceeds a limit.
     pub(super) hint: &'static str,
 }
 
@@ -68,17 +67,20 @@ pub(super) fn marker_position(marker: &Marker) -> Position {
     }
 }
 
-/// What a value would take once its aliases are written out.
+/// The size of a value after its aliases are expanded.
 #[derive(Clone, Copy)]
 struct ExpandedSize {
     values: usize,
     depth: usize,
 }
 
-/// The anchors that aliases refer to, with the number of values that each alias of one copies. Long texts count as several.
+/// Returns, for each anchor that an alias refers to, the number of values that the alias copies. A long string counts
+/// as several values.
+///
+/// This runs before any expansion, because a few lines of nested aliases could exhaust memory.
 ///
 /// # Errors
-/// If aliases copy more than the limits allow, at the alias that is too much. What is no YAML is left to the reader.
+/// The first alias that exceeds a limit. Syntax errors are left to the caller.
 pub(super) fn count_alias_copies(
     text: &str,
     limits: Limits,
@@ -108,7 +110,7 @@ pub(super) fn count_alias_copies(
                 (anchor, ExpandedSize { values, depth: 0 })
             }
             Event::Alias(anchor) => {
-                // One that refers to what contains it has no size yet; the reader refuses it.
+                // A recursive alias has no size yet. The tree builder rejects it.
                 let Some(size) = sizes.get(&anchor).copied() else {
                     continue;
                 };

@@ -30,7 +30,7 @@ pub use self::file::{ClusterFile, DocumentRef, decode};
 
 pub(crate) use self::file::{ReferencedFiles, looks_like_path, read_file};
 
-/// Everything that is wrong with a document, each with its place in the text.
+/// All problems in a document, each with its position in the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DocumentError {
     file: String,
@@ -45,14 +45,14 @@ impl DocumentError {
         }
     }
 
-    /// Names the file that the text came from; every line of the message begins with it.
+    /// Sets the file name with which every line of the message starts.
     #[must_use]
     pub fn in_file(mut self, file: impl Into<String>) -> Self {
         self.file = file.into();
         self
     }
 
-    /// The findings, in the order of the text.
+    /// Returns the findings in the order of the text.
     #[must_use]
     pub fn findings(&self) -> &[Located<Finding>] {
         &self.findings
@@ -61,7 +61,7 @@ impl DocumentError {
 
 impl std::error::Error for DocumentError {}
 
-/// All findings in the message, line by line, and under `problems` of the details.
+/// Puts one finding on each line of the message, and all of them under `problems` in the details.
 impl From<DocumentError> for Error {
     fn from(error: DocumentError) -> Self {
         let problems: Vec<Problem> = error.findings.iter().cloned().map(Problem::from).collect();
@@ -95,23 +95,23 @@ impl fmt::Display for DocumentError {
     }
 }
 
-/// Reads a cluster document from YAML text.
+/// Parses a cluster document from YAML text.
 ///
-/// The positions find the place of any pointer into the document later, for instance of what [`ClusterDocument::check`] or a preflight says:
-/// see [`locate`].
+/// Use the positions with [`locate`] to add line numbers to later findings, such as those of
+/// [`ClusterDocument::check`].
 ///
 /// # Errors
-/// All findings at once: what is no YAML, or every unknown, missing and wrong field. The text may have 1 MiB, 32 levels and 20 000 values.
+/// A syntax error, or every unknown, missing and invalid field. The limits are 1 MiB, 32 levels and 20,000 values.
 pub fn read_cluster(text: &str) -> Result<(ClusterDocument, Positions), DocumentError> {
     let root = parse_document_tree(text)?;
     let document = ClusterDocument::read(&root).map_err(DocumentError::new)?;
     Ok((document, Positions::of(&root)))
 }
 
-/// Makes a cluster document of plain values that are what a text once said, or were changed since: what is wrong has its place in the text.
+/// Builds a cluster document from JSON values. Errors use the `positions` of the text that the values came from.
 ///
 /// # Errors
-/// All findings at once, as [`read_cluster`].
+/// Every unknown, missing and invalid field.
 pub fn cluster_of(
     fields: &serde_json::Value,
     positions: &Positions,
@@ -119,10 +119,10 @@ pub fn cluster_of(
     document_from_json(fields, positions, ClusterDocument::read)
 }
 
-/// Makes a gateway document of plain values, as [`cluster_of`].
+/// Builds a gateway document from JSON values. Errors use the `positions` of the text that the values came from.
 ///
 /// # Errors
-/// As [`read_gateway`].
+/// Every unknown, missing and invalid field.
 pub fn gateway_of(
     fields: &serde_json::Value,
     positions: &Positions,
@@ -130,10 +130,10 @@ pub fn gateway_of(
     document_from_json(fields, positions, GatewayDocument::read)
 }
 
-/// Makes a document of machine pools of plain values, as [`cluster_of`].
+/// Builds a machine pools document from JSON values. Errors use the `positions` of the text that the values came from.
 ///
 /// # Errors
-/// As [`read_checked_pools`].
+/// Every unknown, missing and invalid field.
 pub fn pools_of(
     fields: &serde_json::Value,
     positions: &Positions,
@@ -152,10 +152,10 @@ fn document_from_json<D>(
     })
 }
 
-/// Reads a gateway document from YAML text.
+/// Parses a gateway document from YAML text.
 ///
 /// # Errors
-/// As [`read_cluster`].
+/// A syntax error, or every unknown, missing and invalid field. The limits of [`read_cluster`] apply.
 pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), DocumentError> {
     let root = parse_document_tree(text)?;
     let document = GatewayDocument::read(&root).map_err(DocumentError::new)?;
@@ -166,19 +166,19 @@ fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
     yaml::read_document(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
-/// Reads YAML text into a tree, whatever it is about.
+/// Parses any single YAML document into a tree.
 ///
 /// # Errors
-/// What is no YAML, ambiguous (a name given twice, several documents) or too large; one finding, `E_SYNTAX`, with its place. The text may have
-/// 32 MiB, 100 levels and two million values, of which aliases may copy 200 000.
+/// One `E_SYNTAX` finding if the text is invalid, ambiguous (a duplicate key, several documents) or too large. The
+/// limits are 32 MiB, 100 levels and two million values, of which aliases may copy 200,000.
 pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
     yaml::read(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
-/// Reads YAML text into a tree for each of its documents, such as the objects of a manifest.
+/// Parses a YAML stream, such as a manifest, into one tree for each document.
 ///
 /// # Errors
-/// As [`read_tree`].
+/// One `E_SYNTAX` finding if the text is invalid or exceeds the size limits of [`read_tree`].
 pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
     yaml::read_all(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
@@ -188,16 +188,16 @@ pub(crate) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, DocumentE
     yaml::split_documents(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
-/// Writes a document as YAML text, which reads back as the same document. Comments of a text that it was read from are not kept.
+/// Serializes a document as YAML that parses back to the same document. Comments are not preserved.
 ///
 /// # Errors
-/// [`Internal`](ErrorKind::Internal) for a value that is no document.
+/// [`Internal`](ErrorKind::Internal) if the value cannot be serialized.
 pub fn write(document: &impl Serialize) -> Result<String, Error> {
     cluster_api::yaml_of(document)
         .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
 
-/// Gives each finding its place in the text.
+/// Adds the line and column to each finding.
 #[must_use]
 pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Finding>> {
     findings
@@ -209,31 +209,31 @@ pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Find
         .collect()
 }
 
-/// Reads a cluster document and [checks](ClusterDocument::check) it: the document with its warnings, or all of its errors.
+/// Parses a cluster document and [validates](ClusterDocument::check) it. Returns it with its positions and warnings.
 ///
 /// # Errors
-/// As [`read_cluster`], and every error in what the document says (its warnings with them), all at once and in the order of the text: what can
-/// be read is checked, whatever else is wrong.
+/// All errors and warnings, in the order of the text. The readable parts are validated even if others are invalid.
 pub fn read_checked_cluster(
     text: &str,
 ) -> Result<(ClusterDocument, Positions, Vec<Located<Finding>>), DocumentError> {
     read_checked(text, ClusterDocument::read, ClusterDocument::check)
 }
 
-/// Reads a gateway document and [checks](GatewayDocument::check) it.
+/// Parses a gateway document and [validates](GatewayDocument::check) it. Returns it with its positions and warnings.
 ///
 /// # Errors
-/// As [`read_checked_cluster`].
+/// All errors and warnings, in the order of the text.
 pub fn read_checked_gateway(
     text: &str,
 ) -> Result<(GatewayDocument, Positions, Vec<Located<Finding>>), DocumentError> {
     read_checked(text, GatewayDocument::read, GatewayDocument::check)
 }
 
-/// Reads a document of machine pools and [checks](PoolsDocument::check) it.
+/// Parses a machine pools document and [validates](PoolsDocument::check) it. Returns it with its positions and
+/// warnings.
 ///
 /// # Errors
-/// As [`read_checked_cluster`].
+/// All errors and warnings, in the order of the text.
 pub fn read_checked_pools(
     text: &str,
 ) -> Result<(PoolsDocument, Positions, Vec<Located<Finding>>), DocumentError> {
@@ -259,7 +259,7 @@ fn read_checked<D>(
     }
 }
 
-/// Everything that can be said about what a tree holds, also of one that cannot be read as a whole.
+/// Returns all findings for a tree, even if only part of it is readable.
 pub(crate) fn collect_findings<D>(
     root: &Node,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,

@@ -1,7 +1,7 @@
-//! What can be checked of a document that cannot be read as a whole.
+//! Validation of a document that is only partly readable.
 //!
-//! Each finding of the reader names a value that it cannot take. Such a value is left out, or a stand-in takes its place if it must be there,
-//! until the rest can be read; what the rest says is then checked as ever. What is said about a stand-in is not passed on.
+//! Each unreadable value is removed, or replaced with a placeholder if it is required, until the document can be read.
+//! The result is validated as usual, and findings about placeholders are dropped.
 
 use std::collections::BTreeSet;
 
@@ -12,8 +12,8 @@ use sdk_transport::text::without_value;
 
 use super::yaml;
 
-/// Values for what must be there: so small that they cause no shortage, no ranges, since those must not touch others, and no hosts but the one that
-/// is reached without any proxy.
+/// Placeholders for required fields. They cause no findings elsewhere: sizes are minimal, there are no address ranges
+/// that could overlap, and the only host needs no proxy.
 const PLACEHOLDERS: &str = "
 schema_version: 1
 name: stand-in
@@ -35,12 +35,12 @@ size: 1
 machines: *machines
 ";
 
-/// Each round mends at least one value, and what is left out can only uncover what must be there.
+/// Each round fixes at least one value, and removing a value can only reveal a missing required field.
 const MAX_ROUNDS: usize = 16;
 
 type ReadErrors = Vec<Located<Finding>>;
 
-/// What `check` says about the readable part of `root`, which `read` refused with `faults`.
+/// Returns the findings of `check` for the readable part of `root`, which `read` rejected with `errors`.
 pub(super) fn check_readable_part<D>(
     root: &Node,
     faults: &ReadErrors,
@@ -57,7 +57,7 @@ pub(super) fn check_readable_part<D>(
         for Located { item, .. } in &open {
             let path: Vec<String> = item.path.split('/').skip(1).map(unescaped).collect();
             patch_invalid_value(&mut root, &path, item.code, &stand_ins);
-            // A name that is not known stands for nothing.
+            // An unknown field is not a path in the document, so it hides no findings.
             if item.code != Code::UnknownField {
                 mended.insert(item.path.clone());
             }
@@ -76,7 +76,7 @@ pub(super) fn check_readable_part<D>(
     Vec::new()
 }
 
-/// Whether one of the two places lies within the other.
+/// Returns whether one JSON pointer is equal to or inside the other.
 fn paths_overlap(a: &str, b: &str) -> bool {
     let within = |inner: &str, outer: &str| {
         inner
@@ -96,7 +96,7 @@ fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, stand_ins: 
     } else if let Some(stand_in) = find_placeholder(stand_ins, path) {
         insert_placeholder(root, path, stand_in);
     } else if code == Code::Required {
-        // What lacks something that nothing stands in for goes as a whole.
+        // There is no placeholder for the missing field, so remove its parent.
         remove_entry(root, &path[..path.len().saturating_sub(1)]);
     } else {
         remove_entry(root, path);
@@ -115,14 +115,14 @@ fn find_placeholder<'n>(stand_ins: &'n Node, path: &[String]) -> Option<&'n Node
         })
 }
 
-/// Whether the entry is the one that a path calls so: the old word for the control plane is read as the new one.
+/// Returns whether a JSON pointer token names the entry. The legacy key `master` is read as `control_plane`.
 fn matches_token(entry: &Entry, token: &str) -> bool {
     entry.key == token
         || without_value(&entry.key) == token
         || (entry.key == "master" && token == "control_plane")
 }
 
-/// What a path's token leads to: of two entries of one name the last.
+/// Returns the child that a token names. Of duplicate keys, the last one wins.
 fn child_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
     match &mut node.value {
         Value::Map(entries) => entries
@@ -134,7 +134,7 @@ fn child_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
     }
 }
 
-/// Takes out the innermost entry that the path leads through; the elements of a list go all at once, so that no other one moves.
+/// Removes the innermost mapping entry on the path. A list is removed as a whole, so that no index changes.
 fn remove_entry(root: &mut Node, path: &[String]) {
     for length in (1..=path.len()).rev() {
         let (Some((token, parents)), mut node) = (path[..length].split_last(), Some(&mut *root))

@@ -1,7 +1,7 @@
-//! YAML text into a tree with positions.
+//! Parses YAML into a tree with positions, and splits streams into documents.
 //!
-//! Built on the parser's events rather than on its loader: the loader keeps the last of two equal names without a word and expands aliases
-//! without a bound.
+//! Uses the parser's events instead of its loader, which silently keeps the last of two duplicate keys and expands
+//! aliases without a limit.
 
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
@@ -15,7 +15,7 @@ use super::hints::strip_markdown_fence;
 use super::limits::{Limits, SyntaxError, marker_position, syntax_error};
 use super::{hints, limits};
 
-/// A document of a cluster, a gateway or pools, which a person wrote.
+/// Limits for a hand-written cluster, gateway or machine pools document.
 const DOCUMENT_LIMITS: Limits = Limits {
     bytes: 1 << 20,
     depth: 32,
@@ -25,7 +25,7 @@ const DOCUMENT_LIMITS: Limits = Limits {
     hint: "this is no document of a cluster, a gateway or pools: check the name of the file",
 };
 
-/// Objects of Kubernetes: definitions of kinds among them are long and deep.
+/// Limits for Kubernetes manifests, whose CRDs are long and deeply nested.
 const MANIFEST_LIMITS: Limits = Limits {
     bytes: 32 << 20,
     depth: 100,
@@ -35,13 +35,13 @@ const MANIFEST_LIMITS: Limits = Limits {
     hint: "divide it into several files",
 };
 
-/// What programs write into one file, such as a kubeconfig.
+/// Limits for a generated single document, such as a kubeconfig.
 const GENERATED_FILE_LIMITS: Limits = Limits {
     documents: 1,
     ..MANIFEST_LIMITS
 };
 
-/// A list or group that has begun and not yet ended.
+/// A sequence or mapping whose end has not been parsed yet.
 struct OpenCollection {
     position: Position,
     anchor: usize,
@@ -61,18 +61,18 @@ struct TreeBuilder {
     open: Vec<OpenCollection>,
     /// The values that aliases refer to.
     anchors: HashMap<usize, Node>,
-    /// How many values an alias of each of these copies; counted as soon as there is an anchor.
+    /// The number of values that an alias of each anchor copies. Computed at the first anchor.
     alias_copies: Option<HashMap<usize, usize>>,
     values: usize,
     roots: Vec<Node>,
 }
 
-/// Reads the one document of a cluster, a gateway or pools that `text` holds.
+/// Parses a single cluster, gateway or machine pools document.
 pub(super) fn read_document(text: &str) -> Result<Node, SyntaxError> {
     read_one(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
 }
 
-/// Reads the one document that `text` holds, whatever it is about.
+/// Parses a single document of any content.
 pub(super) fn read(text: &str) -> Result<Node, SyntaxError> {
     read_one(text, GENERATED_FILE_LIMITS, "")
 }
@@ -87,7 +87,7 @@ fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, Syn
     })
 }
 
-/// Reads all objects that `text` holds, with `---` between them.
+/// Parses all documents of a stream.
 pub(super) fn read_all(text: &str) -> Result<Vec<Node>, SyntaxError> {
     read_with_limits(text, MANIFEST_LIMITS)
 }
@@ -190,7 +190,7 @@ impl TreeBuilder {
         if self.open.len() >= self.limits.depth {
             return Err(self.limits.too_deep(Some(position)));
         }
-        // A list or group cannot be a name.
+        // A collection cannot be a mapping key.
         if let Some(OpenCollection {
             content: Content::Map { key: None, .. },
             ..
@@ -265,7 +265,7 @@ impl TreeBuilder {
     }
 }
 
-/// Takes in what `<<: *base` refers to. What the group says itself stays, and of several bases the first one is right.
+/// Resolves `<<: *base`. The mapping's own entries take precedence, then those of the first base.
 fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
     if entries.iter().all(|entry| entry.key != "<<") {
         return Ok(entries);
@@ -359,11 +359,11 @@ const MAX_BYTES: usize = 8 << 20;
 /// Maximum number of lines in a file with several documents. Each document is padded with the lines before it.
 const MAX_LINES: usize = 100_000;
 
-/// The text of each document. What stands before it is left out but for the line breaks, so that its mistakes have their places in the whole text.
+/// Returns the text of each document, padded with blank lines so that positions refer to the whole text.
 pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxError> {
     let whole = strip_markdown_fence(text.strip_prefix('\u{feff}').unwrap_or(text));
     let (mut parts, mut begin, mut end) = (Vec::new(), 0, 0);
-    // What stands before the first mark, such as a directive, belongs to the document behind it.
+    // Lines before the first marker, such as directives, belong to the document that follows.
     let mut has_begun = false;
     for line in whole.split_inclusive('\n') {
         let begins = is_document_marker(line, "---");
@@ -407,13 +407,13 @@ fn check_file_size(text: &str, documents: usize) -> Result<(), SyntaxError> {
     Err(fault)
 }
 
-/// YAML takes these three letters at the beginning of a line for a mark wherever they stand, also within a text.
+/// YAML treats `---` and `...` at the start of a line as markers everywhere, even inside a scalar.
 fn is_document_marker(line: &str, mark: &str) -> bool {
     let rest = line.strip_prefix(mark);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace))
 }
 
-/// Whether a line is more than a mark, a directive or a comment.
+/// Returns whether a line holds more than a marker, a directive or a comment.
 fn has_content(line: &str) -> bool {
     let marks = ["---", "..."];
     let rest = marks.iter().find(|mark| is_document_marker(line, mark));

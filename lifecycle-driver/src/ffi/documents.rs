@@ -1,4 +1,4 @@
-//! Documents as other languages hold them.
+//! Conversion of documents and manifests for the language bindings.
 
 use std::path::PathBuf;
 
@@ -14,13 +14,13 @@ use crate::any::{AnyDocument, AnyDriver, DocumentKind};
 use crate::document::{read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
 
-/// A document as another language holds it.
+/// A document as a binding passes it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct DocumentArg {
-    /// What it says by now.
+    /// The current values, which the caller may have edited.
     pub(super) fields: Value,
-    /// What it was read from.
+    /// The source text, for positions in errors.
     text: Option<String>,
     pub(super) file: Option<String>,
 }
@@ -31,7 +31,7 @@ impl DocumentArg {
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
     }
 
-    /// Reads the document of whatever this driver carries out.
+    /// Reads the document as the kind that the driver applies.
     pub(super) fn read_for(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
         self.read(match driver {
             AnyDriver::Pools(_) => DocumentKind::Pools,
@@ -49,7 +49,7 @@ impl DocumentArg {
     }
 }
 
-/// What is kept as described: a file by its path, or a document.
+/// The desired state of a continuous reconciliation.
 #[derive(Deserialize)]
 #[serde(untagged)]
 pub(super) enum WatchSource {
@@ -57,7 +57,7 @@ pub(super) enum WatchSource {
     Document(DocumentArg),
 }
 
-/// What exists: by its name, or by its document.
+/// An existing cluster or set of machine pools, identified by name or by document.
 #[derive(Deserialize)]
 #[serde(untagged)]
 pub(super) enum Target {
@@ -65,7 +65,7 @@ pub(super) enum Target {
     Document(DocumentArg),
 }
 
-/// Puts in what was written and goes without saying, so that it can be read back.
+/// Restores values that the text states but serialization omits as defaults, so that callers can read them back.
 fn restore_explicit_defaults(document: &mut Value, written: &Value) {
     match (document, written) {
         (Value::Object(document), Value::Object(written)) => {
@@ -85,10 +85,11 @@ fn restore_explicit_defaults(document: &mut Value, written: &Value) {
     }
 }
 
-/// The values of the document in a YAML text, as JSON: `{"document": …, "warnings": […]}`. `kind` is `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.
+/// Parses and validates YAML text, and returns the JSON `{"document": …, "warnings": […]}`. `kind` is
+/// `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong, each with its place in `file`.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem and its position in `file`.
 pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error> {
     let read = AnyDocument::parse_as(DocumentKind::named(kind)?, text, file)?;
     let mut answer = json!({ "document": read.described, "warnings": read.warnings });
@@ -97,16 +98,16 @@ pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error
     to_json(&answer)
 }
 
-/// The YAML text of a document's values; `kind` as for [`read_document`].
+/// Serializes the values of a document as YAML. `kind` is `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every invalid field.
 pub fn write_document(kind: &str, fields: &Value) -> Result<String, Error> {
     let document = AnyDocument::of_values(DocumentKind::named(kind)?, fields, None, "document")?;
     write(&document.described)
 }
 
-/// How manifests are written, as another language says it.
+/// The manifest options as a binding passes them.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ManifestsOptions {
@@ -121,10 +122,12 @@ enum ManifestsRequest {
     Document(String, String),
 }
 
-/// Answers what needs no server: `manifests` of a document, with options, or the `document` in the text of manifests, with the name of their file.
+/// Converts between documents and Cluster API manifests without contacting a server.
+///
+/// `name` is `manifests`, with a document and options, or `document`, with the text of manifests and their file name.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with everything that is wrong.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem in the input.
 pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
     match parse_request(name, given)? {
         ManifestsRequest::Manifests(written, given) => {

@@ -1,4 +1,4 @@
-//! The driver for callers without Rust's types: questions and operations by their names, with JSON in and out.
+//! Entry points for the Python and Node bindings: queries and operations by name, with JSON arguments and results.
 
 mod documents;
 mod operations;
@@ -30,7 +30,7 @@ pub use crate::any::AnyDriver;
 #[doc(hidden)]
 pub use format_value as in_words;
 
-/// `{"name": arguments}`: which variant is meant, and what with.
+/// Deserializes `{name: arguments}` into the enum variant called `name`.
 fn parse_request<T: DeserializeOwned>(name: &str, given: Value) -> Result<T, Error> {
     let named = Value::Object([(name.to_owned(), given)].into_iter().collect());
     serde_json::from_value(named).map_err(|error| Error::invalid_input(format!("{name}: {error}")))
@@ -40,16 +40,16 @@ fn to_json<T: Serialize>(value: &T) -> Result<String, Error> {
     serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
 
-/// Types whose values print as words rather than as their fields.
+/// Defines the types that the bindings print with their Rust `Display` text.
 macro_rules! worded {
     ($($kind:ident),*) => {
-        /// The types of which [`format_value`] knows something to say.
+        /// The names of the types that [`format_value`] can format.
         pub const WORDED: &[&str] = &[$(stringify!($kind)),*];
 
-        /// What Rust prints of a value of this type, such as the table of a `Plan`; none for types that print as their fields.
+        /// Returns the `Display` text of a value of the type `kind`, or `None` if that type is not in [`WORDED`].
         ///
         /// # Errors
-        /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the value is not of this type.
+        /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the value is not of that type.
         pub fn format_value(kind: &str, value: Value) -> Result<Option<String>, Error> {
             let words = match kind {
                 $(stringify!($kind) => serde_json::from_value::<$kind>(value).map(|value| value.to_string()),)*

@@ -1,4 +1,4 @@
-//! What can be begun by name.
+//! Starts an operation by name for the bindings.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -19,43 +19,44 @@ use crate::{Agreement, ApplyOptions, Operation, UpdateOptions};
 #[serde(rename_all = "snake_case")]
 enum OperationRequest {
     Apply(DocumentArg, ApplyOptions),
-    // The document says more than its machines if workers have to be drained.
+    // Draining workers needs the document, not only the name.
     Delete(Target),
-    // Of clusters and gateways in Palette.
+    // Palette clusters and gateways.
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
     DeleteGateway(String),
     Abort(String),
     ForceDelete(String, String),
     InstallGateway(DocumentArg, PathBuf),
-    // Of pools of machines.
+    // Machine pools.
     Watch(WatchSource),
-    // Of servers.
+    // Machine pools, or the workers of a cluster.
     Service(Target, ServiceOptions),
     Repair(Target, RepairOptions),
 }
 
-/// What holds for one operation, beside what it is asked for. Errors name a field as it is given, so that there are JavaScript's names, too.
+/// The timeout and limits of one operation. JavaScript's field names are accepted too, so that errors quote the name
+/// that the caller wrote.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
     #[serde(alias = "timeoutMs")]
     timeout_ms: Option<u64>,
-    /// What was agreed to, or the preview that has it.
+    /// A saved plan, or a preview that contains one.
     #[serde(deserialize_with = "reject_null")]
     agreed: Option<Value>,
     #[serde(alias = "maxLost", deserialize_with = "reject_null")]
     max_lost: Option<Pct>,
 }
 
-/// What is left out is no limit. `null` comes from a variable without a value, and must not mean the same.
+/// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
 fn reject_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     given: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(given).map(Some)
 }
 
-/// The agreement itself, or that of a preview.
+/// Parses a saved plan, given directly or inside a preview.
 fn parse_agreement(given: &Value) -> Result<Agreement, Error> {
     let within = given.get("agreement").filter(|it| !it.is_null());
     if within.is_none() && (given.is_null() || given.get("blockers").is_some()) {
@@ -68,10 +69,11 @@ fn parse_agreement(given: &Value) -> Result<Agreement, Error> {
 }
 
 impl AnyDriver {
-    /// The same driver for one operation.
+    /// Applies the timeout and limits of one operation.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for what is no agreement, and for a preview of what cannot be carried out.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `agreed` is not a saved plan, or is the preview of
+    /// an infeasible change.
     pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
         let agreed = limits.agreed.as_ref().map(parse_agreement).transpose()?;
         let driver = self.with_limits(agreed.as_ref(), limits.max_lost);
@@ -81,13 +83,17 @@ impl AnyDriver {
         })
     }
 
-    /// Begins an operation by its name. Every driver has `apply` of a document with its options, `delete` of a name or a document, and
-    /// `service` and `repair` of one with options. Palette has `create`
-    /// and `update`, too, `abort`, `delete_gateway` and `force_delete` of a name, and `install_gateway` with the file for its manifest; pools have `watch` of
-    /// a document or a file. Operations on pools and servers ask for these `hooks`.
+    /// Starts the operation called `name` with JSON arguments.
+    ///
+    /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
+    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `force_delete` and
+    /// `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
+    ///
+    /// Operations on machine pools, `service` and `repair` send the caller a request for each hook named in `hooks`.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput), also for a document with mistakes.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name, invalid arguments or an invalid
+    /// document.
     pub fn start(&self, name: &str, given: Value, hooks: &[String]) -> Result<Asking, Error> {
         let (called, task) = (format!("`{name}`"), parse_request(name, given)?);
         let (operation, questions, answers) = match (self, task) {
@@ -149,7 +155,7 @@ impl AnyDriver {
             OperationRequest::DeleteGateway(gateway) => {
                 palette()?.delete_gateway(&gateway).into_json()
             }
-            // There it is the same.
+            // Cluster API has no separate abort.
             OperationRequest::Abort(cluster) if matches!(self, Self::ClusterApi(_)) => {
                 self.delete(&cluster, None)?.into_json()
             }

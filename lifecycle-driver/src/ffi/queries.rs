@@ -1,4 +1,4 @@
-//! What can be asked by name.
+//! Runs a query by name for the bindings.
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::MachineSet;
@@ -23,7 +23,7 @@ enum Query {
     Status(String),
     Describe(String),
     Kubeconfig(String),
-    // Of clusters and gateways in Palette.
+    // Palette clusters and gateways.
     Preflight(DocumentArg),
     PreviewUpdate(DocumentArg),
     Observe(Target),
@@ -32,10 +32,10 @@ enum Query {
     PreviewDeleteGateway(String),
     GatewayQuestion(GatewayAnswers),
     VendorInstallers(DocumentArg),
-    // Of servers.
+    // Machine pools, or the workers of a cluster.
     PreviewService(Target, ServiceOptions, #[serde(default)] Vec<String>),
     PreviewRepair(Target, RepairOptions),
-    // Of pools of machines.
+    // Machine pools.
     List,
     Get(String),
     Remove(String, String),
@@ -135,7 +135,7 @@ impl AnyDriver {
                     to_json(&pools()?.scale(&name, pool.as_deref(), size).await?)
                 }
                 Query::PreviewService(whose, options, hooks) => {
-                    // None of them is called, but what they could do counts.
+                    // No hook is called, but the preview depends on which hooks exist.
                     let (servers, _questions, _answers) =
                         self.service_targets(&whose)?.asking(&hooks)?;
                     to_json(&servers.preview_service(&options).await?)

@@ -1,4 +1,4 @@
-//! What MAAS holds.
+//! The MAAS inventory: zones, resource pools, images, subnets and machines, and their conversion for the engine.
 
 pub(crate) mod vm_hosts;
 
@@ -18,7 +18,7 @@ use self::vm_hosts::{
 };
 use crate::reconcile::options::is_transient;
 
-/// What MAAS holds of the things that a document names, as far as it could be read.
+/// The MAAS resources that a cluster document can refer to. Each list holds its own read error.
 #[derive(Debug)]
 pub(crate) struct MaasInventory {
     pub(crate) user: maas_client::User,
@@ -29,18 +29,18 @@ pub(crate) struct MaasInventory {
     pub(crate) images: Result<Vec<Image>, Error>,
     pub(crate) subnets: Result<Vec<Subnet>, Error>,
     pub(crate) machines: Result<Vec<Machine>, Error>,
-    /// Where MAAS makes a virtual machine if none is free.
+    /// Hosts on which MAAS composes a VM if no machine is free.
     pub(crate) vm_hosts: Vec<VmHost>,
-    /// Those of them on which the document's pools could have theirs.
+    /// The VM hosts that can compose VMs for the document's pools.
     pub(crate) usable_vm_host_ids: Vec<i64>,
-    /// Free machines that are of no use as they are, and why: they are not among the machines.
+    /// The hostnames of free machines that cannot be deployed, with the reason. They are omitted from `machines`.
     pub(crate) undeployable: Vec<(String, String)>,
 }
 
 /// A boot resource: an image that MAAS can deploy.
 #[derive(Clone, Debug)]
 pub(crate) struct Image {
-    /// As a document names it: `ubuntu/jammy`, `custom/golden`.
+    /// The name used in documents, such as `ubuntu/jammy` or `custom/golden`.
     pub(crate) name: String,
     /// `amd64`, `arm64`.
     pub(crate) arch: String,
@@ -48,14 +48,14 @@ pub(crate) struct Image {
 }
 
 impl Image {
-    /// Whether MAAS means it by this name.
+    /// Returns whether MAAS resolves `name` to this image.
     pub(crate) fn has_name(&self, name: &str) -> bool {
         self.resource.is_called(name)
     }
 }
 
 impl MaasInventory {
-    /// Whose the key is, for people.
+    /// Describes the owner of the API key.
     pub(crate) fn describe_user(&self) -> String {
         let role = if self.user.is_superuser {
             "administrator"
@@ -68,7 +68,8 @@ impl MaasInventory {
         )
     }
 
-    /// Asks MAAS. A server that does not answer, or not to this key, is the error; what else cannot be read is said in its place.
+    /// Reads the inventory. Fails if MAAS is unreachable or rejects the API key. A list that cannot be read holds its
+    /// error.
     pub(crate) async fn fetch(
         maas: &maas_client::Client,
         document: &ClusterDocument,
@@ -97,7 +98,7 @@ impl MaasInventory {
         let needs_hosts = document.vm_hosts || plan.pools().any(is_virtual);
         let vm_hosts = match vm_hosts {
             Ok(hosts) => hosts,
-            // Not every user sees them, and later versions have none.
+            // Not every user may list VM hosts, and MAAS 3.8 removed them.
             Err(error) => {
                 if needs_hosts || is_transient(&error) {
                     machines = Err(error);
@@ -127,8 +128,10 @@ impl MaasInventory {
         })
     }
 
-    /// What MAAS would do where free machines are missing for a pool: whoever allocates one by its conditions gets a virtual machine from a VM host that has
-    /// room, whatever the resource pool (`get_allocated_composed_machine` of MAAS 3.7).
+    /// Returns a hint if MAAS would compose VMs for a pool that lacks free machines.
+    ///
+    /// An allocation by constraints composes a VM on any host with capacity, regardless of the resource pool
+    /// (`get_allocated_composed_machine` in MAAS 3.7).
     pub(crate) fn composition_hint(&self, pool: &PoolSpec) -> Option<String> {
         let anywhere = PoolSpec {
             resource_pool: String::new(),
@@ -151,7 +154,7 @@ impl MaasInventory {
     }
 }
 
-/// The free machines that the document's cluster cannot use, by name.
+/// Returns the hostnames of free machines that the cluster cannot use, with the reason.
 async fn find_undeployable(
     maas: &maas_client::Client,
     document: &ClusterDocument,
@@ -169,7 +172,7 @@ async fn find_undeployable(
     let mut unfit = Vec::new();
     for machine in free {
         let check = facts.check(machine, &deployment);
-        // That the image is not there is a check of its own.
+        // A separate check reports a missing image.
         let reasons = check
             .problems
             .iter()
@@ -213,7 +216,6 @@ pub(crate) async fn list_images(maas: &maas_client::Client) -> Result<Vec<Image>
     Ok(images.collect())
 }
 
-/// The ranges of all subnets.
 pub(crate) async fn list_subnet_cidrs(maas: &maas_client::Client) -> Result<Vec<IpNet>, Error> {
     let subnets = maas.subnets().list().await?.complete()?;
     Ok(subnets
@@ -222,7 +224,7 @@ pub(crate) async fn list_subnet_cidrs(maas: &maas_client::Client) -> Result<Vec<
         .collect())
 }
 
-/// The subnets, with the free addresses of the machines' one; those of the others are not asked for, since each is a call.
+/// Lists the subnets. Counts free addresses only for the document's machine subnet, because each count is a request.
 pub(crate) async fn list_subnets(
     maas: &maas_client::Client,
     document: &ClusterDocument,
@@ -257,7 +259,7 @@ pub(crate) async fn list_subnets(
     Ok(subnets)
 }
 
-/// The machines that the specification's pools could take or have taken: a MAAS may have thousands of others.
+/// Lists the machines that the pools have or could allocate, including VMs that can be composed.
 pub(crate) async fn list_candidates(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
@@ -273,7 +275,7 @@ pub(crate) async fn list_candidates(
     Ok(machines)
 }
 
-/// The same as MAAS shows them.
+/// Lists only the machines in the specification's resource pools, because a region can have thousands of others.
 async fn list_pool_machines(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
@@ -287,7 +289,7 @@ async fn list_pool_machines(
         let all = maas.machines().list(&MachineFilter::new()).await?;
         return Ok(all.into_items());
     }
-    // MAAS refuses the whole list for one unknown pool.
+    // MAAS rejects the whole request if one resource pool is unknown.
     let asked: Vec<String> = wanted
         .into_iter()
         .filter(|pool| known_pools.iter().any(|known| known == pool))
@@ -297,21 +299,21 @@ async fn list_pool_machines(
         return Ok(Vec::new());
     }
     let filter = MachineFilter::new().pool(asked);
-    // One that cannot be read spoils only itself.
+    // Skip machines that cannot be decoded.
     Ok(maas.machines().list(&filter).await?.into_items())
 }
 
-/// A machine that the engine may choose.
+/// Converts a machine that the engine may choose to allocate.
 fn to_candidate(machine: &maas_client::Machine) -> Machine {
     let mut seen = to_engine_machine(machine);
-    // MAAS shows it as off until it is deployed, and knows nothing from then on.
+    // With manual power control, MAAS reports "off" until the deployment and cannot tell the state afterwards.
     if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
         seen.power = Power::Unknown;
     }
     seen
 }
 
-/// A machine as the engine sees it, without whose it is.
+/// Converts a machine for the engine, without its owner.
 pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     let gb = |bytes: u64| u32::try_from(bytes / 1_000_000_000).unwrap_or(u32::MAX);
     let boot = machine.boot_disk.as_ref().map(|disk| disk.id);
@@ -343,12 +345,11 @@ pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     }
 }
 
-/// The status under the name that MAAS's enumeration gives it.
 pub(crate) fn to_engine_status(status: NodeStatus) -> MachineStatus {
     serde_json::from_value(status.name().into()).unwrap_or_default()
 }
 
-/// That much of a MAAS machine which watching needs; the whole one is 30 kB.
+/// The fields of a machine that status polling needs. A full record is 30 kB.
 #[derive(Deserialize)]
 pub(crate) struct MachineSummary {
     pub(crate) system_id: String,
@@ -363,10 +364,10 @@ pub(crate) struct MachineSummary {
     pub(crate) workload_annotations: Option<BTreeMap<String, String>>,
 }
 
-/// So many values stand in one request: its line has a limit of 8 KiB.
+/// Maximum number of filter values in one request, whose request line is limited to 8 KiB.
 const MAX_FILTER_VALUES: usize = 100;
 
-/// The machines that a filter finds by these values.
+/// Lists the machines that match any of the filter values, in several requests if necessary.
 pub(crate) async fn list_machines_by(
     filter: fn(MachineFilter, Vec<String>) -> MachineFilter,
     values: &[String],
@@ -381,12 +382,11 @@ pub(crate) async fn list_machines_by(
     Ok(found)
 }
 
-/// Whether MAAS can give the machine to somebody else.
+/// Returns whether the machine is free for another user.
 pub(crate) fn is_free(status: MachineStatus) -> bool {
     matches!(status, MachineStatus::Ready | MachineStatus::New)
 }
 
-/// Whether somebody has the machine, and installs or runs something on it.
 pub(crate) fn is_in_use(status: MachineStatus) -> bool {
     matches!(
         status,
@@ -394,7 +394,6 @@ pub(crate) fn is_in_use(status: MachineStatus) -> bool {
     )
 }
 
-/// Whether MAAS is releasing the machine, or erasing its disks before.
 pub(crate) fn is_being_released(status: MachineStatus) -> bool {
     matches!(
         status,
@@ -402,10 +401,10 @@ pub(crate) fn is_being_released(status: MachineStatus) -> bool {
     )
 }
 
-/// The first releases of MAAS whose machines run from memory as they should, one of each line: the MAAS provider of Cluster API names them.
+/// The first release of each MAAS series with working in-memory deployment, according to the Cluster API provider.
 const MIN_IN_MEMORY_VERSIONS: [[u32; 3]; 3] = [[3, 5, 10], [3, 6, 3], [3, 7, 1]];
 
-/// Whether machines of this version of MAAS can run from memory. A text that is no version is not judged.
+/// Returns `true` also for a version that cannot be parsed.
 fn supports_in_memory(version: &str) -> bool {
     let mut numbers = version.split(|c: char| !c.is_ascii_digit());
     let mut number = || numbers.next()?.parse::<u32>().ok();
@@ -419,10 +418,7 @@ fn supports_in_memory(version: &str) -> bool {
     version >= *of_line.unwrap_or(&MIN_IN_MEMORY_VERSIONS[2])
 }
 
-/// Whether the machines of this pool can run from memory.
-///
-/// # Errors
-/// [`Refused`](sdk_transport::ErrorKind::Refused) for a version of MAAS that is too old.
+/// Fails with `E_UNSUPPORTED` if the MAAS version is too old to deploy the pool's machines in memory.
 pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), Error> {
     if supports_in_memory(version) {
         return Ok(());
@@ -434,10 +430,10 @@ pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), E
         .with_hint("update MAAS to 3.5.10, 3.6.3, 3.7.1 or a later one, or leave it out"))
 }
 
-/// The code of a refusal because of machines in maintenance.
+/// The error code for an operation that is rejected because machines are in maintenance.
 pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
 
-/// Why something is refused, if there are any of these host names; `then` is what cannot be.
+/// Fails with [`IN_MAINTENANCE`] unless `hostnames` is empty. `consequence` says what cannot be done.
 pub(crate) fn reject_machines_in_maintenance(
     mut hostnames: Vec<&str>,
     then: &str,
@@ -454,13 +450,13 @@ pub(crate) fn reject_machines_in_maintenance(
     ))
 }
 
-/// The system ids of all machines in maintenance.
+/// Returns the system IDs of all machines in maintenance.
 pub(crate) async fn list_ids_in_maintenance(
     maas: &Client,
     policy: &Policy,
 ) -> Result<BTreeSet<String>, Error> {
     let machines = match maas.tags().machines(&policy.maintenance_tag).await {
-        // The tag is there while somebody works on a machine.
+        // The tag exists only while a machine is in maintenance.
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
         machines => machines?.complete()?,
     };

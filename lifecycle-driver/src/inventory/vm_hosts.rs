@@ -1,4 +1,6 @@
-//! VM hosts: where the virtual machines of pools would be made, by the rules of the vendor's provider (`SelectLXDHostWithMaasClient`).
+//! VM hosts: their capacity for new VMs, and the guests that would be lost with them.
+//!
+//! Placement follows `SelectLXDHostWithMaasClient` in the vendor's provider.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,10 +11,10 @@ use sdk_transport::{Error, ErrorKind};
 use crate::Problem;
 use crate::problem::tolerate;
 
-/// Tags of the provider on servers whose virtual machines are leaving.
+/// Tags that the provider sets on hosts whose VMs are being evacuated.
 const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
 
-/// What is left of a host.
+/// The remaining capacity of a VM host.
 struct HostCapacity<'h> {
     host: &'h VmHost,
     cores: u64,
@@ -21,12 +23,12 @@ struct HostCapacity<'h> {
     composed: u32,
 }
 
-/// Whether a pool's nodes are virtual machines: no other pool of a cluster has a reservation.
+/// Returns whether the pool's nodes are VMs. No other pool of a cluster has a reservation.
 pub(crate) fn is_virtual(pool: &PoolSpec) -> bool {
     pool.reservation.is_some()
 }
 
-/// Whether a host is one that this pool asks for, however full it is.
+/// Returns whether the host has the pool's zone, resource pool and tags. Ignores capacity.
 pub(crate) fn matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
     let zone = host.zone.as_ref().map(|zone| &zone.name);
     let resource_pool = host.pool.as_ref().map(|pool| &pool.name);
@@ -43,7 +45,7 @@ impl HostCapacity<'_> {
             && self.disk_gb >= pool.min_disk_gb.into()
     }
 
-    /// Takes the room for one more machine.
+    /// Reserves capacity for one VM and returns it as a hypothetical machine.
     fn reserve_machine(&mut self, pool: &PoolSpec) -> Machine {
         self.cores -= u64::from(pool.min_cpu);
         self.memory_mib -= u64::from(pool.min_mem_mib);
@@ -64,10 +66,7 @@ impl HostCapacity<'_> {
     }
 }
 
-/// All VM hosts.
-///
-/// # Errors
-/// [`Refused`](ErrorKind::Refused) by a MAAS that has none any more; those of the client.
+/// Lists all VM hosts. Fails with `E_UNSUPPORTED` on a MAAS version that no longer has them.
 pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
     match maas.vm_hosts().list().await {
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Gone) => {
@@ -79,7 +78,7 @@ pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHo
     }
 }
 
-/// Those that this key may see; none where MAAS has none any more.
+/// Lists the VM hosts, or none if the API key may not see them or MAAS no longer has them.
 pub(crate) async fn list_visible_vm_hosts(
     maas: &maas_client::Client,
 ) -> Result<Vec<VmHost>, Error> {
@@ -90,7 +89,7 @@ pub(crate) async fn list_visible_vm_hosts(
     Ok(hosts.unwrap_or_default())
 }
 
-/// The hosts whose servers run, and take machines.
+/// Returns the hosts whose machines are deployed, powered on and not in maintenance.
 pub(crate) async fn usable_vm_hosts(
     maas: &maas_client::Client,
     hosts: &[VmHost],
@@ -117,7 +116,7 @@ pub(crate) async fn usable_vm_hosts(
     Ok(hosts.iter().filter(serves).cloned().collect())
 }
 
-/// The virtual machines that there is room for: as many as each pool wants, and then one more for each.
+/// Returns the VMs that fit on the hosts: first the full size of each pool, then one spare for each.
 pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
     let mut rooms: Vec<HostCapacity<'_>> = hosts
         .iter()
@@ -137,7 +136,7 @@ pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<M
     for (pool, count) in wanted.chain(spare) {
         for _ in 0..count {
             let fitting = rooms.iter_mut().filter(|room| room.fits(pool));
-            // Those of one pool are spread over hosts.
+            // Spread the VMs of a pool across hosts.
             let best = fitting.min_by_key(|room| {
                 let there = on_host.get(&(&*pool.id, room.host.id));
                 (there.copied().unwrap_or(0), std::cmp::Reverse(room.cores))
@@ -150,13 +149,14 @@ pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<M
     machines
 }
 
-/// The room for one disk: it lies in one storage pool.
+/// A disk must fit into a single storage pool.
 fn largest_disk_bytes(host: &VmHost) -> u64 {
     let pools = host.storage_pools.iter().map(|pool| pool.available);
     pools.max().unwrap_or(host.available.local_storage)
 }
 
-/// Why a server would not become a VM host as it is: the provider puts a bridge on the card from which it starts, and knows no other arrangement.
+/// Returns why the machine cannot become a VM host. The provider bridges the boot NIC, and supports no bond or VLAN on
+/// it.
 pub(crate) fn boot_interface_problem(machine: &maas_client::Machine) -> Option<String> {
     let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
     let mut above = vec![machine.boot_interface.as_ref()?];
@@ -178,18 +178,15 @@ pub(crate) fn boot_interface_problem(machine: &maas_client::Machine) -> Option<S
     None
 }
 
-/// The code of a refusal to give back servers on which virtual machines of others run.
+/// The error code for a rejected release of machines that host VMs of other clusters or users.
 pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
 
-/// What runs on servers, such as `vm-edge-1 on lxd-host-node03`, by their system ids.
+/// Descriptions of guest VMs, such as `vm-edge-1 on lxd-host-node03`, by the system ID of the host machine.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Guests(BTreeMap<String, Vec<String>>);
 
 impl Guests {
-    /// Those on these servers. Virtual machines that are among the servers themselves are no guests.
-    ///
-    /// # Errors
-    /// Those of the client.
+    /// Lists the guests on the given machines. VMs that are among these machines themselves are not guests.
     pub(crate) async fn list(
         maas: &maas_client::Client,
         servers: &BTreeSet<&str>,
@@ -200,7 +197,7 @@ impl Guests {
         Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, servers).await
     }
 
-    /// The same where the VM hosts are known.
+    /// Like [`Guests::list`], for VM hosts that were already read.
     pub(crate) async fn list_on_hosts(
         maas: &maas_client::Client,
         hosts: &[VmHost],
@@ -238,7 +235,7 @@ impl Guests {
         (!guests.is_empty()).then(|| Error::refused(VM_HOST_IN_USE, message))
     }
 
-    /// What a change means for them: it cannot begin if their servers may leave without other VM hosts in their place, and warns if these are replaced.
+    /// Returns a blocker if machines with guests may be removed without replacement, or a warning if they are replaced.
     pub(crate) fn check_change<'s>(
         &self,
         leaving: impl IntoIterator<Item = &'s str>,
@@ -254,10 +251,7 @@ impl Guests {
     }
 }
 
-/// Whether all of these servers can be given back; `then` is what cannot be otherwise.
-///
-/// # Errors
-/// [`Refused`](sdk_transport::ErrorKind::Refused) with the names of their guests; those of the client.
+/// Fails with [`VM_HOST_IN_USE`] if any of the machines hosts guests. `consequence` says what cannot be done.
 pub(crate) async fn check_no_guests(
     maas: &maas_client::Client,
     servers: &BTreeSet<&str>,

@@ -1,4 +1,4 @@
-//! Who asks an API server: the token that each call carries or the certificate of its connection, renewed when they end.
+//! Authentication to a Kubernetes API server: tokens, client certificates, exec credential plugins and impersonation.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -26,22 +26,21 @@ pub(super) enum Credentials {
     /// The certificate in the TLS options.
     Certificate,
     Token(Secret),
-    /// A file whose token is renewed by somebody, and the token that counts while the file cannot be read.
+    /// A token file that another process rotates, and a fallback token for when the file is unreadable.
     TokenFile(PathBuf, Option<Secret>),
-    /// Beside it what connections present: a certificate, if the program gives one.
+    /// A plugin, and the TLS identity that receives its certificate if it returns one.
     ExecPlugin(ExecPlugin, ClientIdentity),
 }
 
 /// The user of a context.
 pub(super) struct User {
-    /// The path of the kubeconfig that has it, for messages.
+    /// The path of the kubeconfig that defines the user, for messages.
     pub(super) file: String,
     pub(super) credentials: Credentials,
-    /// Headers that say as whom the user acts.
     pub(super) impersonation: HeaderMap,
 }
 
-/// A user, and the latest credentials.
+/// Provides and caches the credentials of a user.
 pub(super) struct Authenticator {
     pub(super) user: User,
     redactor: Redactor,
@@ -59,9 +58,9 @@ impl Authenticator {
         }
     }
 
-    /// What the next call needs beside the TLS options.
+    /// Returns the credentials for the next request, or `None` if the TLS options suffice.
     pub(super) async fn current_credentials(&self) -> Result<Option<IssuedCredentials>, Error> {
-        // Calls side by side wait here: a program runs once for all of them.
+        // Concurrent requests wait here, so that the plugin runs once for all of them.
         let mut latest = self.latest.lock().await;
         let issued = match &self.user.credentials {
             Credentials::Certificate => return Ok(None),
@@ -85,7 +84,7 @@ impl Authenticator {
                 if let Some(current) = current {
                     return Ok(Some(current.clone()));
                 }
-                // One that has worked before may work again in a moment.
+                // A plugin that succeeded before may succeed again, so the error is retryable.
                 let issued = program.run().await;
                 let issued = issued.map_err(|error| error.with_retryable(latest.is_some()))?;
                 if let Some(certificate) = &issued.certificate {
@@ -108,7 +107,7 @@ impl Authenticator {
         Ok(Some(issued))
     }
 
-    /// The API server refuses the credentials. Whether the next call will have new ones.
+    /// Records that the API server rejected the credentials. Returns whether the next request will have new ones.
     pub(super) fn invalidate(&self) -> bool {
         let renews = matches!(self.user.credentials, Credentials::ExecPlugin(..));
         self.is_rejected.store(renews, Ordering::Relaxed);
@@ -116,7 +115,6 @@ impl Authenticator {
     }
 }
 
-/// The token in a file, or what is wrong with the file.
 fn read_token_file(path: &Path) -> Result<Secret, String> {
     let text = sdk_transport::file::read_to_string(path).map_err(|error| error.to_string())?;
     match text.trim() {
@@ -141,7 +139,7 @@ impl IssuedCredentials {
     }
 }
 
-/// A program that takes longer waits for a person.
+/// A plugin that takes longer is assumed to be waiting for user input.
 const PLUGIN_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// Maximum size of a credential plugin's standard output, and of its standard error.
@@ -158,13 +156,13 @@ pub(super) struct ExecPlugin {
     install_hint: String,
     #[serde(default)]
     provide_cluster_info: bool,
-    /// The kubeconfig that names it.
+    /// The path of the kubeconfig that names the plugin.
     #[serde(skip)]
     file: String,
-    /// A command that runs it for a person.
+    /// A command that runs the plugin interactively, for hints.
     #[serde(skip)]
     trial: String,
-    /// The cluster as the program is told of it.
+    /// The cluster information to pass to the plugin.
     #[serde(skip)]
     cluster: Option<Value>,
 }
@@ -175,7 +173,7 @@ struct EnvVar {
     value: String,
 }
 
-/// What it writes.
+/// The output of a plugin.
 #[derive(Deserialize)]
 struct ExecCredential {
     status: ExecCredentialStatus,
@@ -190,10 +188,9 @@ struct ExecCredentialStatus {
     expiration_timestamp: Option<Timestamp>,
 }
 
-/// Credentials, and when they end.
 #[derive(Clone)]
 pub(super) struct IssuedCredentials {
-    /// Empty if a certificate is all.
+    /// Empty if there is only a certificate.
     pub(super) token: Secret,
     /// A certificate and its key, in PEM.
     pub(super) certificate: Option<Secret>,
@@ -201,7 +198,7 @@ pub(super) struct IssuedCredentials {
 }
 
 impl ExecPlugin {
-    /// Reads the entry `exec` of a user.
+    /// Parses the `exec` entry of a user.
     pub(super) fn read(exec: &Value, user: Entry<'_>, trial: String) -> Result<Self, Error> {
         let file = user.file();
         // `args` and `env` often hold secrets, which serde's own message would repeat.
@@ -211,14 +208,14 @@ impl ExecPlugin {
             })?;
         program.file = file;
         program.trial = trial;
-        // As `kubectl` does: a path counts from the kubeconfig, a name is looked for among the installed programs.
+        // Like `kubectl`, resolve a path relative to the kubeconfig, and look up a bare name in `PATH`.
         if program.command.contains(std::path::is_separator) {
             program.command = user.resolve(&program.command).display().to_string();
         }
         Ok(program)
     }
 
-    /// Tells the program which cluster it is for, if it wants to know.
+    /// Sets the cluster information, if the plugin requests it with `provideClusterInfo`.
     pub(super) fn with_cluster(mut self, cluster: &Value, authority: Option<&[u8]>) -> Self {
         if self.provide_cluster_info {
             let mut extensions = cluster["extensions"].as_array().into_iter().flatten();
@@ -243,7 +240,6 @@ impl ExecPlugin {
         self
     }
 
-    /// Runs it.
     pub(super) async fn run(&self) -> Result<IssuedCredentials, Error> {
         let mut asked = json!({"apiVersion": self.api_version, "kind": "ExecCredential", "spec": {"interactive": false}});
         if let Some(cluster) = &self.cluster {
@@ -277,7 +273,7 @@ impl ExecPlugin {
         if !output.status.success() {
             return Err(self.failure_error(&describe_exit(&output)));
         }
-        // An error of the parser could repeat a secret.
+        // The parser's error could quote a secret.
         let answer: ExecCredential = serde_json::from_slice(&output.stdout)
             .map_err(|_| self.failure_error("wrote no `ExecCredential` with a status"))?;
         let status = answer.status;
@@ -341,7 +337,7 @@ async fn bounded_output(mut child: Child) -> io::Result<Output> {
     })
 }
 
-/// How a program failed: its status, and the last line that it wrote about it.
+/// Describes a failure by the last line of standard error, or else by the exit status.
 fn describe_exit(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let last = text.lines().rfind(|line| !line.trim().is_empty());
@@ -352,7 +348,7 @@ fn describe_exit(output: &Output) -> String {
     }
 }
 
-/// What a header's name cannot hold, and `%` itself.
+/// Characters that a header name cannot contain, and `%` itself.
 const HEADER_NAME_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'!')
     .remove(b'#')
@@ -369,7 +365,7 @@ const HEADER_NAME_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'|')
     .remove(b'~');
 
-/// The headers that the API server reads the impersonated user from; none without `as`.
+/// Converts `as`, `as-uid`, `as-groups` and `as-user-extra` to request headers. Returns no headers without `as`.
 pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<HeaderMap, Error> {
     let refused = |field: &str, problem: &str| {
         let file = user.file();

@@ -1,4 +1,4 @@
-//! The calls to a Kubernetes API server that workers need.
+//! Nodes, pods and evictions: the Kubernetes objects and calls that draining needs.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,9 @@ use serde_json::{Value, json};
 use super::{ApiServer, DISRUPTION_BUDGET};
 use crate::problem::tolerate;
 
-/// Kubernetes has not evicted a pod, although it answered as if it had.
+/// The server code for an eviction that failed despite a successful HTTP status.
 const EVICTION_FAILED: &str = "EvictionFailed";
 
-/// What all objects have.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Metadata {
@@ -26,7 +25,7 @@ pub(crate) struct Metadata {
     pub(crate) labels: BTreeMap<String, String>,
     pub(crate) annotations: BTreeMap<String, String>,
     pub(crate) owner_references: Vec<OwnerReference>,
-    /// When its time to end is over.
+    /// The end of the grace period.
     pub(crate) deletion_timestamp: Option<Timestamp>,
 }
 
@@ -87,7 +86,7 @@ pub(crate) struct Address {
     pub(crate) address: String,
 }
 
-/// What an eviction is answered with.
+/// The response to an eviction.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct EvictionStatus {
@@ -109,21 +108,19 @@ struct DisruptionBudgetStatus {
     expected_pods: u32,
 }
 
-/// A volume that a node has.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct AttachedVolume {
-    /// `kubernetes.io/csi/DRIVER^HANDLE`, if a driver has attached it.
+    /// `kubernetes.io/csi/DRIVER^HANDLE` for a CSI volume.
     pub(crate) name: String,
 }
 
-/// A volume of a pod.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Volume {
     pub(crate) name: String,
     pub(crate) persistent_volume_claim: Option<Claim>,
-    /// One for each pod that mounts it.
+    /// Set for a generic ephemeral volume, which has one claim per pod.
     pub(crate) ephemeral: Option<Value>,
     pub(crate) empty_dir: Option<Value>,
 }
@@ -201,7 +198,7 @@ impl ApiServer {
         self.list("kubernetes.pods", "/api/v1/pods", &filter).await
     }
 
-    /// A list that a drain can do without: nothing where this user may not read it, or the cluster has no such kind.
+    /// Lists optional objects. Returns `None` if the user may not read them or the cluster has no such kind.
     pub(crate) async fn list_if_permitted<T: DeserializeOwned>(
         &self,
         operation: &'static str,
@@ -211,7 +208,8 @@ impl ApiServer {
         tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)
     }
 
-    /// The disruption budgets that let no pod go now, as `namespace/name`. Whoever may not see them learns it from the evictions.
+    /// Returns `namespace/name` of each disruption budget that allows no eviction now. A user who may not list budgets
+    /// learns of them from rejected evictions.
     pub(crate) async fn list_blocking_budgets(&self) -> Result<Vec<String>, Error> {
         let path = "/apis/policy/v1/poddisruptionbudgets";
         let budgets: Option<Vec<DisruptionBudget>> =
@@ -221,20 +219,19 @@ impl ApiServer {
         Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
     }
 
-    /// Merges this into a Node.
     pub(crate) async fn patch_node(&self, node: &Node, change: &Value) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
         self.patch("kubernetes.change_node", &path, change).await
     }
 
-    /// Deletes this very Node, not one that has registered under its name since.
+    /// Deletes the Node, but not a newer one with the same name.
     pub(crate) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
         let this = delete_options(&node.metadata);
         ignore_if_gone(self.delete("kubernetes.delete_node", &path, &this).await)
     }
 
-    /// Has a pod end, if the disruption budgets allow it.
+    /// Evicts a pod if its disruption budgets allow it.
     pub(crate) async fn evict(&self, pod: &Pod) -> Result<(), Error> {
         let path = format!("{}/eviction", pod.path());
         let eviction = json!({
@@ -247,14 +244,14 @@ impl ApiServer {
         ignore_if_gone(answer.and_then(|answer| check_eviction_status(answer.body())))
     }
 
-    /// Has a pod end, whatever the disruption budgets say.
+    /// Deletes a pod regardless of disruption budgets.
     pub(crate) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
         let (path, this) = (pod.path(), delete_options(&pod.metadata));
         ignore_if_gone(self.delete("kubernetes.delete_pod", &path, &this).await)
     }
 }
 
-/// An eviction that fails can be answered with 201: what counts is the `Status` in it.
+/// A failed eviction can have the HTTP status 201, so check the `Status` in the body.
 fn check_eviction_status(answer: &[u8]) -> Result<(), Error> {
     let answer: EvictionStatus = serde_json::from_slice(answer).unwrap_or_default();
     if answer.status == "Failure" {
@@ -264,12 +261,12 @@ fn check_eviction_status(answer: &[u8]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Only this very object, not a later one of its name.
+/// Returns options with a UID precondition, which protects a newer object with the same name.
 fn delete_options(object: &Metadata) -> Value {
     json!({"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": object.uid}})
 }
 
-/// What is gone already, or is another object by now, needs no further call.
+/// Treats an object that was already deleted or replaced as success.
 fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
     match outcome {
         Err(error)
@@ -283,12 +280,12 @@ fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
     }
 }
 
-/// The disruption budget that refuses an eviction.
+/// Returns the name of the disruption budget that rejected an eviction.
 pub(crate) fn blocking_budget(error: &Error) -> Option<&str> {
     if error.server_code() != Some(DISRUPTION_BUDGET) {
         return None;
     }
-    // Kubernetes names it in this sentence only.
+    // Kubernetes gives the name only in this sentence.
     let name = error.message().strip_prefix("The disruption budget ");
     name.and_then(|rest| rest.split(' ').next()).or(Some(""))
 }

@@ -1,4 +1,5 @@
-//! What becomes of pods when their node is drained: what `kubectl drain` and Cluster API do with them.
+//! Drain logic that matches `kubectl drain` and Cluster API: which pods to evict, in which order (`MachineDrainRule`),
+//! and which volumes to wait for.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,22 +10,21 @@ use serde::Deserialize;
 use super::ApiServer;
 use super::core_v1::{Metadata, Node, Pod};
 
-/// The label by which Cluster API leaves a pod alone (`skip`), or waits until it has ended by itself (`wait-completed`).
+/// Cluster API's pod label to skip a pod (`skip`) or wait until it completes (`wait-completed`).
 const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
-/// Every namespace has its name as a label, too.
 const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
-/// What becomes of a pod.
+/// The treatment of a pod during a drain.
 pub(crate) enum PodAction {
     Skip,
-    /// It runs to its end, because this says so.
+    /// Wait until the pod completes. Holds a description of the label or rule that requires it.
     WaitCompleted(String),
-    /// It is evicted after those with a lower number.
+    /// Evict the pod after those with a lower order.
     Evict(i32),
 }
 
 impl PodAction {
-    /// Cluster API waits for pods that run to their end as early as for those without an order.
+    /// Cluster API waits for completing pods together with those of order 0.
     fn order(&self) -> i32 {
         match self {
             Self::Evict(order) => *order,
@@ -33,10 +33,10 @@ impl PodAction {
     }
 }
 
-/// What Cluster API's rules say of the pods on one machine. There are none for machine pools, and for clusters in Palette.
+/// The `MachineDrainRule`s that apply to one machine. Empty for machine pools and Palette clusters.
 #[derive(Default)]
 pub(crate) struct PodRules {
-    /// By name.
+    /// Sorted by name.
     rules: Vec<DrainRule>,
     /// The labels of each namespace.
     namespaces: BTreeMap<String, Labels>,
@@ -49,7 +49,8 @@ struct Namespace {
 }
 
 impl PodRules {
-    /// With the namespaces of pods that were read before.
+    /// Reads the namespace labels that the rules need. Call it after listing the pods, so that their namespaces are
+    /// included.
     pub(crate) async fn load(api: &ApiServer, rules: &[DrainRule]) -> Result<Self, Error> {
         if rules.is_empty() {
             return Ok(Self::default());
@@ -64,7 +65,7 @@ impl PodRules {
         })
     }
 
-    /// What becomes of a pod. Those of DaemonSets stay with their node, and mirror pods are the kubelet's own; then its label counts, and then the rules.
+    /// DaemonSet and mirror pods are always skipped. For other pods, the drain label takes precedence over the rules.
     pub(crate) fn action_for(&self, pod: &Pod) -> PodAction {
         let Metadata {
             namespace,
@@ -105,7 +106,8 @@ impl PodRules {
         }
     }
 
-    /// Whether a pod has to leave before its machine goes.
+    /// Returns whether the pod must be gone before the drain is complete. A pod past its grace period counts only if
+    /// `waits_for_overdue` is set.
     pub(crate) fn blocks_drain(&self, pod: &Pod, is_patient: bool, now: Millis) -> bool {
         let until = pod.metadata.deletion_timestamp;
         let is_overdue = until.is_some_and(|until| until.as_millisecond() <= now);
@@ -114,7 +116,7 @@ impl PodRules {
             && (is_patient || !is_overdue)
     }
 
-    /// Those whose turn it is, of all that have to leave, each with what becomes of it: the next ones wait until all of them are gone.
+    /// Returns the pods with the lowest order that are not terminating yet. Later batches wait until this one is gone.
     pub(crate) fn next_batch<'p>(&self, pods: &'p [Pod]) -> Vec<(&'p Pod, PodAction)> {
         let mut fates: Vec<_> = pods.iter().map(|pod| (pod, self.action_for(pod))).collect();
         let first = fates.iter().map(|(_, fate)| fate.order()).min();
@@ -123,10 +125,9 @@ impl PodRules {
     }
 }
 
-/// The labels of an object.
 pub(crate) type Labels = BTreeMap<String, String>;
 
-/// One rule. Of those that concern a pod the first one by name counts.
+/// A `MachineDrainRule`. If several rules match a pod, the first by name applies.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub(crate) struct DrainRule {
     metadata: RuleMetadata,
@@ -147,26 +148,22 @@ struct RuleSpec {
     pods: Vec<ScopedSelector>,
 }
 
-/// What a rule has done with pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub(crate) struct DrainPolicy {
     pub(crate) behavior: DrainBehavior,
-    /// Pods with a lower number leave first.
+    /// Pods with a lower order are evicted first.
     #[serde(default)]
     pub(crate) order: i32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub(crate) enum DrainBehavior {
-    /// They are evicted.
     Drain,
-    /// They are left alone.
     Skip,
-    /// They run to their end.
     WaitCompleted,
 }
 
-/// Selects objects by their labels, and by those of the cluster or the namespace that has them.
+/// Selects objects by their own labels and by those of their cluster or namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 struct ScopedSelector {
@@ -175,7 +172,7 @@ struct ScopedSelector {
     outer: LabelSelector,
 }
 
-/// Without any condition it selects everything.
+/// An empty selector matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct LabelSelector {
@@ -220,7 +217,7 @@ impl LabelSelector {
     }
 }
 
-/// Whether one of them selects an object; none at all stand for every object.
+/// An empty list matches everything.
 fn matches_any(any_of: &[ScopedSelector], labels: &Labels, outer: &Labels) -> bool {
     let mut each = any_of.iter();
     any_of.is_empty() || each.any(|it| it.selector.matches(labels) && it.outer.matches(outer))
@@ -235,7 +232,7 @@ impl DrainRule {
         matches_any(&self.spec.machines, labels, of_cluster)
     }
 
-    /// What becomes of a pod, if this rule is about it.
+    /// Returns `None` if the rule does not match the pod.
     pub(crate) fn policy_for_pod(
         &self,
         labels: &Labels,
@@ -245,7 +242,6 @@ impl DrainRule {
     }
 }
 
-/// What a driver has attached, or is about to.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct VolumeAttachment {
@@ -284,7 +280,6 @@ struct PersistentVolume {
 #[serde(default, rename_all = "camelCase")]
 struct VolumeSpec {
     csi: Option<CsiVolume>,
-    /// The claim that has it.
     claim_ref: Option<Metadata>,
 }
 
@@ -295,7 +290,7 @@ struct CsiVolume {
     volume_handle: String,
 }
 
-/// The claims of pods that run, as `namespace/name`.
+/// Returns `namespace/name` of each claim that an unfinished pod uses.
 fn claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
     let running = pods.iter().filter(|pod| !pod.is_finished());
     let claims = running.flat_map(|pod| {
@@ -314,7 +309,9 @@ fn claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
     claims.collect()
 }
 
-/// So many volumes are to be detached before a machine goes. Those of pods that stay come off with it, and a silent node detaches none.
+/// Returns the number of volumes that must detach before the machine is powered off, as Cluster API requires.
+///
+/// Volumes of the `staying` pods do not count. An unreachable node has none, because it cannot detach any.
 pub(crate) async fn count_volumes_to_detach(
     api: &ApiServer,
     node: &Node,
@@ -345,7 +342,7 @@ pub(crate) async fn count_volumes_to_detach(
     let path = "/api/v1/persistentvolumes";
     let volumes = api.list_if_permitted("kubernetes.volumes", path).await?;
     if volumes.is_none() && !attached.is_empty() {
-        // Both name the same volumes, each in its own way.
+        // Both sets name the same volumes in different ways, and cannot be matched without the PersistentVolumes.
         by_driver.clear();
     }
     let (mut claimed, mut known) = (BTreeSet::new(), BTreeSet::new());
@@ -365,13 +362,12 @@ pub(crate) async fn count_volumes_to_detach(
         known.insert(claim);
     }
     let kept = claims_in_use(staying);
-    // Without the volumes nobody knows which of the node's are kept, only how many.
+    // Without the PersistentVolumes, only the number of volumes that stay is known.
     let unknown = kept.difference(&known).count();
     let nameless = (attached.len() + by_driver.len()).saturating_sub(unknown);
     Ok(claimed.difference(&kept).count() + nameless)
 }
 
-/// `2 volumes are still attached`
 pub(crate) fn describe_attached_volumes(count: usize) -> String {
     match count {
         1 => "a volume is still attached".to_owned(),

@@ -1,4 +1,4 @@
-//! What a kubeconfig says about one context: where the API server is, how it is reached, and with which credentials.
+//! Resolves a kubeconfig context to an API server URL, TLS options, a proxy and credentials.
 
 use sdk_transport::url::is_loopback;
 use sdk_transport::{ClientIdentity, Error, Proxy, TlsOptions};
@@ -9,18 +9,17 @@ use super::loader::{Entry, Environment, KubeconfigFiles};
 use super::proxy::select_proxy;
 
 pub(super) struct Kubeconfig {
-    /// Its path, for messages.
+    /// The path of the kubeconfig, for messages.
     pub(super) file: String,
     pub(super) server: Url,
     pub(super) tls: TlsOptions,
     pub(super) proxy: Proxy,
     pub(super) user: User,
-    /// The namespace of the context.
     pub(super) namespace: Option<String>,
 }
 
 impl Kubeconfig {
-    /// Reads what a context says; without one the current context counts.
+    /// Resolves `context`, or the current context if it is `None`.
     pub(super) fn read(
         files: &KubeconfigFiles,
         context: Option<&str>,
@@ -134,7 +133,7 @@ mod tests {
     use super::super::auth::Authenticator;
     use super::*;
 
-    /// A folder with these files, and what `KUBECONFIG` says there.
+    /// Writes `files` into the folder and reads a kubeconfig with `KUBECONFIG` set to the `named` paths.
     fn kubeconfig(
         folder: &Path,
         files: &[(&str, &str)],
@@ -159,7 +158,7 @@ mod tests {
         )
     }
 
-    /// The headers of the next request, values of one name side by side.
+    /// Returns the headers of the next request, grouped by name.
     async fn headers(identity: &Authenticator) -> BTreeMap<String, Vec<String>> {
         let mut request = Request::new(Bytes::new());
         identity.authorize(&mut request).await.unwrap();
@@ -229,7 +228,7 @@ users:
         assert!(text.contains("token") && !text.contains("sesame"), "{text}");
     }
 
-    /// As those who look after many clusters have it, with everything in one file.
+    /// Operators of many clusters keep them all in one file.
     #[test]
     fn hundreds_of_clusters_are_read() {
         let folder = tempfile::tempdir().unwrap();
@@ -268,7 +267,7 @@ users:
             std::fs::write(folder.path().join("token"), renewed).unwrap();
             assert_eq!(token(&operator).await, format!("Bearer {renewed}"));
         }
-        // As it is for a moment while somebody writes it.
+        // The file is briefly empty while it is rewritten.
         std::fs::write(folder.path().join("token"), "").unwrap();
         assert_eq!(token(&operator).await, "Bearer second");
         assert_eq!(token(&open()).await, "Bearer written");

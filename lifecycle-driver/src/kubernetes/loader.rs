@@ -1,4 +1,4 @@
-//! The files that make up a kubeconfig. Where several have an entry of the same name the first one counts, as for `kubectl`.
+//! Finds, parses and merges kubeconfig files. As in `kubectl`, the first file with an entry of a given name wins.
 
 use std::ffi::OsString;
 use std::io::ErrorKind::NotFound;
@@ -12,16 +12,16 @@ use serde_json::{Value, json};
 
 use crate::document::{decode, read_trees};
 
-/// Where Kubernetes puts the credentials of a pod's service account.
+/// The mount path of a pod's service account.
 const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/// Reads a variable of the environment.
+/// Reads an environment variable.
 pub(super) type Environment<'a> = &'a dyn Fn(&str) -> Option<OsString>;
 
-/// The files in their order.
+/// Kubeconfig files in order of precedence.
 pub(super) struct KubeconfigFiles {
     files: Vec<File>,
-    /// The command that reads the same files.
+    /// The `kubectl` command that reads the same files.
     kubectl: String,
 }
 
@@ -30,7 +30,7 @@ struct File {
     config: Value,
 }
 
-/// An entry, and the file that has it: paths in it count from there.
+/// A kubeconfig entry and its file, to which paths in the entry are relative.
 #[derive(Clone, Copy)]
 pub(super) struct Entry<'a> {
     pub(super) value: &'a Value,
@@ -38,7 +38,6 @@ pub(super) struct Entry<'a> {
 }
 
 impl KubeconfigFiles {
-    /// One file.
     pub(super) fn from_path(path: &Path) -> Result<Self, Error> {
         let bytes = sdk_transport::file::read(path).map_err(|error| read_error(path, &error))?;
         Ok(Self {
@@ -47,7 +46,6 @@ impl KubeconfigFiles {
         })
     }
 
-    /// The text of one that is in no file.
     pub(super) fn from_text(cluster: &str, text: &str) -> Result<Self, Error> {
         let name = format!("the kubeconfig of {cluster}");
         Ok(Self {
@@ -56,8 +54,8 @@ impl KubeconfigFiles {
         })
     }
 
-    /// What `kubectl` reads if nobody names a file: those in `KUBECONFIG` that exist, or else `~/.kube/config`. In a pod without any, its service
-    /// account.
+    /// Loads the same files as `kubectl`: those in `KUBECONFIG` that exist, or else `~/.kube/config`. In a pod without
+    /// any, uses the service account.
     pub(super) fn discover(environment: Environment<'_>) -> Result<Self, Error> {
         let named = environment("KUBECONFIG").filter(|paths| !paths.is_empty());
         let paths = named.as_ref().map(|paths| {
@@ -94,7 +92,7 @@ impl KubeconfigFiles {
         })
     }
 
-    /// Their paths, for messages.
+    /// Returns the paths of the files, for messages.
     pub(super) fn name(&self) -> String {
         let paths: Vec<_> = self
             .files
@@ -104,7 +102,7 @@ impl KubeconfigFiles {
         paths.join(":")
     }
 
-    /// A command by which a person sees whether these files and this context lead to a cluster.
+    /// Returns a command with which the user can test these files and this context.
     pub(super) fn test_command(&self, context: Option<&str>) -> String {
         let context = context.map(|name| format!(" --context {name}"));
         format!("{}{} version", self.kubectl, context.unwrap_or_default())
@@ -121,7 +119,7 @@ impl KubeconfigFiles {
         })
     }
 
-    /// One of the named entries of a kind: what stands under the same word as the list.
+    /// Returns the named entry of a kind: `context`, `cluster` or `user`.
     pub(super) fn entry(&self, kind: &str, name: &str) -> Result<Entry<'_>, Error> {
         let mut all = self.entries(kind);
         let found = all.find(|(_, entry)| entry["name"] == name);
@@ -163,7 +161,7 @@ impl File {
     fn read(path: &Path, bytes: &[u8]) -> Result<Self, Error> {
         let name = path.display().to_string();
         let text = decode(bytes, &name)?;
-        // With the limits of manifests: some people have hundreds of clusters, each with its certificates.
+        // Use the limits for manifests, because a file can hold hundreds of clusters with their certificates.
         let documents = read_trees(&text).map_err(|error| error.in_file(&name))?;
         Ok(Self {
             path: path.to_owned(),
@@ -171,7 +169,7 @@ impl File {
         })
     }
 
-    /// The service account of the pod that this process runs in, as a kubeconfig would say it.
+    /// Builds a kubeconfig from the service account of the pod that this process runs in.
     fn from_service_account(folder: &Path, environment: Environment<'_>) -> Option<Self> {
         let host = environment("KUBERNETES_SERVICE_HOST")?.into_string().ok()?;
         let port = environment("KUBERNETES_SERVICE_PORT")?.into_string().ok()?;
@@ -198,22 +196,22 @@ impl<'a> Entry<'a> {
         Self { value, path }
     }
 
-    /// The file's path, for messages.
+    /// Returns the path of the file, for messages.
     pub(super) fn file(self) -> String {
         self.path.display().to_string()
     }
 
-    /// A text that is not empty.
+    /// Returns a string field unless it is empty.
     pub(super) fn text(self, name: &str) -> Option<String> {
         text(self.value, name)
     }
 
-    /// A path that stands here.
+    /// Resolves a path relative to the entry's file.
     pub(super) fn resolve(self, path: impl AsRef<Path>) -> PathBuf {
         self.path.parent().unwrap_or(Path::new("")).join(path)
     }
 
-    /// PEM text that stands here, or in a file that is named here.
+    /// Returns the PEM data in the field `NAME-data`, or in the file that the field `NAME` refers to.
     pub(super) fn pem_data(self, name: &str) -> Result<Option<Vec<u8>>, Error> {
         if let Some(data) = self.text(&format!("{name}-data")) {
             let decoded = STANDARD.decode(data.split_whitespace().collect::<String>());

@@ -1,4 +1,4 @@
-//! A small client for Kubernetes API servers: the connection that a kubeconfig describes, and calls for objects of any kind.
+//! A minimal Kubernetes API client: connects with a kubeconfig, makes generic calls and classifies `Status` errors.
 
 mod auth;
 pub(crate) mod core_v1;
@@ -28,7 +28,6 @@ use self::auth::Authenticator;
 use self::kubeconfig::Kubeconfig;
 use self::loader::KubeconfigFiles;
 
-/// So many objects an answer has at most.
 const PAGE_SIZE: u32 = 500;
 
 #[derive(Deserialize)]
@@ -58,7 +57,7 @@ struct AccessReviewStatus {
     allowed: bool,
 }
 
-/// A connection with its credentials. Cheap to clone.
+/// A connection to an API server, with its credentials. Cheap to clone.
 #[derive(Clone, Debug)]
 pub(crate) struct ApiServer {
     client: HttpClient,
@@ -74,17 +73,17 @@ impl ApiServer {
         &self.base
     }
 
-    /// Reads a kubeconfig; without a context its current one counts.
+    /// Connects with a kubeconfig file. `context` defaults to the current context.
     pub(crate) fn from_kubeconfig(kubeconfig: &Path, context: Option<&str>) -> Result<Self, Error> {
         Self::from_files(&KubeconfigFiles::from_path(kubeconfig)?, context)
     }
 
-    /// Reads what `kubectl` reads if nobody names a kubeconfig.
+    /// Connects with the kubeconfig that `kubectl` would use by default.
     pub(crate) fn discover(context: Option<&str>) -> Result<Self, Error> {
         Self::from_files(&KubeconfigFiles::discover(&environment::variable)?, context)
     }
 
-    /// Reads the kubeconfig that whoever keeps a cluster gives for it.
+    /// Connects with the kubeconfig that Palette or Cluster API returned for a cluster.
     pub(crate) fn from_kubeconfig_text(cluster: &str, kubeconfig: &str) -> Result<Self, Error> {
         Self::from_files(&KubeconfigFiles::from_text(cluster, kubeconfig)?, None)
     }
@@ -99,7 +98,7 @@ impl ApiServer {
         options.tls = config.tls;
         options.proxy = config.proxy;
         options.timeout = Some(Duration::from_secs(30));
-        // The next poll asks again anyway.
+        // The next poll repeats the request anyway.
         options.retry = RetryPolicy::default().max_attempts(2);
         let service = Authenticator::new(config.user, redactor.clone());
         Ok(Self {
@@ -110,8 +109,8 @@ impl ApiServer {
         })
     }
 
-    /// Whether the user of the kubeconfig may do this in all namespaces, as `kubectl auth can-i` asks. A resource can have a part or a group:
-    /// `pods/eviction`, `volumeattachments.storage.k8s.io`.
+    /// Returns whether the user may do this in all namespaces, like `kubectl auth can-i`. `resource` can include a
+    /// subresource or a group: `pods/eviction`, `volumeattachments.storage.k8s.io`.
     pub(crate) async fn is_allowed(&self, verb: &str, resource: &str) -> Result<bool, Error> {
         let (resource, part) = resource.split_once('/').unwrap_or((resource, ""));
         let (resource, group) = resource.split_once('.').unwrap_or((resource, ""));
@@ -127,7 +126,7 @@ impl ApiServer {
         Ok(review.status.allowed)
     }
 
-    /// All objects of a list, page by page. The filter begins with `&`.
+    /// Reads all pages of a list. A non-empty `filter` must start with `&`.
     pub(crate) async fn list<T: DeserializeOwned>(
         &self,
         operation: &'static str,
@@ -154,7 +153,6 @@ impl ApiServer {
         }
     }
 
-    /// Reads what stands at a path.
     pub(crate) async fn get<T: DeserializeOwned>(
         &self,
         operation: &'static str,
@@ -164,7 +162,7 @@ impl ApiServer {
         self.client.json(&call).await
     }
 
-    /// Merges a change into an object.
+    /// Sends a JSON merge patch.
     pub(crate) async fn patch(
         &self,
         operation: &'static str,
@@ -175,7 +173,7 @@ impl ApiServer {
         self.execute(&call.idempotent(true)).await.map(drop)
     }
 
-    /// Deletes an object as its `DeleteOptions` say.
+    /// Deletes an object. `options` is a `DeleteOptions` body.
     pub(crate) async fn delete(
         &self,
         operation: &'static str,
@@ -186,7 +184,7 @@ impl ApiServer {
         self.execute(&call).await.map(drop)
     }
 
-    /// A call whose body, if it is a PATCH, is merged into the object.
+    /// Builds a JSON request. The body of a PATCH is a merge patch.
     pub(crate) fn build_call(
         &self,
         operation: &'static str,
@@ -202,7 +200,7 @@ impl ApiServer {
         self.build_call_with_content_type(operation, method, path, kind, body)
     }
 
-    /// A call that has the server merge an object field by field, and remember whose they are.
+    /// Builds a server-side apply request.
     pub(crate) fn build_apply_call(
         &self,
         operation: &'static str,
@@ -234,21 +232,20 @@ impl ApiServer {
         Ok(Call::new(operation, operation, request))
     }
 
-    /// Sends a call.
     pub(crate) async fn execute(&self, call: &Call) -> Result<Response<Bytes>, Error> {
         self.client.execute(call).await
     }
 
-    /// Sends a call and reads its answer.
+    /// Sends a request and decodes the JSON response.
     pub(crate) async fn json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
         self.client.json(call).await
     }
 }
 
-/// The reason of a refused eviction.
+/// The `Status` cause of an eviction that a disruption budget rejects.
 pub(crate) const DISRUPTION_BUDGET: &str = "DisruptionBudget";
 
-/// How the API server says what went wrong.
+/// The body of an error response.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Status {
@@ -268,7 +265,7 @@ struct StatusDetails {
 struct Cause {
     reason: String,
     message: String,
-    /// The field that is meant, if it is one.
+    /// Empty unless the cause concerns a field.
     field: String,
 }
 
@@ -281,7 +278,7 @@ impl Service for Authenticator {
             return Ok(());
         };
         if issued.certificate.is_some() {
-            // A connection that stays open would go on with this certificate when there is a new one.
+            // A reused connection would keep this certificate after it is renewed.
             headers.insert(header::CONNECTION, HeaderValue::from_static("close"));
         }
         if !issued.token.expose().is_empty() {
@@ -314,7 +311,7 @@ impl Service for Authenticator {
             403 => (ErrorKind::Forbidden, Retryability::Never),
             404 => (ErrorKind::NotFound, Retryability::Never),
             409 => (ErrorKind::StateConflict, Retryability::Never),
-            // A list that has changed too much since its first page.
+            // The continuation token of a list has expired.
             410 => (ErrorKind::Unavailable, Retryability::Never),
             429 => (ErrorKind::RateLimited, Retryability::NotCarriedOut),
             502..=504 => (ErrorKind::Unavailable, Retryability::Unknown),

@@ -1,4 +1,4 @@
-//! Which proxy leads to an API server: what its kubeconfig says, or else `HTTPS_PROXY` and `NO_PROXY`, by the rules that `kubectl` has for them.
+//! Selects the proxy for an API server as `kubectl` does: `proxy-url`, or else `HTTPS_PROXY` and `NO_PROXY`.
 
 use std::net::IpAddr;
 
@@ -9,7 +9,6 @@ use url::Url;
 
 use super::loader::{Entry, Environment};
 
-/// The proxy to the server of this cluster.
 pub(super) fn select_proxy(
     cluster: Entry<'_>,
     server: &Url,
@@ -18,7 +17,7 @@ pub(super) fn select_proxy(
     if let Some(url) = cluster.text("proxy-url") {
         return parse_proxy_url(&url, &format!("`proxy-url` in {}", cluster.file()));
     }
-    // Names in capitals come first.
+    // Upper-case names take precedence.
     let variable = |names: [&'static str; 2]| {
         let set = names.map(|name| Some((name, environment(name)?.into_string().ok()?)));
         set.into_iter()
@@ -38,12 +37,12 @@ pub(super) fn select_proxy(
     }
 }
 
-/// Reads the URL of a proxy. It is not quoted, since it may hold a password.
+/// The error does not quote the URL, which may contain a password.
 fn parse_proxy_url(url: &str, place: &str) -> Result<Proxy, Error> {
     let parsed = Url::parse(url).ok().filter(Url::has_host);
     match parsed.as_ref().map(Url::scheme) {
         Some("http" | "https" | "socks5h") => Ok(Proxy::Always(url.to_owned())),
-        // `kubectl` has the proxy look names up.
+        // `kubectl` lets the proxy resolve hostnames.
         Some("socks5") => Ok(Proxy::Always(url.replacen("socks5", "socks5h", 1))),
         _ => Err(
             Error::invalid_input(format!("{place} is no URL of a proxy")).with_hint(
@@ -53,8 +52,10 @@ fn parse_proxy_url(url: &str, place: &str) -> Result<Proxy, Error> {
     }
 }
 
-/// Whether `NO_PROXY` has an entry for this server: `*`, an address, a range, a domain with all below it, or (with a dot before it) only those below it;
-/// each but ranges can end with a port.
+/// Returns whether an entry of `NO_PROXY` matches the server.
+///
+/// An entry is `*`, an address, a CIDR, a domain with its subdomains, or (with a leading dot) only the subdomains.
+/// Addresses and domains can have a port.
 fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
     let host = server.host_str().unwrap_or_default();
     let host = host.trim_matches(['[', ']']).to_ascii_lowercase();

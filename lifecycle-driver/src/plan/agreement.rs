@@ -1,6 +1,6 @@
-//! What somebody has agreed to: what an operation may take, and what may be lost by it.
+//! The saved plan: the machines that an operation may allocate, release or redeploy.
 //!
-//! A preview writes it, and an operation under it does nothing else: whatever has changed in between, no other server is given up.
+//! A preview produces it. An operation that runs under it affects no other machine, whatever has changed since.
 
 use std::collections::BTreeMap;
 
@@ -13,50 +13,51 @@ use serde_json::json;
 use crate::status::count;
 use crate::{NodeSeen, ResourceKind};
 
-/// The code of the error with which an operation ends that would need more than was agreed to.
+/// The error code for an operation that would exceed its saved plan.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
 
 const VERSION: u32 = 1;
 
-/// What an agreement is for.
+/// The operation that a saved plan is for.
 #[plain(Copy, Eq)]
 #[non_exhaustive]
 pub enum Purpose {
-    /// A document is applied.
+    /// Applying a document.
     Apply,
-    /// Something is deleted.
+    /// Deleting a cluster, a gateway or machine pools.
     Delete,
-    /// Servers are restarted or tested.
+    /// Restarting or testing machines.
     Service,
 }
 
-/// Where something is.
+/// The endpoints that a saved plan is valid for.
 #[plain(Default, Eq)]
 pub struct Place {
-    /// The address of MAAS.
+    /// The MAAS URL.
     pub maas: String,
-    /// That of Palette.
+    /// The Palette URL.
     pub palette: Option<String>,
-    /// The project of Palette; empty outside all projects.
+    /// The Palette project. Empty for the tenant scope.
     pub project: Option<String>,
-    /// The uid of the management cluster of Cluster API: that of its namespace `kube-system`.
+    /// The UID of the `kube-system` namespace of the Cluster API management cluster.
     pub management_cluster: Option<String>,
 }
 
-/// Something in use that may be lost: given back, installed anew or deleted.
+/// A resource in use that an operation may release, redeploy or delete.
 #[plain(Eq, PartialOrd, Ord)]
 pub struct Lost {
-    /// What kind of thing.
+    /// The kind of resource.
     pub kind: ResourceKind,
-    /// The name a user knows it by.
+    /// The name of the resource.
     pub name: String,
-    /// Its id: of a machine of pools that of MAAS, else that of Palette or Kubernetes.
+    /// The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes.
     pub uid: String,
-    /// Of a machine: its pool.
+    /// The pool of a machine.
     pub pool: Option<String>,
-    /// Of a machine of pools: when it was taken. MAAS keeps the id of a machine that changes hands.
+    /// When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
+    /// because the system ID stays the same.
     pub taken_ms: Option<Millis>,
-    /// Of a machine of pools: which installation runs on it, as MAAS counts them.
+    /// The MAAS ID of the current installation on a machine in a machine pool.
     pub installation: Option<i64>,
 }
 
@@ -69,10 +70,10 @@ impl Place {
     }
 }
 
-/// Without what differs although it leads to the same place, and without secrets.
+/// Removes credentials and trailing slashes, so that equivalent URLs compare equal.
 pub(crate) fn normalize_url(url: &url::Url) -> String {
     let mut url = url.clone();
-    // A base address can have both.
+    // Neither call fails for a base URL.
     let _ = (url.set_username(""), url.set_password(None));
     url.as_str().trim_end_matches('/').to_owned()
 }
@@ -89,45 +90,47 @@ impl Lost {
         }
     }
 
-    /// Whether this is the same thing as it was then.
+    /// Returns whether `now` is still the same allocation and installation of this resource.
     pub(crate) fn is_same_resource(&self, now: &Self) -> bool {
         (self.kind, &self.uid, self.taken_ms) == (now.kind, &now.uid, now.taken_ms)
             && (self.installation.is_none() || self.installation == now.installation)
     }
 }
 
-/// What an operation may take, and what may be lost by it: a preview writes it, and `agreed` holds an operation to it.
+/// A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
+/// restricts an operation to it.
 #[plain(Eq)]
 pub struct Agreement {
-    /// Version of this shape: 1.
+    /// The format version, currently 1.
     pub version: u32,
-    /// What only an equal agreement has; it stands on machines that are taken under it.
+    /// A checksum of the plan. Machines that are allocated under the plan are annotated with it.
     pub id: String,
-    /// What is done.
+    /// The operation that the plan is for.
     pub purpose: Purpose,
-    /// The name of the cluster, the gateway or the pools.
+    /// The name of the cluster, gateway or machine pools.
     pub name: String,
-    /// Where they are.
+    /// The endpoints that the plan is valid for.
     pub place: Place,
-    /// What only documents and options have that want the same.
+    /// A fingerprint of the document or options that the plan was made for.
     pub document: String,
-    /// Of a cluster or a gateway that exists: its id.
+    /// The UID of the cluster or gateway, if it exists.
     pub uid: Option<String>,
-    /// What may be lost. Servers that are serviced are named here, too: they are switched off for a while.
+    /// Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
+    /// temporarily.
     pub lost: Vec<Lost>,
-    /// Machines that were taken before and do not serve yet: they may be installed or given back.
+    /// Machines that were allocated earlier and are not in service yet. They may be deployed or released.
     pub unfinished: Vec<Lost>,
     /// System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub staying: Vec<String>,
-    /// Where Palette or Cluster API chooses the nodes that go: how many of which pool.
+    /// The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes.
     pub chosen: BTreeMap<String, u32>,
-    /// How many machines may be taken for which pool, whichever these are.
+    /// The number of machines that may be allocated for each pool.
     pub taken: BTreeMap<String, u32>,
 }
 
 impl Agreement {
-    /// An agreement to nothing yet.
+    /// Creates a plan that permits nothing.
     pub(crate) fn new(purpose: Purpose, name: &str, place: Place, document: String) -> Self {
         Self {
             version: VERSION,
@@ -145,15 +148,15 @@ impl Agreement {
         }
     }
 
-    /// An agreement to apply the document of a cluster, which takes and costs nothing yet.
+    /// Creates an empty plan for applying a cluster document.
     pub(crate) fn for_apply(document: &ClusterDocument, place: Place) -> Self {
-        // It says what may be done, not what is wanted.
+        // `max_lost` is a limit and not desired state, so it is not part of the fingerprint.
         let mut wanted = document.clone();
         wanted.max_lost = None;
         Self::new(Purpose::Apply, &wanted.name, place, fingerprint(&wanted))
     }
 
-    /// An agreement to delete a cluster or a gateway, without its machines yet.
+    /// Creates a plan for deleting a cluster or gateway. The caller adds the machines.
     pub(crate) fn for_delete(kind: ResourceKind, name: &str, uid: &str, place: Place) -> Self {
         Self {
             uid: Some(uid.to_owned()),
@@ -162,7 +165,7 @@ impl Agreement {
         }
     }
 
-    /// The same for another purpose. What is deleted is named, so that its document makes no difference.
+    /// A deletion identifies its target by name, so it has no document fingerprint.
     pub(crate) fn with_purpose(self, purpose: Purpose) -> Self {
         let document = match purpose {
             Purpose::Delete => String::new(),
@@ -175,12 +178,13 @@ impl Agreement {
         }
     }
 
-    /// The same, said of a document that stands for another one.
+    /// Replaces the document fingerprint and seals the plan, for a document that was derived from another.
     pub(crate) fn with_document(self, document: String) -> Self {
         Self { document, ..self }.seal()
     }
 
-    /// With a pool of a cluster: its nodes as they are, which of them are sure to go, and how many it is to have. Whoever keeps the cluster chooses the others.
+    /// Adds a node pool with its desired `size`. `is_removed` selects the nodes that will certainly be removed. Palette
+    /// or Cluster API chooses any others.
     pub(crate) fn add_pool<'a>(
         &mut self,
         pool: &str,
@@ -200,9 +204,9 @@ impl Agreement {
         }
     }
 
-    /// With nodes of a cluster that are sure to go.
+    /// Adds nodes that will certainly be removed.
     pub(crate) fn add_lost_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
-        // What never had a machine is no loss.
+        // A node without a name never had a machine.
         for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
             let mut lost = Lost::new(ResourceKind::Machine, &node.name, &node.uid);
             lost.pool = Some(node.pool.clone());
@@ -210,7 +214,7 @@ impl Agreement {
         }
     }
 
-    /// Complete, with its id.
+    /// Sorts the lists and computes the ID.
     pub(crate) fn seal(mut self) -> Self {
         self.lost.sort();
         self.unfinished.sort();
@@ -227,7 +231,7 @@ impl Agreement {
         fingerprint(&nameless)
     }
 
-    /// How many machines in use are lost, whoever chooses them. Those that are serviced come back.
+    /// Returns the number of in-use machines that are released or redeployed. Restarted machines do not count.
     #[must_use]
     pub fn machines_lost(&self) -> u32 {
         if self.purpose == Purpose::Service {
@@ -239,21 +243,18 @@ impl Agreement {
         u32::try_from(named).map_or(u32::MAX, |named| named.saturating_add(chosen))
     }
 
-    /// Whether this may be lost, installed or given back.
+    /// Returns whether the plan lists the resource as lost or unfinished.
     pub(crate) fn covers(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is_same_resource(now))
     }
 
-    /// Whether this may be lost although it is in use.
+    /// Returns whether the resource may be released although it is in use.
     pub(crate) fn allows_loss_of(&self, now: &Lost) -> bool {
         self.covers(now) && !self.staying.contains(&now.uid)
     }
 
-    /// Whether it is meant for what is about to be done.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) that says what does not fit.
+    /// Fails unless the plan is intact and was made for the same operation, endpoints and document as `wanted`.
     pub(crate) fn check_matches(&self, wanted: &Self) -> Result<(), Error> {
         let refused = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
         if self.version != VERSION {
@@ -284,7 +285,7 @@ impl Agreement {
         Ok(())
     }
 
-    /// What has to be the same when it is carried out, each with the words that an error has for it.
+    /// Returns the fields that must match at execution, each with its phrase for the error message.
     fn identity_fields(&self) -> [(&'static str, &str); 6] {
         let purpose = match self.purpose {
             Purpose::Apply => "`apply`",
@@ -304,7 +305,7 @@ impl Agreement {
         ]
     }
 
-    /// What of this would be needed beyond `self`, in words.
+    /// Describes each way in which `needed` exceeds this plan.
     pub(crate) fn describe_excess(&self, needed: &Self) -> Vec<String> {
         let mut more = Vec::new();
         let name = &self.name;
@@ -337,7 +338,6 @@ impl Agreement {
 }
 
 impl Lost {
-    /// `node07 of web would go`.
     pub(crate) fn describe_loss(&self) -> String {
         match &self.pool {
             Some(pool) => format!("{} of {pool} would go", self.name),
@@ -346,7 +346,7 @@ impl Lost {
     }
 }
 
-/// The error of an operation that ends since it would need more. `then` says what has become of it.
+/// Builds the [`PLAN_CHANGED`] error. `consequence` says what state the operation leaves.
 pub(crate) fn plan_changed_error(name: &str, more: &[String], then: &str) -> Error {
     const MAX_LISTED: usize = 5;
     let mut said = more[..more.len().min(MAX_LISTED)].join(", ");

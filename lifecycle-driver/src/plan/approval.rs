@@ -1,7 +1,8 @@
-//! Whether it is approved that nodes are replaced. Pure.
+//! Approval of node replacement. Performs no I/O.
 //!
-//! The approval is the user's. As the driver keeps nothing between calls, an approved operation notes it on the cluster before it changes anything: whoever
-//! goes on after an interruption finds it there, and needs no second one for the nodes that are left. The note goes when the cluster is as described.
+//! The driver keeps no state between calls, so an approved operation annotates the cluster before it changes anything.
+//! A resumed operation finds the annotation and needs no second approval for the remaining nodes. The annotation is
+//! removed when the cluster is up to date.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -12,12 +13,12 @@ use serde_json::json;
 
 use crate::{APPROVAL_NEEDED, Problem};
 
-/// What the nodes of pools are replaced by: the pools' names, each with a name for what its nodes are made from.
+/// The target revision of each pool whose nodes are replaced, by pool name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ReplacementTargets(BTreeMap<String, String>);
 
 impl ReplacementTargets {
-    /// Of those pools of `wanted` that lose nodes. `profile` is the cluster profile that brings the packs, if there is one.
+    /// `profile` identifies the cluster profile, if there is one.
     pub(crate) fn new(
         wanted: &ClusterSpec,
         profile: Option<&str>,
@@ -32,12 +33,11 @@ impl ReplacementTargets {
         Self(made_from.collect())
     }
 
-    /// Whether no node is replaced.
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether the note on a cluster approves all of it.
+    /// Returns whether the cluster's approval annotation covers every target.
     pub(crate) fn is_approved_by(&self, note: Option<&str>) -> bool {
         let parts = note.unwrap_or_default().split(' ');
         let approved: BTreeMap<&str, &str> = parts.filter_map(|it| it.split_once('=')).collect();
@@ -46,7 +46,7 @@ impl ReplacementTargets {
     }
 }
 
-/// As a note: `control-plane=0f3a9c21 workers=77b1e0d4`.
+/// The value of the annotation: `control-plane=0f3a9c21 workers=77b1e0d4`.
 impl fmt::Display for ReplacementTargets {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pools = self.0.iter().map(|(pool, by)| format!("{pool}={by}"));
@@ -54,33 +54,32 @@ impl fmt::Display for ReplacementTargets {
     }
 }
 
-/// What becomes of an operation that would replace nodes although nobody has approved it.
+/// The behaviour of an operation that would replace nodes without approval.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum ApprovalPolicy {
-    /// It goes on. Where Palette asks, it waits for the answer.
+    /// Proceed, and wait if Palette requires approval.
     #[default]
     Proceed,
-    /// It waits for the answer where Palette asks, and ends where Palette would not.
+    /// Wait if Palette requires approval, and fail otherwise.
     WaitForPalette,
-    /// It ends.
     Fail,
 }
 
-/// Who would be asked about a change.
+/// The properties of a change that determine whether it needs approval.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ApprovalNeeds {
     pub(crate) replaces_nodes: bool,
-    /// Whether all that replaces nodes is a change of the cluster profile.
+    /// Whether a change of the cluster profile is the only reason for replacing nodes.
     pub(crate) is_profile_change_only: bool,
     pub(crate) palette_requires_approval: bool,
 }
 
 impl ApprovalPolicy {
-    /// Whether an operation may send the change.
+    /// Returns whether the change may be sent.
     pub(crate) const fn allows(self, asks: ApprovalNeeds) -> bool {
         match self {
             Self::Proceed => true,
-            // Somebody answers before the first node goes.
+            // Palette must hold the change for approval before it replaces the first node.
             Self::WaitForPalette => {
                 !asks.replaces_nodes
                     || (asks.is_profile_change_only && asks.palette_requires_approval)
@@ -89,7 +88,7 @@ impl ApprovalPolicy {
         }
     }
 
-    /// What to do if it may not.
+    /// Returns the hint for a change that is not allowed.
     pub(crate) const fn hint(self) -> &'static str {
         match self {
             Self::WaitForPalette => {
@@ -100,7 +99,6 @@ impl ApprovalPolicy {
     }
 }
 
-/// `2 nodes of edge-lab are replaced: node01, node02`.
 pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
     match nodes {
         [] => format!("nodes of {cluster} are replaced"),
@@ -112,7 +110,6 @@ pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
     }
 }
 
-/// The error of an operation that would replace these nodes although nobody has approved it.
 pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: &str) -> Error {
     let message = format!(
         "nobody has approved that {}",
@@ -123,17 +120,15 @@ pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: &str)
         .with_details(json!({ "replaces": nodes }))
 }
 
-/// What to say if the note could not be written or taken away: the change itself goes on.
+/// Returns the warning for an approval annotation that could not be written or removed. The change continues.
 pub(crate) fn annotation_warning(consequence: &str, error: &Error) -> Problem {
     let mut problem = Problem::from_error(error).into_warning();
     problem.message = format!("{consequence}: {}", problem.message);
     problem
 }
 
-/// After [`annotation_warning`]: somebody has to approve the rest again.
 pub(crate) const APPROVAL_NOT_SAVED: &str =
     "the approval was not noted on the cluster: after an interruption it is needed again";
-/// After [`annotation_warning`]: the same change could be repeated without an approval.
 pub(crate) const APPROVAL_NOT_CLEARED: &str =
     "the approval is still noted on the cluster; the next call takes it away";
 

@@ -1,4 +1,4 @@
-//! What happened, beside what the plan had said.
+//! Comparison of an operation's planned figures with those that were observed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,21 +9,20 @@ use crate::inventory::is_free;
 use crate::reconcile::event::{Difference, Figure};
 use crate::status::{Look, count};
 
-/// The figures of an operation: those that a plan promises and that can be seen from outside.
+/// The measurable figures of an operation, either planned or observed.
 #[plain(Default, Eq)]
 pub struct Figures {
-    /// How long it takes, seconds.
+    /// The duration in seconds.
     pub duration_s: u32,
-    /// Most machines held at once, by `"cluster/pool"`.
+    /// The maximum number of machines allocated at once, by `"cluster/pool"`.
     pub peak_machines: BTreeMap<String, u32>,
-    /// Fewest nodes available at any time, by `"cluster/pool"`.
+    /// The minimum number of available nodes, by `"cluster/pool"`.
     pub min_available: BTreeMap<String, u32>,
-    /// New nodes, by `"cluster/pool"`.
+    /// The number of new nodes, by `"cluster/pool"`.
     pub new_nodes: BTreeMap<String, u32>,
 }
 
 impl Figures {
-    /// The figures that each pool has.
     fn by_pool(&self) -> [(Figure, &BTreeMap<String, u32>); 3] {
         [
             (Figure::PeakMachines, &self.peak_machines),
@@ -33,18 +32,18 @@ impl Figures {
     }
 }
 
-/// A plan's figures beside those that were seen.
+/// The planned and observed figures of an operation.
 #[plain(Default, Eq)]
 pub struct Comparison {
-    /// By the plan, at the medians.
+    /// The planned figures, with median durations.
     pub planned: Figures,
-    /// As seen.
+    /// The observed figures.
     pub observed: Figures,
-    /// Where they differ.
+    /// The figures that differ.
     pub differences: Vec<Difference>,
 }
 
-/// Gathers the figures of an operation from its looks.
+/// Collects the figures of an operation from its status snapshots.
 #[derive(Clone, Debug)]
 pub(crate) struct FiguresRecorder {
     cluster: String,
@@ -54,7 +53,7 @@ pub(crate) struct FiguresRecorder {
 }
 
 impl FiguresRecorder {
-    /// Begins with the look before anything was done.
+    /// `before` is the status before the first change.
     pub(crate) fn new(cluster: &str, before: &Look) -> Self {
         Self {
             cluster: cluster.to_owned(),
@@ -103,7 +102,7 @@ impl FiguresRecorder {
         let mut differences = Vec::new();
         let figures = planned.by_pool().into_iter().zip(observed.by_pool());
         for ((figure, planned), (_, observed)) in figures {
-            // A pool that the plan does not touch has no figures in it.
+            // The plan has no figures for pools that it does not change.
             for (subject, &planned) in planned {
                 let observed = observed.get(subject).copied().unwrap_or(0);
                 if planned != observed {
@@ -134,7 +133,6 @@ impl FiguresRecorder {
     }
 }
 
-/// A machine is held until MAAS can give it to somebody else.
 fn is_held(status: MachineStatus) -> bool {
     !is_free(status) && !status.is_gone()
 }
@@ -142,7 +140,7 @@ fn is_held(status: MachineStatus) -> bool {
 fn planned_figures(plan: &Plan) -> Figures {
     let mut new_nodes: BTreeMap<String, u32> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
-        // Ids read "cluster/pool/node/verb".
+        // Action IDs have the form "cluster/pool/node/verb".
         if let Verb::Deploy { .. } = action.verb
             && let Some((cluster, rest)) = action.id.split_once('/')
             && let Some((pool, _)) = rest.split_once('/')

@@ -1,4 +1,4 @@
-//! What differs between a cluster and its document, in the words of the document.
+//! Differences between a cluster and its document, in the terms of the document.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::{fmt, slice};
@@ -13,57 +13,57 @@ use crate::Problem;
 
 pub use lifecycle_core::spec::Edit;
 
-/// One difference.
+/// One difference between a cluster and its document.
 #[plain(Eq)]
 #[serde(tag = "kind")]
 #[non_exhaustive]
 #[cfg_attr(feature = "schema", schemars(rename = "ClusterChange"))]
 pub enum Change {
-    /// Another cluster profile, another version of it, or other pack values.
+    /// A different cluster profile, profile version or pack values.
     Profile {
-        /// The profile that is attached, by name and version.
+        /// The name and version of the attached profile.
         from: String,
-        /// The profile that is wanted, by name and version.
+        /// The name and version of the desired profile.
         to: String,
         /// The packs that differ, by name and version or as `values of …`.
         packs: Vec<String>,
-        /// Whether nodes are made from what differs: then they are replaced. Pools that skip updates keep theirs.
+        /// Whether the change replaces nodes. Pools that skip updates keep their nodes.
         replaces_nodes: bool,
     },
-    /// A node pool.
+    /// A changed node pool.
     Pool {
-        /// Its name.
+        /// The name of the pool.
         pool: String,
-        /// What differs.
+        /// The fields that differ.
         fields: Vec<String>,
-        /// Whether nodes are made from what differs: then those of this pool are replaced.
+        /// Whether the change replaces the nodes of this pool.
         replaces_nodes: bool,
     },
-    /// A node pool that the cluster does not have yet.
+    /// A node pool to add.
     NewPool {
-        /// Its name.
+        /// The name of the pool.
         pool: String,
-        /// Its number of nodes.
+        /// The number of nodes.
         size: u32,
     },
-    /// A node pool that the document no longer has. It goes when all that is new runs.
+    /// A node pool to remove. It is removed after all new nodes are running.
     RemovedPool {
-        /// Its name.
+        /// The name of the pool.
         pool: String,
-        /// Its number of nodes.
+        /// The number of nodes.
         size: u32,
     },
-    /// Something that holds for the whole cluster: tags, SSH keys, a schedule.
+    /// Changed cluster-wide settings, such as tags, SSH keys or a schedule.
     Settings {
-        /// What differs.
+        /// The fields that differ.
         fields: Vec<String>,
-        /// Whether nodes are made from what differs: then all of them are replaced.
+        /// Whether the change replaces all nodes.
         replaces_nodes: bool,
     },
 }
 
 impl Change {
-    /// Whether it replaces nodes.
+    /// Returns whether the change replaces nodes.
     #[must_use]
     pub const fn replaces_nodes(&self) -> bool {
         match self {
@@ -75,7 +75,7 @@ impl Change {
     }
 }
 
-/// The error of an operation whose changes were sent and differ again: that is somebody else's will.
+/// Builds the error for changes that were applied and differ again, which means that another client reverted them.
 pub(crate) fn concurrent_change_error(cluster: &str, again: &[Change]) -> Error {
     let again: Vec<String> = again.iter().map(ToString::to_string).collect();
     let message = format!(
@@ -109,23 +109,23 @@ impl fmt::Display for Change {
     }
 }
 
-/// A field that the wanted document tells otherwise than the present one.
+/// A field whose desired value differs from its current value.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct FieldDiff {
-    /// Its JSON pointer.
+    /// The JSON pointer of the field.
     pub(crate) path: String,
     pub(crate) current: Value,
     pub(crate) desired: Value,
 }
 
-/// All fields that differ. What is left out, empty or false is the same, but for labels and annotations.
+/// Returns all fields that differ. Absent, empty and `false` are equal, except in labels and annotations.
 pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
     let mut found = Vec::new();
     collect_diffs(String::new(), now, wanted, &mut found);
     found
 }
 
-/// Whether this is one of the labels or annotations of something: without a value it is there all the same.
+/// A label or annotation with an empty value differs from an absent one.
 fn is_label(path: &str) -> bool {
     let group = path.rsplit('/').nth(1).unwrap_or_default();
     group.ends_with("labels") || group.ends_with("annotations")
@@ -160,7 +160,7 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, found: &mut Vec<Fiel
     }
 }
 
-/// The fields of a group or the items of a list of groups; a list of plain values is one value.
+/// Returns the fields of an object or the items of a list of objects. A list of scalars is compared as one value.
 fn children(value: &Value) -> Option<BTreeMap<String, &Value>> {
     match value {
         Value::Null => Some(BTreeMap::new()),
@@ -174,20 +174,19 @@ fn children(value: &Value) -> Option<BTreeMap<String, &Value>> {
 }
 
 impl FieldDiff {
-    /// The warning that an edit of it has no effect.
     pub(crate) fn no_effect_warning(&self, why: &str) -> Problem {
         let message = format!("{} changes nothing on the cluster: {why}", self.name());
         Problem::new(Code::Unsupported, &self.path, message).into_warning()
     }
 
-    /// The field as people call it.
+    /// Returns the field's path for display.
     pub(crate) fn name(&self) -> String {
         unescape_pointer(self.path.trim_start_matches('/'))
     }
 
-    /// Both values in a few words.
+    /// Formats the current and the desired value.
     fn format_values(&self) -> (String, String) {
-        // A document leaves these out.
+        // Defaults that a document omits.
         let default = match self.path.rsplit('/').next() {
             Some("arch") => "amd64",
             Some("include_cluster_resources") => "auto",
@@ -203,7 +202,7 @@ impl FieldDiff {
         (shown(&self.current), shown(&self.desired))
     }
 
-    /// What becomes of it: `2 → 3`; of long lists only what comes and goes.
+    /// Formats the change as `2 → 3`. For long lists, shows only the added and removed items.
     pub(crate) fn describe_change(&self) -> String {
         let (now, wanted) = self.format_values();
         let (Value::Array(before), Value::Array(after)) = (&self.current, &self.desired) else {
@@ -224,7 +223,6 @@ impl FieldDiff {
     }
 }
 
-/// Longer values are shortened.
 const MAX_VALUE_CHARS: usize = 60;
 
 impl fmt::Display for FieldDiff {
@@ -259,7 +257,7 @@ fn format_value(value: &Value, default: &str) -> String {
     }
 }
 
-/// By its beginning and its end: keys of one kind begin alike.
+/// Keeps both ends of a long value, because SSH keys of one type start alike.
 fn elide_middle(text: &str) -> String {
     let text: Vec<char> = text.chars().collect();
     match text.len() {
@@ -286,5 +284,5 @@ const ALL: [(Edit, &[&str]); CLUSTER_FIELDS.len()] = {
     all
 };
 
-/// Every field of the document by its JSON pointer; `*` is any place in a list.
+/// The effect of editing each field of a cluster document, by JSON pointer. `*` matches any list index.
 pub const EDITS: &[(Edit, &[&str])] = &ALL;

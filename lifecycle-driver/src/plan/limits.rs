@@ -1,4 +1,4 @@
-//! `max_lost`: the limit on in-use machines that one change may release or redeploy.
+//! Enforcement of the saved plan and of `max_lost`, the limit on in-use machines that a change may release or redeploy.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,13 +12,13 @@ use crate::Problem;
 /// The code of the error for a change that exceeds `max_lost`.
 pub const TOO_MANY_LOST: &str = "TOO_MANY_LOST";
 
-/// A pool of a cluster after something was asked for: nodes come then that nobody could name before.
+/// The size of a node pool during an update. New nodes have no names in the saved plan, so only counts can be checked.
 pub(crate) struct PoolSize {
     pub(crate) name: String,
-    /// How many nodes it was asked to have, whoever asked.
+    /// The size that is currently requested, by any client.
     pub(crate) current: u32,
     pub(crate) desired: u32,
-    /// Whether what is left to do replaces its nodes.
+    /// Whether the remaining changes replace the pool's nodes.
     pub(crate) is_replaced: bool,
 }
 
@@ -92,10 +92,7 @@ impl ClusterLosses {
         }
     }
 
-    /// Checks the limit again before a request, with the pools as they are now.
-    ///
-    /// # Errors
-    /// As [`LossLimit::check`].
+    /// Checks the limit again before a request, with the current pool sizes.
     pub(crate) fn check(&self, name: &str, pools: &[PoolSize]) -> Result<(), Error> {
         let Some(limit) = self.limit else {
             return Ok(());
@@ -116,7 +113,7 @@ impl ClusterLosses {
     }
 }
 
-/// What the operations of a driver may do at most.
+/// The saved plan and the `max_lost` limit that restrict a driver's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OperationLimits {
     pub(crate) agreement: Option<Arc<Agreement>>,
@@ -124,10 +121,11 @@ pub(crate) struct OperationLimits {
 }
 
 impl OperationLimits {
-    /// Whether an operation that would do this may begin. `in_use` machines are there; the document has a limit of its own.
+    /// Checks that an operation may start. `in_use` is the number of machines in use.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`](crate::TOO_MANY_LOST); those of [`Agreement::check_matches`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`], and the errors of
+    /// [`Agreement::check_matches`].
     pub(crate) fn check(
         &self,
         needed: &Agreement,
@@ -155,7 +153,8 @@ impl OperationLimits {
         excess.map_or(Ok(()), Err)
     }
 
-    /// What a preview says of an operation that the limit would refuse. Its plan holds all the same: the call can raise the limit.
+    /// Returns a preview's warning that `max_lost` would reject the operation. The plan stays valid, because the call
+    /// can raise the limit.
     pub(crate) fn limit_warning(
         &self,
         needed: Option<&Agreement>,
@@ -178,7 +177,7 @@ impl OperationLimits {
         checked.err()
     }
 
-    /// The limit that applies: that of the call, or else that of the document.
+    /// Returns the limit of the call, or else the limit of the document.
     pub(crate) fn loss_limit(&self, of_document: Option<Pct>) -> Option<LossLimit> {
         let of_call = self.max_lost.map(LossLimit::Call);
         of_call.or(of_document.map(LossLimit::Document))
@@ -186,7 +185,7 @@ impl OperationLimits {
 }
 
 impl PoolSize {
-    /// Why more would go than was agreed to.
+    /// Describes how the removal of nodes would exceed the saved plan.
     fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
         let of_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
@@ -205,11 +204,13 @@ impl PoolSize {
 }
 
 impl OperationLimits {
-    /// Whether whoever keeps a cluster may be asked for this. With the pools as they are `now` if an earlier request under the same agreement is being carried
-    /// out: then their sizes count.
+    /// Permits a request to Palette or Cluster API if it is within the saved plan.
+    ///
+    /// Pass `pools` if an earlier request under the same plan is in progress. Pool sizes are then checked instead of
+    /// node names.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
     pub(crate) fn permit(
         &self,
         needed: &Agreement,
@@ -237,15 +238,13 @@ impl OperationLimits {
         }
     }
 
-    /// For templates that no machine uses any more.
+    /// Permits deleting templates that no machine uses.
     pub(crate) fn permit_unused_templates(&self) -> Permit {
         Permit(())
     }
 
-    /// For what an earlier deletion has left. The agreement to that deletion holds, although its cluster is gone.
-    ///
-    /// # Errors
-    /// As [`OperationLimits::check`] and [`OperationLimits::permit`].
+    /// Permits removing the leftovers of an earlier deletion. Its saved plan still applies although the cluster is
+    /// gone.
     pub(crate) fn permit_leftovers(&self, needed: &Agreement) -> Result<Permit, Error> {
         self.check(needed, 0, None)?;
         let uid = self
@@ -261,10 +260,8 @@ impl OperationLimits {
         )
     }
 
-    /// For a server that somebody else asks for by a label: a plan has none of these.
-    ///
-    /// # Errors
-    /// As [`OperationLimits::permit`].
+    /// Permits a replacement that was requested by a label. A saved plan never includes one, so this fails under any
+    /// plan.
     pub(crate) fn permit_requested_replacement(&self, name: &str) -> Result<Permit, Error> {
         match self.agreement {
             None => Ok(Permit(())),
@@ -275,30 +272,30 @@ impl OperationLimits {
         }
     }
 
-    /// Whether somebody has agreed that nodes are replaced.
+    /// Returns whether the saved plan approves replacing nodes.
     pub(crate) fn approves_replacement(&self) -> bool {
         let agreed = self.agreement.as_ref();
         agreed.is_some_and(|agreed| !agreed.lost.is_empty())
     }
 }
 
-/// That what is asked for was agreed to: without it nothing is sent that takes or costs machines.
+/// Proof that a request is within the saved plan. Every call that allocates or releases machines requires one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Permit(());
 
-/// The methods that hold the operations of a driver to what was agreed to; it has `bounds`.
+/// Defines the setters `agreed` and `max_lost` for a driver.
 macro_rules! limit_setters {
     () => {
-        /// The same driver, whose operations do no more than was agreed to: a preview has that in its `agreement`. What would need more ends with the code
-        /// `PLAN_CHANGED`, once what was begun is finished.
+        /// Restricts operations to a saved plan, which a preview has in its `agreement`. An operation that would exceed
+        /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
         #[must_use]
         pub fn agreed(mut self, agreement: &$crate::Agreement) -> Self {
             self.limits.agreement = Some(std::sync::Arc::new(agreement.clone()));
             self
         }
 
-        /// The same driver, whose operations do not begin if more machines in use would be lost: so many, or a share of those that there are. It comes before
-        /// `max_lost` of a document.
+        /// Rejects operations that would release or redeploy more in-use machines than `limit`, a number or a
+        /// percentage. Overrides `max_lost` in the document.
         #[must_use]
         pub fn max_lost(mut self, limit: lifecycle_core::Pct) -> Self {
             self.limits.max_lost = Some(limit);

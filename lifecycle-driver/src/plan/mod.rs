@@ -1,4 +1,4 @@
-//! The plan of a change, in the order in which Palette and Cluster API carry it out.
+//! Plans and previews that all back ends share, and the engine's plan for a cluster update.
 
 pub(crate) mod agreement;
 pub(crate) mod approval;
@@ -17,9 +17,10 @@ use lifecycle_core::{
 use crate::problem::plan_blockers;
 use crate::{DocumentRef, Problem};
 
-/// How the cluster of this world becomes as wanted, or what is missing for it.
+/// Plans the update of a cluster in the order that Palette and Cluster API use.
 ///
-/// A pool that goes keeps its machines until all else runs: what takes its place needs others, although the rules alone would have it wait for these.
+/// A removed pool keeps its machines until everything else is running. New pools therefore need other machines,
+/// although the engine alone would let them wait for the released ones.
 pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
     let planned = |target| {
         let request = Request::update(target);
@@ -41,7 +42,7 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
     planned(target)
 }
 
-/// Why the plan can never end by itself. What a pool lacks has the pool's place in the document.
+/// Returns the blockers of a plan. A blocker for a pool gets the pool's position in the document.
 pub(crate) fn located_blockers(written: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
     let document = written.document();
     let workers = document.workers.iter().enumerate();

@@ -1,4 +1,4 @@
-//! What `apply` would do with a cluster, whether it exists or not.
+//! The preview, options and result of applying a cluster document.
 
 use std::fmt;
 
@@ -13,45 +13,48 @@ use super::render::{Notice, Turnover, format_estimate, format_names, format_shar
 use crate::status::Look;
 use crate::{Agreement, Change, NodeSeen, Problem};
 
-/// What [`Driver::apply`](crate::Driver::apply) would do.
+/// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
 #[plain(Default)]
 pub struct ClusterPreview {
     /// The cluster's name.
     pub name: String,
-    /// The project of Palette in which the cluster is, or is to be; empty outside all projects. Absent if Palette does not tell, and where there are none.
+    /// The cluster's Palette project. Empty for the tenant scope. Absent if it is unknown or the back end has no
+    /// projects.
     pub project: Option<String>,
-    /// Whether the cluster is created.
+    /// Whether the cluster will be created.
     pub is_new: bool,
-    /// Whether it can be carried out: nothing is in `blockers`.
+    /// Whether the document can be applied, which means that `blockers` is empty.
     pub feasible: bool,
-    /// Whether `apply` needs an approval of yours, since it replaces nodes: see [`ApplyOptions::approve_repave`](crate::ApplyOptions).
+    /// Whether `apply` needs approval because it replaces nodes. See
+    /// [`ApplyOptions::approve_repave`](crate::ApplyOptions).
     pub needs_approval: bool,
-    /// The host names of the nodes that are replaced.
+    /// The hostnames of the nodes that will be replaced.
     pub replaces: Vec<String>,
-    /// The longest time without a ready worker, seconds; 0 if one is ready all the time, and for a new cluster.
+    /// The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster.
     pub without_workers_s: u32,
-    /// What differs between the cluster and the document; nothing for a new one.
+    /// The differences between the cluster and the document. Empty for a new cluster.
     pub changes: Vec<Change>,
-    /// What was begun before and is not done yet: `apply` waits for it. Absent if the cluster is at rest.
+    /// An earlier operation that is still in progress, and that `apply` will wait for.
     pub unfinished: Option<Unfinished>,
-    /// Why it cannot be carried out.
+    /// Problems that prevent applying the document.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub blockers: Vec<Problem>,
-    /// What should be known before.
+    /// Problems that do not prevent applying the document.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
-    /// Step by step, with its risks; empty if it cannot be carried out as a whole.
+    /// The steps and risks of the change. Empty if the change is infeasible as a whole.
     pub plan: Plan,
-    /// How many machines are in use now.
+    /// The number of machines in use now.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub in_use: u32,
-    /// What may be taken and lost, to agree to; absent if it cannot be carried out.
+    /// The plan to save and approve. Absent if the document cannot be applied.
     pub agreement: Option<Agreement>,
 }
 
 impl ClusterPreview {
-    /// Names nodes that leave as the document has it, and whose machines may be taken again: their pool takes new ones for the same change.
+    /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of
+    /// their pool.
     pub(crate) fn warn_of_reallocation(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
         for (index, pool) in document.workers.iter().enumerate() {
             let own: Vec<&str> = nodes
@@ -60,7 +63,7 @@ impl ClusterPreview {
                 .map(|node| &*node.name)
                 .collect();
             let surplus = own.len().saturating_sub(pool.size as usize);
-            // MAAS shows a machine with its domain.
+            // MAAS displays a machine's name with its domain.
             let named = pool.remove_first.iter().take(surplus);
             let named = named.filter_map(|name| name.split('.').next());
             let leaving: Vec<&str> = named.filter(|name| own.contains(name)).collect();
@@ -86,18 +89,17 @@ impl ClusterPreview {
     }
 }
 
-/// What of a cluster was begun and is not done yet.
+/// An operation on a cluster that is still in progress.
 #[plain(Copy, Eq)]
 #[non_exhaustive]
 pub enum Unfinished {
-    /// Its creation.
+    /// The creation of the cluster.
     Creation,
-    /// A change of one that ran before.
+    /// An update of the cluster.
     Change,
 }
 
-/// First how many nodes go, how many at a time, and how long it takes; then whether an approval is needed, how long no worker is ready, what is at risk,
-/// and what differs. All names are there if they are few, or with `{:#}`.
+/// A headline, the replaced nodes, blockers, risks, warnings and changes. `{:#}` does not shorten long lists of names.
 impl fmt::Display for ClusterPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{}", self.headline())?;
@@ -114,7 +116,7 @@ impl fmt::Display for ClusterPreview {
             writeln!(f, "  This needs an approval: `approve_repave`")?;
         }
         write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
-        // The rules' own warnings are among the risks.
+        // The engine's warnings are already listed as risks.
         let is_risk = |warning: &Problem| {
             let mut risks = self.plan.risks.iter();
             risks.any(|risk| risk.message == warning.message)
@@ -129,20 +131,20 @@ impl fmt::Display for ClusterPreview {
 }
 
 impl ClusterPreview {
-    /// Whether `apply` has anything to do, also if it only waits for what was begun.
+    /// Returns whether `apply` has anything to do, including waiting for an earlier change.
     #[must_use]
     pub fn has_work(&self) -> bool {
         let differs = self.is_new || !self.changes.is_empty() || !self.replaces.is_empty();
         differs || self.unfinished.is_some()
     }
 
-    /// Where the cluster is in Palette, or is to be: `in the project Default`.
+    /// Describes the cluster's Palette project, such as `in the project Default`.
     #[must_use]
     pub fn place(&self) -> Option<String> {
         self.project.as_deref().map(describe_project)
     }
 
-    /// What will happen, in one sentence: first how many nodes go.
+    /// Summarizes the preview in one sentence.
     pub(crate) fn headline(&self) -> String {
         let name = &self.name;
         match (self.feasible, self.is_new, &*self.replaces) {
@@ -169,9 +171,9 @@ impl ClusterPreview {
     fn describe_replaced(&self) -> String {
         let turnover = Turnover::from_plan(&self.plan);
         let count = match turnover.replaced() {
-            // The plan begins with what was begun before, or is not known.
+            // The plan is unknown, or only continues an earlier change.
             0 => self.replaces.len(),
-            // Nodes of pools that shrink are among those that differ.
+            // `replaces` also includes nodes that shrinking pools remove.
             planned => planned.min(self.replaces.len()),
         };
         let (nodes, name) = (format_share(count, self.in_use, "node"), &self.name);
@@ -181,7 +183,7 @@ impl ClusterPreview {
         )
     }
 
-    /// How many nodes go without others in their place, and of which pools.
+    /// Describes the nodes that are removed without replacement.
     fn describe_removed(&self) -> Option<String> {
         let turnover = Turnover::from_plan(&self.plan);
         let count = turnover.shrinking_pools().map(|(_, count)| count).sum();
@@ -194,7 +196,7 @@ impl ClusterPreview {
         (count > 0).then(|| format!("{nodes} of {name} will be removed: {pools}"))
     }
 
-    /// Which nodes are replaced, and what that means for the workloads.
+    /// Writes the replaced nodes and the effect on workloads.
     fn write_replaced(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.feasible || self.replaces.is_empty() {
             return Ok(());
@@ -222,7 +224,7 @@ impl ClusterPreview {
     }
 }
 
-/// A project of Palette as a place; an empty name is none.
+/// An empty name is the tenant scope.
 pub(crate) fn describe_project(project: &str) -> String {
     match project {
         "" => "outside all projects".to_owned(),
@@ -230,7 +232,7 @@ pub(crate) fn describe_project(project: &str) -> String {
     }
 }
 
-/// How long no node that takes workloads is ready, at most: as long as the pool that is without for the shortest time.
+/// Returns the longest time in which no node can run workloads, which is at most the shortest outage of any such pool.
 pub(crate) fn worker_outage_s(document: &ClusterDocument, plan: &Plan) -> u32 {
     let control_plane = &document.control_plane;
     let workers = document.workers.iter().map(|pool| &pool.name);
@@ -248,44 +250,45 @@ pub(crate) fn worker_outage_s(document: &ClusterDocument, plan: &Plan) -> u32 {
     without.min().unwrap_or(0)
 }
 
-/// The code of the error with which [`Driver::apply`](crate::Driver::apply) ends if nobody has approved that nodes are replaced.
+/// The error code of [`Driver::apply`](crate::Driver::apply) for a change that replaces nodes without approval.
 pub const APPROVAL_NEEDED: &str = "APPROVAL_NEEDED";
 
-/// How a cluster is made as described.
+/// Options for applying a cluster document.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ApplyOptions {
-    /// Whether to approve that nodes are replaced. Otherwise an operation that would replace any ends with `APPROVAL_NEEDED` before it changes anything.
+    /// Approve replacing nodes. Without approval, an operation that would replace nodes fails with `APPROVAL_NEEDED`
+    /// before it changes anything.
     pub approve_repave: bool,
-    /// Whether to wait until somebody approves it in Palette, which asks only where a profile changes. Other changes that replace nodes need
-    /// `approve_repave` all the same.
+    /// Wait for approval in Palette. Palette requires approval only for profile changes, so other changes that replace
+    /// nodes still need `approve_repave`.
     pub wait_for_approval: bool,
-    /// Whether to begin although the plan has a blocker, such as too few machines: Palette then waits until it is gone.
+    /// Start although the plan has a blocker, such as too few machines. Palette then waits until the blocker is
+    /// resolved.
     pub despite_blockers: bool,
 }
 
-/// A cluster that is as described.
+/// The result of applying a cluster document.
 #[plain]
 pub struct AppliedCluster {
     /// The cluster's name.
     pub name: String,
-    /// Its uid in Palette.
+    /// The cluster's UID.
     pub uid: String,
-    /// Whether this operation created it.
+    /// Whether this operation created the cluster.
     pub is_new: bool,
-    /// What was changed of a cluster that was there; nothing if it was as described.
+    /// The changes made to an existing cluster. Empty if it was up to date.
     pub changes: Vec<Change>,
-    /// What was to be known before; see [`UpdatePreview::warnings`](crate::UpdatePreview::warnings).
+    /// Warnings from planning. See [`UpdatePreview::warnings`](crate::UpdatePreview::warnings).
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
-    /// How long it took, seconds on the driver's clock.
+    /// The duration in seconds, on the driver's clock.
     pub duration_s: u32,
-    /// The cluster as it was seen last.
+    /// The last observed status of the cluster.
     pub look: Look,
 }
 
-/// What was done, and how long it took.
 impl fmt::Display for AppliedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (name, time) = (&self.name, duration_text(self.duration_s));

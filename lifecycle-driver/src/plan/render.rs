@@ -1,4 +1,4 @@
-//! How previews say much in a few lines: counts and the first names, and one line for what many machines have in common.
+//! Text for previews and plans: short lists of names, grouped notices, machine turnover and action descriptions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -11,14 +11,13 @@ use sdk_transport::{Error, write_line};
 use crate::Problem;
 use crate::inventory::list_machines_by;
 
-/// So many names are written out; of more, the first ones.
 const MAX_LISTED_NAMES: usize = 10;
-/// So many machines have a line each if the same is said of them.
+/// Maximum number of machines that get a line each for the same notice.
 const MAX_SIMILAR_NOTICES: usize = 3;
 
 const HOUR_S: u32 = 3600;
 
-/// `node01, node02`. Of many names only the first ones, unless the text is to have everything.
+/// Joins names with commas. Shortens a long list unless `lists_all` is set.
 pub(crate) fn format_names(names: &[String], is_whole: bool) -> String {
     match names.get(..MAX_LISTED_NAMES) {
         Some(first) if names.len() > MAX_LISTED_NAMES && !is_whole => {
@@ -29,7 +28,7 @@ pub(crate) fn format_names(names: &[String], is_whole: bool) -> String {
     }
 }
 
-/// `3 of 5 nodes`; without the second number if it is not known.
+/// Formats `3 of 5 nodes`, or `3 nodes` if the total is unknown.
 pub(crate) fn format_share(count: usize, all: u32, noun: &str) -> String {
     let all = usize::try_from(all).unwrap_or(usize::MAX);
     match all {
@@ -38,13 +37,13 @@ pub(crate) fn format_share(count: usize, all: u32, noun: &str) -> String {
     }
 }
 
-/// `1 node`, `2 nodes`
+/// Formats `1 node` or `2 nodes`.
 pub(crate) fn format_count(count: usize, noun: &str) -> String {
     let plural = if count == 1 { "" } else { "s" };
     format!("{count} {noun}{plural}")
 }
 
-/// `; it takes about 16 min, rarely more than 34 min`; empty if nothing takes any time.
+/// Formats `; it takes about 16 min, rarely more than 34 min`. Empty for a plan without duration.
 pub(crate) fn format_estimate(plan: &Plan) -> String {
     match (plan.duration_p50_s, plan.duration_p90_s) {
         (_, 0) => String::new(),
@@ -58,7 +57,7 @@ pub(crate) fn format_estimate(plan: &Plan) -> String {
     }
 }
 
-/// A duration without minutes where they do not count any more.
+/// Rounds durations of a day or more to hours.
 pub(crate) fn format_rounded_duration(seconds: u32) -> String {
     match seconds {
         ..86_400 => duration_text(seconds),
@@ -66,11 +65,11 @@ pub(crate) fn format_rounded_duration(seconds: u32) -> String {
     }
 }
 
-/// Something to know before, in the parts by which two of them are compared.
+/// A blocker, risk or warning, split into the parts by which similar notices are grouped.
 pub(crate) struct Notice<'a> {
     code: &'a str,
     path: &'a str,
-    /// The first word of the message: the machine's name, if it is about one.
+    /// The first word of the message, which is the hostname if the notice concerns a machine.
     machine: &'a str,
     rest_of_message: &'a str,
     text: String,
@@ -88,7 +87,7 @@ impl<'a> Notice<'a> {
         }
     }
 
-    /// Whether both say the same, of whichever machine.
+    /// Returns whether both notices are equal apart from the machine.
     fn is_similar(&self, other: &Self) -> bool {
         (self.code, self.path, self.rest_of_message)
             == (other.code, other.path, other.rest_of_message)
@@ -109,7 +108,7 @@ impl<'a> From<&'a Finding> for Notice<'a> {
     }
 }
 
-/// A sentence with the first of the names that it lists.
+/// Shortens every long list of names in a sentence.
 fn shorten_name_lists(text: &str) -> String {
     let parts: Vec<&str> = text.split(", ").collect();
     let lists = parts.chunk_by(|one, next| !one.contains(' ') && !next.contains(' '));
@@ -120,7 +119,7 @@ fn shorten_name_lists(text: &str) -> String {
     lists.collect::<Vec<_>>().join(", ")
 }
 
-/// Writes what should be known, behind a sign. Of what is said of many machines alike the first is written out, and the others are named.
+/// Writes each notice after `sign`. Of many similar notices, writes the first and names the other machines.
 pub(crate) fn write_notices<'a>(
     f: &mut Formatter<'_>,
     sign: char,
@@ -152,12 +151,11 @@ pub(crate) fn write_notices<'a>(
     Ok(())
 }
 
-/// What a plan does with the nodes of a pool.
+/// The number of machines that a plan releases and deploys in one pool.
 #[derive(Default)]
 struct PoolTurnover {
     released: usize,
     deployed: usize,
-    /// So many at the same moment.
     released_at_once: usize,
     deployed_at_once: usize,
     is_control_plane: bool,
@@ -173,7 +171,7 @@ impl PoolTurnover {
     }
 }
 
-/// What a plan does with machines, by the pools' names.
+/// The machines that a plan replaces, adds and removes, by pool name.
 pub(crate) struct Turnover(BTreeMap<String, PoolTurnover>);
 
 impl Turnover {
@@ -203,25 +201,24 @@ impl Turnover {
         Self(pools)
     }
 
-    /// Machines in whose place others come.
     pub(crate) fn replaced(&self) -> usize {
         self.0.values().map(PoolTurnover::replaced).sum()
     }
 
-    /// Machines that come in nobody's place.
+    /// Returns the number of machines that are added without replacing another.
     pub(crate) fn added(&self) -> usize {
         let pools = self.0.values();
         pools.map(|pool| pool.deployed - pool.replaced()).sum()
     }
 
-    /// Pools that get smaller or go, each with how many machines it loses for good.
+    /// Returns each pool that shrinks or is removed, with the number of machines that are not replaced.
     pub(crate) fn shrinking_pools(&self) -> impl Iterator<Item = (&str, usize)> {
         let pools = self.0.iter();
         let pools = pools.map(|(name, pool)| (&**name, pool.released - pool.replaced()));
         pools.filter(|(_, lost)| *lost > 0)
     }
 
-    /// `, 1 at a time`; empty where no more than one is replaced.
+    /// Formats `, 1 at a time`. Empty if at most one machine is replaced.
     pub(crate) fn describe_parallelism(&self) -> String {
         let pools = self.0.values().filter(|pool| pool.replaced() > 0);
         let counts: Vec<usize> = pools.map(PoolTurnover::parallelism).collect();
@@ -236,7 +233,7 @@ impl Turnover {
         }
     }
 
-    /// Which field lets more machines be replaced at a time, where several are replaced one at a time.
+    /// Suggests `max_parallel` if a worker pool replaces several machines one at a time.
     pub(crate) fn parallelism_hint(&self) -> Option<&'static str> {
         let is_slow = |pool: &PoolTurnover| {
             pool.replaced() > 1 && pool.parallelism() == 1 && !pool.is_control_plane
@@ -246,13 +243,13 @@ impl Turnover {
     }
 }
 
-/// Whether a plan has an action of this name, such as `deploy`, for a pool.
+/// Returns whether the plan has an action with the verb, such as `deploy`, for a pool.
 pub(crate) fn has_action(plan: &Plan, verb: &str, pool: &str) -> bool {
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     actions.any(|action| action.verb.name() == verb && action.pool() == Some(pool))
 }
 
-/// What only the planner needs to know of.
+/// Verbs that only matter to the engine.
 const BOOKKEEPING: [&str; 4] = [
     "apply_in_place",
     "delete_node_object",
@@ -260,16 +257,13 @@ const BOOKKEEPING: [&str; 4] = [
     "detach_endpoint",
 ];
 
-/// The same plan for people: each action is a sentence with the host names that they know, and bookkeeping is left out.
-///
-/// # Errors
-/// Those of the client of MAAS, which knows the host names.
+/// Looks up hostnames in MAAS and applies [`describe_actions`].
 pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let ids = actions.clone().filter_map(|action| action.verb.system_id());
     let mut ids: BTreeSet<&str> = ids.filter(|id| !id.is_empty()).collect();
     if !ids.is_empty() {
-        // The nodes of machine pools are called by the ids of their machines.
+        // Nodes of machine pools are named after the system IDs of their machines.
         ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
     }
     let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
@@ -278,7 +272,8 @@ pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Er
     Ok(describe_actions(plan, &hostnames.collect()))
 }
 
-/// `hostnames` are known by system ids, and by the names of nodes that are there.
+/// Replaces each action ID with a phrase for display, and omits bookkeeping actions. The keys of `hostnames` are system
+/// IDs and names of existing nodes.
 pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
     let mut plan = plan.clone();
     let mut hosts = BTreeMap::new();
@@ -293,7 +288,7 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
                 hosts.insert(node.clone(), host.clone());
                 format!("allocate {host} for {pool}")
             }
-            // Which machine MAAS will give, nobody knows.
+            // MAAS has not chosen the machine yet.
             Verb::Deploy { system_id, .. } if system_id.is_empty() => {
                 format!("deploy a new node for {pool}")
             }
@@ -324,7 +319,7 @@ mod tests {
     fn counts_name_what_they_count() {
         assert_eq!(format_share(3, 5, "node"), "3 of 5 nodes");
         assert_eq!(format_share(1, 1, "machine"), "1 of 1 machine");
-        // Previews of earlier releases do not have the number of all.
+        // Previews from earlier releases have no total.
         assert_eq!(format_share(2, 0, "machine"), "2 machines");
     }
 

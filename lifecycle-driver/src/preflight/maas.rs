@@ -1,4 +1,4 @@
-//! What is checked in MAAS.
+//! Preflight checks of a cluster document against the MAAS inventory.
 
 use std::collections::BTreeSet;
 
@@ -16,13 +16,13 @@ use crate::inventory::vm_hosts::{is_virtual, matches_pool};
 use crate::problem::suggest_name;
 use crate::status::engine_input::EngineInput;
 
-/// The checks that are skipped where MAAS does not answer.
+/// Returns the checks that are skipped when MAAS is unreachable.
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};
     [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, "MAAS could not be asked"))
 }
 
-/// Whether MAAS has the domain, the image, the zones and the resource pools that a document names.
+/// Checks that MAAS has the document's domain, image, zones and resource pools.
 pub(crate) fn check_named_resources(
     document: &ClusterDocument,
     facts: &MaasInventory,
@@ -110,7 +110,7 @@ pub(crate) fn check_placement(document: &ClusterDocument, facts: &MaasInventory)
     Check::passed(NAME, summary)
 }
 
-/// The pools of a specification with their places in the document.
+/// Returns each pool with its JSON pointer in the document.
 pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
     let control_plane = plan
         .control_plane
@@ -124,7 +124,7 @@ pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &Po
     control_plane.chain(workers).collect()
 }
 
-/// What keeps machines out that a pool could take otherwise, and what MAAS would do in their place.
+/// Explains why other machines do not qualify for a pool, and whether MAAS would compose VMs instead.
 pub(crate) fn shortage_hint(
     pool: &PoolSpec,
     found: &PoolCapacity,
@@ -139,7 +139,7 @@ pub(crate) fn shortage_hint(
     }
 }
 
-/// Enough machines, and those that Expand First needs beside.
+/// Checks that each pool has enough machines, including a spare for Expand First.
 pub(crate) fn check_machines(
     document: &ClusterDocument,
     facts: &MaasInventory,
@@ -209,7 +209,7 @@ pub(crate) fn check_machines(
     Check::new(NAME, pools.join(", "), problems)
 }
 
-/// Warns of free machines that would fail if they were taken.
+/// Warns about free machines whose deployment would fail.
 pub(crate) fn undeployable_warnings(facts: &MaasInventory) -> impl Iterator<Item = Problem> {
     facts.undeployable.iter().map(|(hostname, reasons)| {
         let message = format!("{hostname} is free, but {reasons}");
@@ -220,7 +220,8 @@ pub(crate) fn undeployable_warnings(facts: &MaasInventory) -> impl Iterator<Item
     })
 }
 
-/// What a document asks of machines, and neither Palette nor Cluster API's provider asks of MAAS, where it matters.
+/// Warns about constraints that Palette and the Cluster API provider do not send to MAAS, if this could select a wrong
+/// machine.
 pub(crate) fn ignored_constraint_warnings(
     document: &ClusterDocument,
     machines: &[Machine],
@@ -242,7 +243,7 @@ pub(crate) fn ignored_constraint_warnings(
     };
     let servers = pool_paths(&plan).into_iter();
     for (path, pool) in servers.filter(|(_, pool)| !is_virtual(pool)) {
-        // What they ask for.
+        // The constraints that they do send.
         let mut asked = pool.clone();
         (asked.min_disk_gb, asked.arch) = (0, None);
         let fitting = machines.iter().filter(|machine| machine.fits(&asked));
@@ -282,7 +283,7 @@ pub(crate) fn ignored_constraint_warnings(
     problems
 }
 
-/// The address plan. Without MAAS it says only what the document alone tells.
+/// Checks the address plan. Without an inventory, checks only the document.
 pub(crate) fn check_network(
     document: &ClusterDocument,
     facts: Option<&MaasInventory>,
@@ -335,7 +336,7 @@ pub(crate) fn check_network(
     (Check::new(NAME, summary, problems), owner)
 }
 
-/// What a host has for a pool, or why nothing.
+/// Describes the capacity of a VM host for a pool, or why the pool cannot use the host.
 fn describe_vm_host(host: &VmHost, pool: &PoolSpec, facts: &MaasInventory) -> String {
     let server = host.host.as_ref().and_then(|it| it.system_id.as_ref());
     let why = match server {
@@ -352,7 +353,7 @@ fn describe_vm_host(host: &VmHost, pool: &PoolSpec, facts: &MaasInventory) -> St
     format!("{} {why}", host.name)
 }
 
-/// What VM hosts lack for the virtual machines of a pool.
+/// Returns a problem if the VM hosts lack capacity for the VMs of a pool.
 pub(crate) fn check_vm_host_capacity(
     pool: &PoolSpec,
     found: &PoolCapacity,

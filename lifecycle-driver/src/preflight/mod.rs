@@ -1,4 +1,4 @@
-//! The checks and what they found.
+//! Preflight checks and their results. No check changes anything.
 
 pub(crate) mod maas;
 
@@ -11,35 +11,35 @@ use sdk_transport::{Error, ErrorKind, write_line};
 
 use crate::{ClusterPreview, Problem};
 
-/// What is looked at.
+/// The subject of a preflight check.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum CheckName {
-    /// The document in itself.
+    /// Whether the document is valid by itself.
     Document,
-    /// Whether MAAS is where its address says; listed only if it is not.
+    /// Whether MAAS responds at its URL. Listed only if it does not.
     MaasServer,
-    /// Whether Palette is where its address says; listed only if it is not.
+    /// Whether Palette responds at its URL. Listed only if it does not.
     PaletteServer,
-    /// Whether MAAS accepts the key, and whose it is.
+    /// Whether MAAS accepts the API key, and which user owns it.
     MaasKey,
-    /// Whether Palette accepts the key, and whose it is.
+    /// Whether Palette accepts the API key, and which user owns it.
     PaletteKey,
-    /// Whether the project can be worked in.
+    /// Whether the Palette project is accessible.
     Project,
-    /// Whether the gateway runs.
+    /// Whether the gateway is running.
     Gateway,
-    /// Whether the cloud account is there, or can be created.
+    /// Whether the cloud account exists or can be created.
     CloudAccount,
-    /// Whether the cluster profile, in the right version, is there.
+    /// Whether the cluster profile exists in the required version.
     ClusterProfile,
-    /// Whether the cluster's name is free.
+    /// Whether the cluster's name is available.
     Name,
-    /// Whether the servers' names are known to DNS.
+    /// Whether the hostnames of the servers resolve in DNS.
     Dns,
-    /// Whether the servers' clocks agree with this one.
+    /// Whether the clocks of the servers agree with the local clock.
     Clocks,
-    /// Whether the place for backups is there.
+    /// Whether the backup location exists.
     Backups,
     /// Whether MAAS has the DNS domain.
     Domain,
@@ -47,16 +47,16 @@ pub enum CheckName {
     Image,
     /// Whether MAAS has the zones and resource pools.
     Placement,
-    /// Whether enough machines fit.
+    /// Whether enough machines match the constraints.
     Machines,
     /// Whether the address ranges are disjoint and large enough.
     Network,
-    /// Whether applying the document could do what it describes.
+    /// Whether the plan for the document is feasible.
     Plan,
 }
 
 impl CheckName {
-    /// For people.
+    /// Returns the name of the check for display.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -83,29 +83,29 @@ impl CheckName {
     }
 }
 
-/// How a check ended.
+/// The outcome of a preflight check.
 #[plain(Copy, Eq)]
 pub enum CheckOutcome {
-    /// All is well.
+    /// The check found no problem.
     Passed,
-    /// It can be done, but something should be known.
+    /// The check found only warnings.
     Warned,
-    /// It cannot be done like this.
+    /// The check found an error.
     Failed,
-    /// It could not be looked at: the summary says why.
+    /// The check could not run. The summary gives the reason.
     Skipped,
 }
 
-/// One row of the preflight.
+/// The result of one preflight check.
 #[plain(Eq)]
 pub struct Check {
-    /// What was looked at.
+    /// The subject of the check.
     pub name: CheckName,
-    /// How it ended.
+    /// The outcome of the check.
     pub outcome: CheckOutcome,
-    /// What was found, in a few words.
+    /// A short summary of the result.
     pub summary: String,
-    /// What is to be said about it.
+    /// The errors and warnings that the check found.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
 }
@@ -149,14 +149,14 @@ impl Check {
     }
 }
 
-/// What [`Driver::check`](crate::Driver::check) or [`Driver::preflight`](crate::Driver::preflight) found.
+/// The results of [`Driver::check`](crate::Driver::check) or [`Driver::preflight`](crate::Driver::preflight).
 #[plain(Default, Eq)]
 pub struct Preflight {
-    /// Whether nothing stands in the way.
+    /// Whether no check found an error.
     pub ok: bool,
-    /// The checks, in the order in which to read them.
+    /// The checks in display order.
     pub checks: Vec<Check>,
-    /// Addresses that the cluster needs: while nothing is replaced, and at most.
+    /// The number of IP addresses that the cluster needs, normally and at peak.
     pub addresses: Option<NetworkOwner>,
 }
 
@@ -171,7 +171,7 @@ impl Preflight {
         }
     }
 
-    /// The same, each finding with its place in the text of the document.
+    /// Adds the line and column to each problem.
     pub(crate) fn located(mut self, positions: &Positions) -> Self {
         for problem in self.checks.iter_mut().flat_map(|check| &mut check.problems) {
             *problem = problem.clone().located(positions);
@@ -179,27 +179,28 @@ impl Preflight {
         self
     }
 
-    /// Whether nothing stands in the way: [`Preflight::ok`] as a method.
+    /// Returns whether no check found an error.
     #[must_use]
     pub fn is_ok(&self) -> bool {
         self.ok
     }
 
-    /// Everything that was found, in the order of the checks.
+    /// Returns all problems in the order of the checks.
     pub fn problems(&self) -> impl Iterator<Item = &Problem> {
         self.checks.iter().flat_map(|check| &check.problems)
     }
 
-    /// The check of this name.
+    /// Returns the check with the given name.
     #[must_use]
     pub fn check(&self, name: CheckName) -> Option<&Check> {
         self.checks.iter().find(|check| check.name == name)
     }
 
-    /// Nothing, or everything that stands in the way as one error: the code of the first finding, all of them in its details.
+    /// Converts the errors of all checks into one error.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) unless [`Preflight::ok`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) unless [`Preflight::ok`] is set. The error has the code of the
+    /// first problem, and all problems in its details.
     pub fn into_result(self) -> Result<(), Error> {
         if self.ok {
             return Ok(());
@@ -209,7 +210,7 @@ impl Preflight {
     }
 }
 
-/// One line per check, its findings below.
+/// One line per check, followed by its problems.
 impl fmt::Display for Preflight {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for check in &self.checks {
@@ -228,7 +229,7 @@ impl fmt::Display for Preflight {
     }
 }
 
-/// What only a new cluster needs. What an existing one lacks is known from its plan.
+/// Checks that only apply to a new cluster. For an existing cluster, the plan shows what is missing.
 const CREATION_ONLY_CHECKS: [CheckName; 4] = [
     CheckName::CloudAccount,
     CheckName::Name,
@@ -236,11 +237,11 @@ const CREATION_ONLY_CHECKS: [CheckName; 4] = [
     CheckName::Network,
 ];
 
-/// Said where another check has found the reason.
+/// The summary of the plan check when an earlier check found the cause.
 const SEE_ABOVE: &str = "what failed above has to be mended first";
 
 impl Preflight {
-    /// Adds what applying the document would do. Then only what keeps it from that is an error: the rest of what a new cluster would need becomes a warning.
+    /// Adds the plan check, and downgrades to warnings all problems that do not block the plan.
     pub(crate) fn with_plan(mut self, preview: Result<ClusterPreview, Error>) -> Self {
         let preview = match preview {
             Ok(preview) => preview,
@@ -280,21 +281,20 @@ impl Preflight {
         })
     }
 
-    /// Adds a check.
     pub(crate) fn with_check(mut self, check: Check) -> Self {
         self.checks.push(check);
         Self::from_checks(self.checks, self.addresses)
     }
 }
 
-/// Whether the same is said there, whatever weight it has.
+/// Returns whether `others` contains the problem with any severity.
 fn is_listed(problem: &Problem, others: &[Problem]) -> bool {
     others.iter().any(|it| {
         it.code == problem.code && it.path == problem.path && it.message == problem.message
     })
 }
 
-/// A server that does not let us in: its key if it said so, or else the server itself.
+/// Returns the checks for a failed login. Blames the API key if the server rejected it, and otherwise the server.
 pub(crate) fn access_failure_checks(
     server: CheckName,
     key: CheckName,

@@ -1,4 +1,4 @@
-//! What happens while an operation runs.
+//! The events that a running operation reports.
 
 use std::fmt;
 
@@ -14,143 +14,145 @@ use crate::{Problem, Resource};
 /// Starts each line of script output in the `reason` of a failed machine.
 pub(crate) const SCRIPT_OUTPUT_LINE: &str = "\n    ";
 
-/// Something that happened, and when.
+/// A timestamped event of an operation.
 ///
-/// As JSON one flat object: `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
+/// The JSON form is one flat object:
+/// `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
 /// skip kinds that they do not know.
 #[plain]
 pub struct Event {
-    /// When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time.
+    /// Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time.
     pub at_ms: Millis,
-    /// About how long the operation still takes, seconds; absent where nobody knows.
+    /// The estimated remaining time of the operation, in seconds. Absent if unknown.
     pub left_s: Option<u32>,
-    /// What.
+    /// The kind of event and its data.
     #[serde(flatten)]
     pub kind: EventKind,
 }
 
-/// What happened.
+/// The kind of an event and its data.
 #[plain]
 #[serde(tag = "kind")]
 #[non_exhaustive]
 pub enum EventKind {
-    /// The driver begins something.
+    /// The driver starts a step.
     Step {
-        /// What it does now, as one sentence.
+        /// A description of the step.
         message: String,
     },
-    /// Something exists now that the driver asked for.
+    /// A resource was created.
     Created {
-        /// What.
+        /// The created resource.
         resource: Resource,
     },
-    /// Something existed already and is used.
+    /// An existing resource is used instead of a new one.
     Reused {
-        /// What.
+        /// The existing resource.
         resource: Resource,
     },
-    /// Something that the driver had asked for is gone again.
+    /// A resource that the driver had requested was removed.
     Removed {
-        /// What.
+        /// The removed resource.
         resource: Resource,
     },
     /// The cluster's state or health changed.
     State {
-        /// Palette's word for the state, such as `Provisioning`.
+        /// The state as Palette names it, such as `Provisioning`.
         state: String,
-        /// Palette's word for the health, such as `Healthy`; absent while Palette does not say.
+        /// The health as Palette names it, such as `Healthy`. Absent if it is not reported.
         health: Option<String>,
     },
-    /// How far the operation is.
+    /// The operation made progress.
     Progress {
-        /// 0 to 100; it never goes back within one operation.
+        /// From 0 to 100. It never decreases within an operation.
         percent: u8,
-        /// Nodes (when deleting: machines) that are as they should be.
+        /// The number of nodes that are up to date or, in a deletion, of machines that are released.
         done: u32,
-        /// Nodes or machines in all.
+        /// The total number of nodes or machines.
         total: u32,
     },
-    /// A provisioning condition of the cluster changed. A condition that failed may heal: it does not end the operation.
+    /// A provisioning condition of the cluster changed. A failed condition can recover, and does not end the operation.
     Condition {
-        /// Its type, such as `ControlPlaneNodeAdditionDone`.
+        /// The type of the condition, such as `ControlPlaneNodeAdditionDone`.
         condition: String,
         /// `True`, `False` or `Unknown`.
         status: String,
-        /// One word.
+        /// A one-word reason.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         reason: String,
-        /// A sentence.
+        /// A description of the condition.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         message: String,
     },
     /// Palette recorded an event.
     PaletteEvent {
-        /// Its severity, a free string.
+        /// The severity, as a free-form string.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         severity: String,
-        /// One word.
+        /// A one-word reason.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         reason: String,
-        /// A sentence.
+        /// A description of the event.
         message: String,
     },
     /// A node appeared or changed.
     Node {
-        /// Its name.
+        /// The name of the node.
         node: String,
-        /// Its pool.
+        /// The pool of the node.
         pool: String,
-        /// Palette's word for its state; `Gone` once Palette no longer lists it.
+        /// The state as Palette names it, or `Gone` once the node is no longer listed.
         state: String,
-        /// Whether it is ready.
+        /// Whether the node is ready.
         ready: bool,
-        /// Its MAAS zone.
+        /// The MAAS zone of the node.
         zone: Option<String>,
     },
-    /// A machine of the cluster changed its status in MAAS.
+    /// The MAAS status of a machine changed.
     Machine {
-        /// MAAS's id.
+        /// The MAAS system ID.
         system_id: String,
-        /// Host name.
+        /// The hostname.
         hostname: String,
-        /// The status before, absent when it is seen first.
+        /// The previous status. Absent when the machine is first observed.
         from: Option<String>,
-        /// The status now, as MAAS labels it.
+        /// The current status, as MAAS labels it.
         to: String,
-        /// Why it failed, if it did: MAAS's words, and the scripts that failed with their last lines.
+        /// For a failed machine, the error from MAAS and the last lines of the failed scripts.
         reason: Option<String>,
     },
-    /// Palette waits for somebody to approve that nodes are replaced.
+    /// Palette is waiting for approval to replace nodes.
     RepavePending {
-        /// Palette's reasons.
+        /// The reasons that Palette gives.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         reasons: Vec<String>,
     },
-    /// Something that should be known and does not end the operation.
+    /// A problem that does not end the operation.
     Warning {
-        /// What.
+        /// The warning.
         problem: Problem,
     },
-    /// A gateway registers when this file is applied (`kubectl apply -f`) to a cluster that reaches Palette. It holds secrets.
+    /// To register the gateway, run `kubectl apply -f` with this file on a cluster that can reach Palette. The file
+    /// contains secrets.
     ApplyManifest {
-        /// The file.
+        /// The path of the manifest.
         file: String,
     },
-    /// A look at the servers failed and is repeated.
+    /// A poll failed and will be retried.
     LookFailed {
-        /// The stable code of the error.
+        /// The stable error code.
         code: String,
-        /// The error.
+        /// The error message.
         message: String,
     },
-    /// Something went otherwise than planned.
+    /// An observed figure differs from the plan.
     Difference {
-        /// What.
+        /// The planned and the observed figure.
         difference: Difference,
     },
 }
 
-/// One line for people: the local time of day with its offset from UTC, a mark, and what happened.
+/// One line: the local time with its UTC offset, a symbol and a description.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Ok(time) = Timestamp::from_millisecond(self.at_ms) {
@@ -172,7 +174,7 @@ impl fmt::Display for Event {
     }
 }
 
-/// A mark and what happened: `+` and `-` for what comes and goes, `●`, `◌` and `○` for nodes, `!` for what should be known.
+/// A symbol and a description: `+` and `-` for resources, `●`, `◌` and `○` for nodes, and `!` for warnings.
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -260,37 +262,37 @@ impl fmt::Display for EventKind {
     }
 }
 
-/// Which figure differs.
+/// A figure of an operation that can differ from the plan.
 #[plain(Copy, Eq)]
 #[non_exhaustive]
 pub enum Figure {
-    /// Most machines held at once.
+    /// The maximum number of machines allocated at once.
     PeakMachines,
-    /// Fewest nodes available.
+    /// The minimum number of available nodes.
     MinAvailable,
-    /// New nodes.
+    /// The number of new nodes.
     NewNodes,
-    /// How long it took: longer than planned for nine of ten cases, or less than half of the median.
+    /// The duration in seconds. It differs if it exceeds the planned 90th percentile or is less than half the median.
     Duration,
 }
 
-/// One figure that is not as planned.
+/// A figure whose observed value differs from the plan.
 #[plain(Eq)]
 pub struct Difference {
-    /// Which.
+    /// The figure that differs.
     pub figure: Figure,
-    /// Of what: `"cluster/pool"`, or empty for the whole operation.
+    /// The `"cluster/pool"` that the figure concerns, or empty for the whole operation.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub subject: String,
-    /// By the plan.
+    /// The planned value.
     pub planned: u32,
-    /// As seen.
+    /// The observed value.
     pub observed: u32,
 }
 
 impl Difference {
-    /// Whether the plan promised better: more machines, fewer available nodes, more new nodes or more time than planned.
-    /// The other way round the plan was too careful, e.g. because a machine that it counted on did not come back.
+    /// Returns whether the run needed more machines, new nodes or time than planned, or had fewer available nodes.
+    /// Otherwise the plan was too pessimistic.
     pub fn is_worse(&self) -> bool {
         match self.figure {
             Figure::MinAvailable => self.observed < self.planned,

@@ -1,4 +1,4 @@
-//! A running operation: a stream of events that ends in a result.
+//! [`Operation`], a stream of events that ends in a result, and the reporter through which its work emits them.
 
 use std::fmt;
 use std::future::{Future, IntoFuture};
@@ -65,17 +65,17 @@ pub struct Operation<T> {
     remainder: Arc<Mutex<Remainder>>,
 }
 
-/// What an operation leaves if it is stopped now.
+/// The resources and work that an operation leaves behind if it is stopped now.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Remainder {
-    /// What exists because of it, or may exist because a call was sent whose answer is not known.
+    /// Resources that the operation created, or may have created by a request with an unknown outcome.
     pub created: Created,
-    /// What the servers go on with by themselves, and how to wait for it; nothing before they were asked for anything.
+    /// The work that the servers continue by themselves, and how to wait for it. Absent before the first request.
     pub goes_on: Option<String>,
 }
 
-/// A line for each thing with how to remove it, and one for what goes on; empty if nothing is left.
+/// One line for each resource with how to remove it, and one for the work that continues. Empty if nothing remains.
 impl fmt::Display for Remainder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.created.fmt(f)?;
@@ -120,19 +120,19 @@ impl<T> Operation<T> {
         }
     }
 
-    /// What exists by now because of this operation, or may exist because a call was sent whose answer is not known.
+    /// Returns the resources that the operation created, or may have created by a request with an unknown outcome.
     #[must_use]
     pub fn created(&self) -> Created {
         self.remainder().created
     }
 
-    /// What it leaves if it is stopped now.
+    /// Returns what the operation leaves behind if it is stopped now.
     #[must_use]
     pub fn remainder(&self) -> Remainder {
         lock(&self.remainder).clone()
     }
 
-    /// What [`Operation::remainder`] says, also for those who do not hold the operation.
+    /// Returns a function that yields the current [`Operation::remainder`] without borrowing the operation.
     pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
         let left = Arc::clone(&self.remainder);
         move || lock(&left).clone()
@@ -151,15 +151,15 @@ impl<T> Operation<T> {
         self.remainder_handle()
     }
 
-    /// What happens next; nothing at the end.
+    /// Returns the next event, or `None` when the operation has ended.
     pub async fn next(&mut self) -> Option<Event> {
         StreamExt::next(self).await
     }
 
-    /// Runs to the end and gives the result; events that were not read are dropped.
+    /// Runs the operation to completion and returns its result. Discards unread events.
     ///
     /// # Errors
-    /// That of the operation. What exists after a failure is named in its details under `created`.
+    /// The error of the operation. Its details list the resources that exist after the failure under `created`.
     pub async fn finish(mut self) -> Result<T, Error> {
         while self.next().await.is_some() {}
         self.outcome.take().unwrap_or_else(|| {
@@ -175,7 +175,7 @@ fn lock(left: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
     left.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// The same error, in whose details stands what exists by now.
+/// Adds the created resources to the details of an error.
 fn attach_created(error: Error, created: &Created) -> Error {
     if created.is_empty() {
         return error;
@@ -190,7 +190,6 @@ fn attach_created(error: Error, created: &Created) -> Error {
 }
 
 impl<T: 'static> Operation<T> {
-    /// The same operation, whose result becomes another one.
     pub(crate) fn map<U: 'static>(self, into: fn(T) -> Result<U, Error>) -> Operation<U> {
         Operation {
             work: self
@@ -202,7 +201,7 @@ impl<T: 'static> Operation<T> {
         }
     }
 
-    /// The same operation with its result as JSON text, for callers without Rust's types.
+    /// Serializes the result as JSON, for the bindings.
     pub(crate) fn into_json(self) -> Operation<String>
     where
         T: serde::Serialize,
@@ -257,17 +256,17 @@ impl<T: Send + 'static> IntoFuture for Operation<T> {
     }
 }
 
-/// A moment of the host's clock, which may be wrong.
+/// A reading of the local clock, without correction for skew.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LocalTimestamp(Timestamp);
 
-/// Where an operation tells what happens and what exists.
+/// The handle through which an operation emits events, records created resources and tracks its time.
 #[derive(Clone)]
 pub(crate) struct Reporter {
     clock: Clock,
-    /// When the operation began, which is when somebody first polled it.
+    /// The time of the first poll.
     started: Arc<OnceLock<LocalTimestamp>>,
-    /// When the operation ends if all goes as usual.
+    /// The estimated time of completion.
     eta_ms: Arc<Mutex<Option<Millis>>>,
     sender: mpsc::UnboundedSender<Event>,
     remainder: Arc<Mutex<Remainder>>,
@@ -278,12 +277,12 @@ impl Reporter {
         self.clock.now().as_millisecond()
     }
 
-    /// This moment, for times that are told once the server has said what time it is.
+    /// Reads the local clock, for a time that is converted later, once the skew to the server is known.
     pub(crate) fn local_timestamp(&self) -> LocalTimestamp {
         LocalTimestamp(self.clock.uncorrected())
     }
 
-    /// When that was, by all that is known now.
+    /// Converts a local timestamp with the skew that is known now.
     pub(crate) fn corrected_ms(&self, moment: LocalTimestamp) -> Millis {
         self.clock.put_right(moment.0).as_millisecond()
     }
@@ -297,23 +296,22 @@ impl Reporter {
         u64::try_from(passed_ms).unwrap_or(0)
     }
 
-    /// How long the operation has been running, in seconds.
+    /// Returns the elapsed time in seconds.
     pub(crate) fn duration_s(&self) -> u32 {
         u32::try_from(self.elapsed_ms() / 1000).unwrap_or(u32::MAX)
     }
 
-    /// Notes how long what is left takes as a rule.
+    /// Sets the estimated remaining time.
     pub(crate) fn set_eta(&self, seconds: u32) {
         let end_ms = self.now_ms().saturating_add(ms_of(seconds));
         *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = Some(end_ms);
     }
 
-    /// Notes that nobody knows any more how long what is left takes.
     pub(crate) fn clear_eta(&self) {
         *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
-    /// How long the operation may still take, all of its parts together. By default one that is planned to take long may do so.
+    /// Returns the time until the whole operation times out. The default timeout grows to twice the estimated duration.
     pub(crate) fn time_left(&self, options: &WatchOptions) -> Duration {
         let began_ms = self.started_ms();
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
@@ -325,7 +323,6 @@ impl Reporter {
         Duration::from_millis(most_ms.saturating_sub(self.elapsed_ms()))
     }
 
-    /// Whether the operation takes too long.
     pub(crate) fn is_timed_out(&self, options: &WatchOptions) -> bool {
         self.time_left(options).is_zero()
     }
@@ -334,10 +331,10 @@ impl Reporter {
         let at_ms = self.now_ms();
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
-        // Nobody listens any more: the operation is about to be dropped.
+        // Sending fails only if the operation is being dropped.
         let _ = self.sender.send(Event {
             at_ms,
-            // Nobody knows how long what takes longer than usual still takes.
+            // There is no estimate once the ETA has passed.
             left_s: left_ms
                 .filter(|left_ms| *left_ms > 0)
                 .and_then(|left_ms| u32::try_from(left_ms / 1000).ok()),
@@ -345,7 +342,7 @@ impl Reporter {
         });
     }
 
-    /// Tells how far the operation is, if that is news since what was `told`; the percentage never goes back.
+    /// Emits a progress event if it differs from `reported`. The percentage never decreases.
     pub(crate) fn progress(
         &self,
         told: &mut (u8, u32, u32),
@@ -366,7 +363,7 @@ impl Reporter {
         self.emit(EventKind::Warning { problem });
     }
 
-    /// Tells why a look failed that is repeated, or left out.
+    /// Reports a failed read that is retried or skipped.
     pub(crate) fn poll_failed(&self, error: &Error) {
         self.emit(EventKind::LookFailed {
             code: error.code().to_owned(),
@@ -380,34 +377,31 @@ impl Reporter {
         });
     }
 
-    /// Tells what is changed next. Whoever listens hears it before it is done.
+    /// Reports a step and yields, so that the consumer receives the event before the change is made.
     pub(crate) async fn announce(&self, message: impl Into<String>) {
         self.step(message);
         tokio::task::yield_now().await;
     }
 
-    /// Notes that the servers go on by themselves from here, and how to wait for it.
+    /// Records that the servers now continue by themselves, and how to wait for them.
     pub(crate) fn set_resume_hint(&self, how: impl Into<String>) {
         lock(&self.remainder).goes_on = Some(how.into());
     }
 
-    /// Notes, before a call is sent, what it will create.
+    /// Records a resource before the request that creates it is sent.
     pub(crate) fn record_pending(&self, resource: &Resource) {
         self.update_created(|created| created.put(resource.clone()));
     }
 
-    /// Notes that it exists.
     pub(crate) fn record_created(&self, resource: Resource) {
         self.update_created(|created| created.put(resource.clone()));
         self.emit(EventKind::Created { resource });
     }
 
-    /// Reports that it was there already, and is used.
     pub(crate) fn report_reused(&self, resource: Resource) {
         self.emit(EventKind::Reused { resource });
     }
 
-    /// Notes that it does not exist (any more).
     pub(crate) fn record_removed(&self, resource: &Resource) {
         self.discard_pending(resource);
         self.emit(EventKind::Removed {
@@ -415,7 +409,7 @@ impl Reporter {
         });
     }
 
-    /// Notes that the call proved to have created nothing.
+    /// Forgets a pending resource once its request is known to have created nothing.
     pub(crate) fn discard_pending(&self, resource: &Resource) {
         self.update_created(|created| created.remove(resource));
     }

@@ -1,4 +1,4 @@
-//! How long and how often an operation is looked at, and which failures it outlives.
+//! The timeout and poll interval of operations, and the classification of transient errors.
 
 use std::time::Duration;
 
@@ -6,16 +6,18 @@ use call_definitions::Deserialize;
 use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 
-/// How long and how often a running operation is looked at.
+/// The timeout and poll interval of an operation.
 ///
-/// In JSON the times are integers of milliseconds: `{"interval_ms": 30000}`.
+/// In JSON, both are integer milliseconds: `{"interval_ms": 30000}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct WatchOptions {
-    /// The longest an operation may take, on the driver's clock. Default 24 hours, or twice as long as planned if that is more.
+    /// Maximum duration of an operation in milliseconds, on the driver's clock. Default: 24 hours, or twice the planned
+    /// duration if that is longer.
     pub timeout_ms: u64,
-    /// The time between two looks, on the driver's clock. Default 20 s, which stays far below Palette's rate limits.
+    /// Milliseconds between two polls, on the driver's clock. Default: 20 seconds, which is far below Palette's rate
+    /// limits.
     pub interval_ms: u64,
 }
 
@@ -29,20 +31,20 @@ impl Default for WatchOptions {
 }
 
 impl WatchOptions {
-    /// The defaults.
+    /// Returns the default options.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Sets the longest an operation may take.
+    /// Sets the maximum duration of an operation.
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {
         self.timeout_ms = u64::try_from(timeout.as_millis()).unwrap_or(u64::MAX);
         self
     }
 
-    /// Sets the time between two looks.
+    /// Sets the time between two polls.
     #[must_use]
     pub fn interval(mut self, interval: Duration) -> Self {
         self.interval_ms = u64::try_from(interval.as_millis()).unwrap_or(u64::MAX);
@@ -54,7 +56,6 @@ impl WatchOptions {
     }
 }
 
-/// The same pauses for what has no end.
 pub(crate) fn without_timeout(options: &WatchOptions) -> WatchOptions {
     WatchOptions {
         timeout_ms: u64::MAX,
@@ -62,7 +63,8 @@ pub(crate) fn without_timeout(options: &WatchOptions) -> WatchOptions {
     }
 }
 
-/// Whether looking again may work: a look does no harm, so more is repeated than a client would.
+/// Returns whether a later poll may succeed. Polls are harmless, so this includes more errors than a client would
+/// retry.
 pub(crate) fn is_transient(error: &Error) -> bool {
     error.is_retryable()
         || matches!(

@@ -1,4 +1,4 @@
-//! Waits for one state by the loop of `follow`, and repeats one request as often as that repeats a step.
+//! Helpers to poll until a condition holds and to retry a single request.
 
 use std::convert::Infallible;
 use std::ops::ControlFlow;
@@ -11,10 +11,11 @@ use super::options::is_transient;
 use super::{MAX_CONSECUTIVE_FAILURES, Next, Reconciler, Requeue, reconcile};
 use crate::WatchOptions;
 
-/// Nobody waits longer than this for servers that do not answer at all.
+/// Maximum time to keep polling a server that does not respond.
 const MAX_UNREACHABLE_MS: Millis = 3_600_000;
 
-/// Looks until there is what is waited for. A look that goes on says why, which is told once unless it is empty; one that gives up has an error.
+/// Calls `poll` until it breaks with a value or fails. It continues with a reason for waiting, which is reported once
+/// unless it is empty.
 pub(crate) async fn poll_until<T: Send, F>(
     clock: &Clock,
     options: &WatchOptions,
@@ -40,7 +41,6 @@ where
 struct PollReconciler<'a, T, L> {
     poll: L,
     report: &'a Reporter,
-    /// When a look was answered last.
     last_response_ms: Millis,
     result: Option<T>,
     reason: String,
@@ -96,7 +96,7 @@ where
     }
 }
 
-/// Sends one request again after a pause while its outcome asks for that, as often as a step of an operation may fail in a row.
+/// Repeats a request after each poll interval while `should_retry` holds, at most [`MAX_CONSECUTIVE_FAILURES`] times.
 pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     clock: &Clock,
     options: &WatchOptions,
@@ -115,7 +115,7 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     .await
 }
 
-/// The same for so many pauses.
+/// Like [`retry`], with a custom maximum number of retries.
 pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
     pauses: u32,
     clock: &Clock,

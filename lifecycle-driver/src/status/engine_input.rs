@@ -1,4 +1,4 @@
-//! From what the two servers say to the world that the engine judges.
+//! Builds the engine's `World` from the observed state of a cluster and MAAS.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +10,10 @@ use palette_client::Gateway;
 
 use super::Look;
 
-/// A cluster as it is at present, told as its document tells it: the engine sees only what differs. `workers` are the pools that it has, and `as_it_is` puts
-/// what it has of a pool in the place of what is wanted.
+/// Returns the cluster's current specification, based on `target` so that the engine sees only real differences.
+///
+/// `workers` are the pools that exist now. `restore_current` overwrites the desired values of a pool with the current
+/// ones.
 pub(crate) fn current_spec(
     target: &ClusterSpec,
     workers: Vec<PoolSpec>,
@@ -33,14 +35,13 @@ pub(crate) fn current_spec(
     present
 }
 
-/// What a world is made of.
+/// The observations from which a `World` is built.
 #[derive(Default)]
 pub(crate) struct EngineInput<'a> {
-    /// The cluster as it is wanted at present; absent if there is none.
+    /// The cluster's current specification. `None` if the cluster does not exist.
     pub(crate) spec: Option<&'a ClusterSpec>,
-    /// The cluster as it was seen.
     pub(crate) look: Option<&'a Look>,
-    /// Absent if MAAS was not asked.
+    /// `None` if MAAS was not queried.
     pub(crate) machines: Option<Vec<Machine>>,
     pub(crate) subnets: Vec<Subnet>,
     pub(crate) gateways: &'a [Gateway],
@@ -82,7 +83,7 @@ impl EngineInput<'_> {
             let owners = owners_by_hostname(&spec.id, look);
             for machine in &mut world.observed.machines {
                 machine.owner = owners.get(&machine.hostname).cloned();
-                // What runs on a VM host makes room for its successor there.
+                // Releasing a VM frees capacity for its replacement on the same host.
                 let pool = machine.owner.as_ref().and_then(|owner| owner.pool.as_ref());
                 if let Some(pool) = pool.and_then(|pool| spec.pool(pool)) {
                     machine.reservation.clone_from(&pool.reservation);
@@ -94,7 +95,6 @@ impl EngineInput<'_> {
     }
 }
 
-/// Whose machine carries which host name.
 pub(crate) fn owners_by_hostname(cluster: &str, look: &Look) -> BTreeMap<String, Owner> {
     look.nodes
         .iter()
@@ -120,7 +120,7 @@ fn to_engine_cluster(look: &Look) -> ClusterObs {
             .find(|c| c.status == "False" && !c.message.is_empty())
             .map(|c| c.message.clone()),
         initialized: running || look.nodes.iter().any(|node| node.ready),
-        // Palette tells no such moment; that it has passed is what counts.
+        // Palette does not report this time. The engine only needs it to be in the past.
         provisioned_ms: running.then_some(
             look.nodes
                 .iter()
@@ -141,7 +141,7 @@ fn to_engine_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
         .map(|seen| {
             let mut node = Node::new(&spec.id, &seen.pool, &seen.name);
             let pool = spec.pool(&seen.pool);
-            // Palette does not tell what a node was made from. At rest that is what its pool asks for.
+            // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.
             node.revision = pool.map(|pool| pool.revision.clone());
             node.k8s_version = pool.and_then(|pool| pool.k8s_version);
             node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());

@@ -1,4 +1,4 @@
-//! Why machines fail while a cluster is made or changed, in MAAS's words.
+//! Tracks the machines of a cluster during an operation: why they failed, and which ones were allocated.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,18 +12,17 @@ use crate::reconcile::event::SCRIPT_OUTPUT_LINE;
 use crate::reconcile::operation::Reporter;
 use crate::{EventKind, Resource};
 
-/// As MAAS labels it.
+/// The MAAS status label.
 const FAILED_DEPLOYMENT: &str = "Failed deployment";
 
-/// So many lines of a failed script are reported.
 const SCRIPT_TAIL_LINES: usize = 5;
 
-/// The machines that have failed since an operation began.
+/// The machines that have failed since an operation started.
 pub(crate) struct MachineFailures {
     maas: Client,
-    /// What becomes of the machine with this host name that MAAS could not deploy, as the end of a sentence.
+    /// Returns the end of a sentence that says what happens to the named machine after a failed deployment.
     describe_consequence: fn(&str) -> String,
-    /// How often each has failed, by host name, and why the last time.
+    /// The number of failures and the latest reason, by hostname.
     failures: BTreeMap<String, (u32, String)>,
 }
 
@@ -36,7 +35,8 @@ impl MachineFailures {
         }
     }
 
-    /// What has changed since the poll before. Machines that have failed come with the reason, also if they were given back between the two.
+    /// Returns the changes since the previous poll. Events of failed machines include the reason, even if the machine
+    /// was released between the polls.
     pub(crate) async fn explain_changes(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
         let mut events = Vec::new();
         for (was, machine, since_ms) in released_while_deploying(before, now) {
@@ -68,7 +68,7 @@ impl MachineFailures {
         events
     }
 
-    /// The machines that failed and why, as the end of a sentence; empty if none has.
+    /// Lists the failed machines and their reasons as the end of a sentence. Empty if none failed.
     pub(crate) fn summary(&self) -> String {
         let known = self.failures.iter();
         let told = known.map(|(machine, (times, reason))| match times {
@@ -86,7 +86,7 @@ impl MachineFailures {
     async fn diagnose(&mut self, machine: &MachineSeen, since_ms: Millis) -> String {
         let handle = self.maas.machine(&machine.system_id);
         let (reason, output) = match handle.diagnose().await {
-            // It was given back and taken again meanwhile.
+            // The machine was released and allocated again in the meantime.
             Ok(diagnosis) if diagnosis.status_name != machine.label => {
                 let error = self.latest_error(&machine.system_id, since_ms).await;
                 let reason = error.unwrap_or_else(|| "MAAS no longer says why".to_owned());
@@ -104,7 +104,7 @@ impl MachineFailures {
         reason + &follows + &output
     }
 
-    /// The latest error that MAAS has noted about a machine, unless it is older. Without an answer it stays unknown whether there is one.
+    /// Returns the machine's latest MAAS error event since `since_ms`. Also returns `None` if the query fails.
     async fn latest_error(&self, system_id: &str, since_ms: Millis) -> Option<String> {
         let latest = EventFilter::new().system_id([system_id]);
         let latest = latest.level("ERROR").limit(1);
@@ -115,7 +115,6 @@ impl MachineFailures {
     }
 }
 
-/// Whether somebody has to know why the machine is in this state.
 fn has_failed(status: MachineStatus) -> bool {
     matches!(
         status,
@@ -132,7 +131,6 @@ fn is_being_deployed(status: MachineStatus) -> bool {
     matches!(status, MachineStatus::Allocated | MachineStatus::Deploying)
 }
 
-/// The machines that have failed and had not at the poll before.
 fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
     let failed = now.machines.iter().filter(|it| has_failed(it.status));
     let is_new = |machine: &&MachineSeen| {
@@ -143,8 +141,8 @@ fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
     failed.filter(is_new).collect()
 }
 
-/// The machines that were being deployed and that their nodes have lost since, as they were and as they are, each with the moment since when its node was
-/// wanted. Those that still show a failure are not among them.
+/// Returns machines that were being deployed, have since left their node, and no longer show a failure. Each entry has
+/// the previous status, the current status and the creation time of the node.
 fn released_while_deploying<'l>(
     before: &'l Look,
     now: &'l Look,
@@ -164,7 +162,7 @@ fn released_while_deploying<'l>(
     machines.collect()
 }
 
-/// The end of what failed scripts wrote, if that is more than the line that a diagnosis shows.
+/// Returns the last lines of each failed script whose output is longer than the one line in the diagnosis.
 fn script_output_tail(diagnosis: &Diagnosis) -> String {
     let mut text = String::new();
     for script in &diagnosis.failed_scripts {
@@ -181,12 +179,13 @@ fn script_output_tail(diagnosis: &Diagnosis) -> String {
 
 #[derive(Default)]
 pub(crate) struct AllocationTracker {
-    /// The system ids of those that the cluster had before. The operation answers for them only if it said so itself.
+    /// The system IDs of the machines that the cluster already had. They count only if the operation recorded them
+    /// itself.
     initial_machines: BTreeSet<String>,
 }
 
 impl AllocationTracker {
-    /// Begins with what there is before anything is done.
+    /// `before` is the status before the first change.
     pub(crate) fn new(before: &Look) -> Self {
         let machines = before.machines.iter();
         Self {
@@ -194,7 +193,7 @@ impl AllocationTracker {
         }
     }
 
-    /// Notes what has become of the machines.
+    /// Records newly allocated machines as created resources, and forgets released machines.
     pub(crate) fn record(
         &self,
         look: &Look,

@@ -1,4 +1,4 @@
-//! One look at a cluster through Palette and MAAS, and what changed since the one before.
+//! Status snapshots of a cluster or machine pools, the events between two snapshots, and progress estimates.
 
 pub(crate) mod engine_input;
 pub(crate) mod machines;
@@ -14,88 +14,88 @@ use serde::Serialize;
 use crate::EventKind;
 use crate::inventory::{MachineSummary, to_engine_status};
 
-/// A cluster as Palette and MAAS show it at one moment.
+/// A snapshot of the status of a cluster or machine pools.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Look {
-    /// When, on the driver's clock.
+    /// The time of the snapshot, in milliseconds since the epoch on the driver's clock.
     pub at_ms: Millis,
-    /// Palette's word for the state; absent while Palette does not say, `Deleted` also for a cluster that is not there any more.
+    /// The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists.
     pub state: Option<String>,
-    /// Palette's word for the health.
+    /// The health as Palette names it.
     pub health: Option<String>,
-    /// Provisioning conditions.
+    /// The provisioning conditions.
     pub conditions: Vec<ConditionSeen>,
-    /// Whether replacing nodes waits for approval.
+    /// Whether replacing nodes is waiting for approval.
     pub repave_pending: bool,
-    /// When its deletion began, as Palette says.
+    /// When the deletion started, in milliseconds since the epoch.
     pub deletion_started_ms: Option<Millis>,
-    /// When its abort began, as Palette says.
+    /// When the abort started, in milliseconds since the epoch.
     pub abort_started_ms: Option<Millis>,
-    /// Its nodes as Palette lists them.
+    /// The nodes.
     pub nodes: Vec<NodeSeen>,
-    /// The machines in MAAS that are, or during this operation were, its nodes.
+    /// The MAAS machines that back the nodes, or did so earlier in this operation.
     pub machines: Vec<MachineSeen>,
 }
 
 /// A provisioning condition.
 #[plain(Default, Eq)]
 pub struct ConditionSeen {
-    /// Type.
+    /// The type of the condition.
     pub name: String,
     /// `True`, `False` or `Unknown`.
     pub status: String,
-    /// One word.
+    /// A one-word reason.
     pub reason: String,
-    /// A sentence.
+    /// A description of the condition.
     pub message: String,
 }
 
-/// A node as Palette lists it, or a machine of a pool as MAAS does.
+/// The observed state of a cluster node, or of a machine in a machine pool.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct NodeSeen {
-    /// Host name: the node's name.
+    /// The name of the node, which is the machine's hostname.
     pub name: String,
-    /// Palette's id of the machine; for a machine of a pool that of MAAS.
+    /// The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool.
     pub uid: String,
-    /// Pool.
+    /// The pool of the node.
     pub pool: String,
-    /// Zone.
+    /// The MAAS zone.
     pub zone: Option<String>,
-    /// Palette's word for its state; for a machine of a pool that of MAAS, or `Running` when it is ready.
+    /// The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
     pub state: String,
-    /// Whether it is ready.
+    /// Whether the node is ready.
     pub ready: bool,
-    /// Whether it is cordoned for maintenance.
+    /// Whether the node is cordoned for maintenance.
     pub cordoned: bool,
-    /// When it was created.
+    /// When the node was created, in milliseconds since the epoch.
     pub created_ms: Option<Millis>,
-    /// Its IP addresses.
+    /// The IP addresses of the node.
     pub addresses: Vec<String>,
 }
 
-/// A machine as MAAS lists it.
+/// The observed state of a MAAS machine.
 #[plain(Default, Eq)]
 pub struct MachineSeen {
-    /// MAAS's id.
+    /// The MAAS system ID.
     pub system_id: String,
-    /// Host name.
+    /// The hostname.
     pub hostname: String,
-    /// The status.
+    /// The MAAS status.
     pub status: MachineStatus,
     /// The status as MAAS labels it.
     pub label: String,
-    /// Pool of the cluster that it serves or served.
+    /// The pool that the machine belongs or belonged to.
     pub pool: String,
-    /// Since when this status is seen.
+    /// When this status was first observed, in milliseconds since the epoch.
     pub since_ms: Millis,
-    /// Whether MAAS has it back: it can be taken again, or somebody else has taken it since.
+    /// Whether the machine is released: it is free, or another user has allocated it since.
     pub back: bool,
 }
 
 impl Look {
-    /// Whether Palette says `Running` and its health is not bad: the two do not begin at the same moment.
+    /// Returns whether the state is `Running` and the health is `Healthy`. Palette does not set both at the same time.
     #[must_use]
     pub fn is_running_and_healthy(&self) -> bool {
         self.is("Running")
@@ -105,7 +105,7 @@ impl Look {
                 .is_some_and(|h| h.eq_ignore_ascii_case("healthy"))
     }
 
-    /// Whether the state is this one.
+    /// Returns whether the state equals `state`, ignoring case.
     #[must_use]
     pub fn is(&self, state: &str) -> bool {
         self.state
@@ -113,17 +113,16 @@ impl Look {
             .is_some_and(|s| s.eq_ignore_ascii_case(state))
     }
 
-    /// The nodes of a pool.
+    /// Returns the nodes of a pool.
     pub fn pool<'a>(&'a self, pool: &'a str) -> impl Iterator<Item = &'a NodeSeen> {
         self.nodes.iter().filter(move |node| node.pool == pool)
     }
 
-    /// The machines that MAAS does not have back.
     pub(crate) fn unreleased_machines(&self) -> impl Iterator<Item = &MachineSeen> {
         self.machines.iter().filter(|machine| !machine.back)
     }
 
-    /// The state in words, for people.
+    /// Describes the state and health for display.
     #[must_use]
     pub fn describe(&self) -> String {
         let mut text = self.state.as_deref().unwrap_or("unknown").to_owned();
@@ -136,7 +135,7 @@ impl Look {
         text
     }
 
-    /// What changed since `before`, as events.
+    /// Returns the changes since `before` as events.
     #[must_use]
     pub fn changes(&self, before: &Self) -> Vec<EventKind> {
         let mut events = Vec::new();
@@ -180,7 +179,7 @@ impl Look {
             ready,
             zone: node.zone.clone(),
         };
-        // A machine may be used again in the same look: first it goes, then it comes.
+        // A machine can be reused between two snapshots, so report removed nodes first.
         for node in &before.nodes {
             if !self.nodes.iter().any(|n| n.uid == node.uid) {
                 events.push(told(node, "Gone", false));
@@ -199,7 +198,7 @@ impl Look {
 }
 
 impl MachineSeen {
-    /// A machine as MAAS lists it now; `before` is the poll before.
+    /// `before` is the previous snapshot, from which an unchanged status keeps its start time.
     pub(crate) fn from_summary(
         machine: MachineSummary,
         pool: String,
@@ -226,8 +225,7 @@ pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
 }
 
 impl Look {
-    /// How far one node is on its way from nothing to ready, in thousandths: by what MAAS and Palette say, and within the long deployment by
-    /// the time it usually takes.
+    /// Estimates a node's progress in thousandths from its status and, while it is deploying, from the usual duration.
     fn node_permille(&self, node: &NodeSeen, timings: &Timings) -> u32 {
         if node.ready {
             return 1000;
@@ -248,7 +246,8 @@ impl Look {
         }
     }
 
-    /// How far the nodes are that count, of which there are to be so many. It is never a hundred percent: whether all is done, they alone do not show.
+    /// Returns `(percent, ready, total)` for the nodes that `counts` selects. Stays below 100 percent, because the
+    /// nodes alone do not show that the operation is complete.
     pub(crate) fn progress(
         &self,
         total: u32,
@@ -262,7 +261,8 @@ impl Look {
         (u8::try_from(percent).unwrap_or(100), ready, total)
     }
 
-    /// How far a creation is: percent, nodes ready, nodes wanted.
+    /// Returns the progress of a creation as `(percent, ready nodes, desired nodes)`. `wanted` has the size of each
+    /// pool.
     #[must_use]
     pub fn creation_progress(
         &self,
@@ -275,7 +275,7 @@ impl Look {
     }
 }
 
-/// Says how far it has come, how the cluster was seen last, and why it is not there; `why` is the end of a sentence.
+/// Builds the timeout error of a cluster operation from its progress and last status. `reason` ends the sentence.
 pub(crate) fn cluster_timeout_error(
     cluster: &str,
     passed_ms: Millis,

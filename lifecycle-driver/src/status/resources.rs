@@ -1,4 +1,4 @@
-//! What exists because of an operation, and how to remove it.
+//! The resources that an operation created, their owners, and how to remove them.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -7,21 +7,21 @@ use call_definitions::plain;
 use sdk_transport::write_escaped;
 use serde::Serialize;
 
-/// What kind of thing a [`Resource`] is.
+/// The kind of a [`Resource`].
 #[plain(Copy, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum ResourceKind {
     /// A cluster in Palette.
     Cluster,
-    /// A machine in MAAS that a cluster holds.
+    /// A MAAS machine that is allocated to a cluster or a machine pool.
     Machine,
     /// A cloud account in Palette.
     CloudAccount,
     /// A private cloud gateway.
     Gateway,
-    /// A name in the DNS of MAAS.
+    /// A name in MAAS DNS.
     DnsName,
-    /// An object in a management cluster of Cluster API, such as `maasmachinetemplate/edge-workers-0f3a9c21`.
+    /// An object in a Cluster API management cluster, such as `maasmachinetemplate/edge-workers-0f3a9c21`.
     Object,
 }
 
@@ -38,18 +38,18 @@ impl fmt::Display for ResourceKind {
     }
 }
 
-/// Something in Palette or MAAS.
+/// A resource in Palette, MAAS or a management cluster.
 #[plain(Eq)]
 pub struct Resource {
-    /// What kind of thing.
+    /// The kind of resource.
     pub kind: ResourceKind,
-    /// The name a user knows it by.
+    /// The name of the resource.
     pub name: String,
-    /// Its id on its server; absent: it was asked for and nobody knows whether it exists.
+    /// The ID on its server. Absent if the resource was requested and the outcome is unknown.
     pub uid: Option<String>,
-    /// Of a machine: who held it for the cluster, as far as MAAS told.
+    /// The owner of a machine, as far as MAAS reports it.
     pub holder: Option<Holder>,
-    /// Of a cluster and its objects in a management cluster of Cluster API: their namespace.
+    /// The namespace of a cluster or an object in a Cluster API management cluster.
     pub namespace: Option<String>,
 }
 
@@ -82,13 +82,13 @@ impl Resource {
         Self::new(ResourceKind::Gateway, name, uid)
     }
 
-    /// A name in the DNS of MAAS, with its number there.
+    /// A name in MAAS DNS, with its ID.
     #[must_use]
     pub fn dns_name(fqdn: impl Into<String>, id: i64) -> Self {
         Self::new(ResourceKind::DnsName, fqdn, Some(id.to_string()))
     }
 
-    /// A machine, by host name and MAAS's id.
+    /// A machine, by hostname and system ID.
     #[must_use]
     pub fn machine(hostname: impl Into<String>, system_id: Option<String>) -> Self {
         Self::new(ResourceKind::Machine, hostname, system_id)
@@ -100,7 +100,7 @@ impl Resource {
         Self::new(ResourceKind::Object, name, Some(uid.to_owned()))
     }
 
-    /// In a namespace of a management cluster.
+    /// Sets the namespace in the management cluster.
     #[must_use]
     pub fn in_namespace(mut self, name: &str) -> Self {
         self.namespace = Some(name.to_owned());
@@ -112,8 +112,9 @@ impl Resource {
         self
     }
 
-    /// How to remove it, as one sentence for people. Machines go back to MAAS with what they work for: nothing says here whether that still runs, so that no
-    /// command is named which would take one away.
+    /// Describes in one sentence how to remove the resource.
+    ///
+    /// For a machine, it never suggests a release command, because the machine's cluster may still be running.
     #[must_use]
     pub fn how_to_remove(&self) -> String {
         let mark = self
@@ -174,7 +175,7 @@ impl Resource {
         }
     }
 
-    /// The same of what is left over: what it worked for is gone.
+    /// Like [`Resource::how_to_remove`], for a resource whose cluster is deleted.
     pub(crate) fn how_to_remove_leftover(&self) -> String {
         match (self.kind, &self.uid) {
             (ResourceKind::Machine, Some(id)) => {
@@ -199,25 +200,25 @@ impl fmt::Display for Resource {
     }
 }
 
-/// The ledger of an operation: everything that exists, or may exist, because of it. In the order in which it should be removed.
+/// The resources that an operation created or may have created, in the order in which to remove them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Created(Vec<Resource>);
 
 impl Created {
-    /// What exists, in the order in which to remove it.
+    /// Returns the resources in the order in which to remove them.
     #[must_use]
     pub fn resources(&self) -> &[Resource] {
         &self.0
     }
 
-    /// Whether there is nothing.
+    /// Returns whether there are no resources.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The resource of this kind, for kinds of which an operation creates at most one.
+    /// Returns the first resource of a kind. Use it for kinds of which an operation creates at most one.
     #[must_use]
     pub fn get(&self, kind: ResourceKind) -> Option<&Resource> {
         self.0.iter().find(|r| r.kind == kind)
@@ -227,14 +228,14 @@ impl Created {
         self.0.iter().any(|r| r.is_same_resource(resource))
     }
 
-    /// Adds a resource, or what is now known of it.
+    /// Adds a resource, or replaces the entry with the same kind and name.
     pub fn put(&mut self, resource: Resource) {
         self.0.retain(|r| !r.is_same_resource(&resource));
         self.0.push(resource);
         self.0.sort_by_key(|r| r.kind);
     }
 
-    /// Takes a resource out.
+    /// Removes the entry with the same kind and name.
     pub fn remove(&mut self, resource: &Resource) {
         self.0.retain(|r| !r.is_same_resource(resource));
     }
@@ -253,23 +254,25 @@ impl fmt::Display for Created {
     }
 }
 
-/// The annotation that names a machine of machine pools: `document/pool/node`.
+/// The annotation that identifies a machine in a machine pool: `document/pool/node`.
 pub(crate) const NODE_ANNOTATION: &str = "palette-maas.node";
 
-/// Who holds a machine, as MAAS tells it. Two clusters may use one MAAS user, and not everybody annotates: each part may be missing, and only
-/// two that contradict each other say that a machine has changed hands.
+/// The owner of a machine according to MAAS.
+///
+/// Each part can be missing, because clusters can share a MAAS user and not every client writes annotations. Only
+/// contradicting values show that a machine has a new owner.
 #[plain(Default, Eq)]
 #[serde(default)]
 pub struct Holder {
     /// The MAAS user.
     pub owner: Option<String>,
-    /// Those workload annotations that name the cluster.
+    /// The workload annotations that identify the cluster.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub annotations: BTreeMap<String, String>,
 }
 
 impl Holder {
-    /// The holder of a machine, by its owner and all of its annotations, of which only those are kept that name the cluster by one of `ids`.
+    /// Keeps only the annotations whose value is one of the cluster's `ids`.
     pub(crate) fn from_machine(
         owner: Option<&str>,
         annotations: &BTreeMap<String, String>,
@@ -285,7 +288,7 @@ impl Holder {
         }
     }
 
-    /// Whether a machine that this one held is somebody else's by now.
+    /// Returns whether the machine's current owner or annotations show that it has a new owner.
     pub(crate) fn conflicts_with(
         &self,
         owner: Option<&str>,
@@ -307,7 +310,7 @@ impl Holder {
         *self != Self::default()
     }
 
-    /// Takes in what is now known of the same holder.
+    /// Adds newer information about the same owner.
     pub(crate) fn merge(&mut self, more: Self) {
         self.owner = self.owner.take().or(more.owner);
         self.annotations.extend(more.annotations);
@@ -320,7 +323,7 @@ mod tests {
 
     use super::*;
 
-    /// Whoever stops an upgrade reads this of nodes that are ready.
+    /// A user who stops an upgrade sees this text for nodes that are in service.
     #[test]
     fn no_command_takes_a_machine_from_what_it_works_for() {
         let machine = || Resource::machine("node01", Some("p77gwg".to_owned()));
@@ -334,7 +337,7 @@ mod tests {
             assert!(said.contains("goes back to MAAS with"), "{said}");
             assert!(!said.contains('`') && !said.contains("release"), "{said}");
         }
-        // What it worked for is gone.
+        // The cluster of a leftover is deleted, so releasing the machine is safe.
         let leftover = machine().how_to_remove_leftover();
         assert!(leftover.ends_with("machine release p77gwg"), "{leftover}");
     }
