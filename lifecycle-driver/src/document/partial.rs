@@ -11,6 +11,7 @@ use lifecycle_core::{Code, Finding};
 use sdk_transport::text::without_value;
 
 use super::yaml;
+use crate::plan::diff::unescape_pointer;
 
 /// Placeholders for required fields. They cause no findings elsewhere: sizes are minimal, there are no address ranges
 /// that could overlap, and the only host needs no proxy.
@@ -55,7 +56,7 @@ pub(super) fn check_readable_part<D>(
     let mut open = faults.clone();
     for _ in 0..MAX_ROUNDS {
         for Located { item, .. } in &open {
-            let path: Vec<String> = item.path.split('/').skip(1).map(unescaped).collect();
+            let path: Vec<String> = item.path.split('/').skip(1).map(unescape_pointer).collect();
             patch_invalid_value(&mut root, &path, item.code, &stand_ins);
             // An unknown field is not a path in the document, so it hides no findings.
             if item.code != Code::UnknownField {
@@ -84,10 +85,6 @@ fn paths_overlap(a: &str, b: &str) -> bool {
             .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
     within(a, b) || within(b, a)
-}
-
-fn unescaped(token: &str) -> String {
-    token.replace("~1", "/").replace("~0", "~")
 }
 
 fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, stand_ins: &Node) {

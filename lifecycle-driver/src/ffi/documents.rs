@@ -1,14 +1,14 @@
-//! Conversion of documents and manifests for the language bindings.
+//! JSON arguments and results of the bindings, and conversion of documents and manifests.
 
 use std::path::PathBuf;
 
 use lifecycle_core::spec::GatewayDocument;
 use lifecycle_core::spec::tree::Positions;
-use sdk_transport::Error;
-use serde::Deserialize;
+use sdk_transport::{Error, ErrorKind};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::{parse_request, to_json};
 use crate::ClusterFile;
 use crate::any::{AnyDocument, AnyDriver, DocumentKind};
 use crate::document::{read_tree, write};
@@ -150,4 +150,14 @@ pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
             to_json(&json!({ "document": document, "warnings": warnings }))
         }
     }
+}
+
+/// Deserializes `{name: arguments}` into the enum variant called `name`.
+pub(super) fn parse_request<T: DeserializeOwned>(name: &str, given: Value) -> Result<T, Error> {
+    let named = Value::Object([(name.to_owned(), given)].into_iter().collect());
+    serde_json::from_value(named).map_err(|error| Error::invalid_input(format!("{name}: {error}")))
+}
+
+pub(super) fn to_json<T: Serialize>(value: &T) -> Result<String, Error> {
+    serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }

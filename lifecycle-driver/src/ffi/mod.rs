@@ -4,17 +4,16 @@ mod documents;
 mod operations;
 mod queries;
 
+use futures_util::future::BoxFuture;
 use lifecycle_core::{Finding, Plan};
-use sdk_transport::{Error, ErrorKind};
-use serde::Serialize;
-use serde::de::DeserializeOwned;
+use sdk_transport::Error;
 use serde_json::Value;
 
 use crate::manifests::Manifests;
 use crate::palette::gateway::InstalledGateway;
 use crate::pools::{
-    AppliedPools, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers, ServicePreview,
-    ServicedPools,
+    AppliedPools, Asking, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers,
+    ServicePreview, ServicedPools,
 };
 use crate::{
     AppliedCluster, Change as ClusterChange, ClusterPreview, CreatedCluster, DeletedCluster,
@@ -30,14 +29,58 @@ pub use crate::any::AnyDriver;
 #[doc(hidden)]
 pub use format_value as in_words;
 
-/// Deserializes `{name: arguments}` into the enum variant called `name`.
-fn parse_request<T: DeserializeOwned>(name: &str, given: Value) -> Result<T, Error> {
-    let named = Value::Object([(name.to_owned(), given)].into_iter().collect());
-    serde_json::from_value(named).map_err(|error| Error::invalid_input(format!("{name}: {error}")))
-}
+impl AnyDriver {
+    /// Applies the timeout and limits of one operation.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `agreed` is not a saved plan, or is the preview of
+    /// an infeasible change.
+    pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
+        operations::apply_limits(self, limits)
+    }
 
-fn to_json<T: Serialize>(value: &T) -> Result<String, Error> {
-    serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
+    /// Starts the operation called `name` with JSON arguments.
+    ///
+    /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
+    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `force_delete` and
+    /// `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
+    ///
+    /// Operations on machine pools, `service` and `repair` send the caller a request for each hook named in `hooks`.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name, invalid arguments or an invalid
+    /// document.
+    pub fn start(&self, name: &str, given: Value, hooks: &[String]) -> Result<Asking, Error> {
+        operations::start_operation(self, name, given, hooks)
+    }
+
+    /// Runs the query called `name` with JSON arguments, and returns its result as JSON.
+    ///
+    /// | Driver | Queries | Arguments |
+    /// |---|---|---|
+    /// | any | `check`, `preview` | document |
+    /// | any | `status`, `describe` | name |
+    /// | any | `preview_delete` | name or document |
+    /// | any | `preview_service`, `preview_repair` | name or document, options |
+    /// | Palette, Cluster API | `kubeconfig` | name |
+    /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
+    /// | Palette | `observe` | name or document |
+    /// | Palette | `read_back` | list of resources |
+    /// | Palette | `preview_delete_gateway` | name |
+    /// | Palette | `gateway_question` | answers so far |
+    /// | machine pools | `list` | none |
+    /// | machine pools | `get`, `pause`, `resume` | name |
+    /// | machine pools | `scale` | name, pool or `null`, size |
+    /// | machine pools | `remove`, `readmit` | name, machine |
+    /// | machine pools | `begin_maintenance`, `end_maintenance` | set of machines |
+    /// | machine pools | `check_manifests` | cluster document |
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments, and the
+    /// errors of the method with that name.
+    pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
+        Box::pin(queries::run_query(self, name, given))
+    }
 }
 
 /// Defines the types that the bindings print with their Rust `Display` text.

@@ -9,8 +9,7 @@ use sdk_transport::{Error, input};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-use super::documents::{DocumentArg, Target, WatchSource};
-use super::parse_request;
+use super::documents::{DocumentArg, Target, WatchSource, parse_request};
 use crate::any::AnyDriver;
 use crate::pools::{Answers, Asking, PoolsSource, RepairOptions, Servers, ServiceOptions};
 use crate::{Agreement, ApplyOptions, Operation, UpdateOptions};
@@ -68,121 +67,112 @@ fn parse_agreement(given: &Value) -> Result<Agreement, Error> {
     read.map_err(|error| error.with_hint("expected a preview or its `agreement`"))
 }
 
-impl AnyDriver {
-    /// Applies the timeout and limits of one operation.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `agreed` is not a saved plan, or is the preview of
-    /// an infeasible change.
-    pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
-        let agreed = limits.agreed.as_ref().map(parse_agreement).transpose()?;
-        let driver = self.with_limits(agreed.as_ref(), limits.max_lost);
-        Ok(match limits.timeout_ms {
-            Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
-            None => driver,
-        })
-    }
+pub(super) fn apply_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
+    let agreed = limits.agreed.as_ref().map(parse_agreement).transpose()?;
+    let driver = driver.with_limits(agreed.as_ref(), limits.max_lost);
+    Ok(match limits.timeout_ms {
+        Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
+        None => driver,
+    })
+}
 
-    /// Starts the operation called `name` with JSON arguments.
-    ///
-    /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
-    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `force_delete` and
-    /// `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
-    ///
-    /// Operations on machine pools, `service` and `repair` send the caller a request for each hook named in `hooks`.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name, invalid arguments or an invalid
-    /// document.
-    pub fn start(&self, name: &str, given: Value, hooks: &[String]) -> Result<Asking, Error> {
-        let (called, task) = (format!("`{name}`"), parse_request(name, given)?);
-        let (operation, questions, answers) = match (self, task) {
-            (_, OperationRequest::Service(whose, options)) => {
-                let (servers, questions, answers) = self.service_targets(&whose)?.asking(hooks)?;
-                (
-                    servers.service(&options).into_json(),
-                    Some(questions),
-                    answers,
-                )
-            }
-            (_, OperationRequest::Repair(whose, options)) => {
-                let (servers, questions, answers) = self.service_targets(&whose)?.asking(hooks)?;
-                (
-                    servers.repair(&options).into_json(),
-                    Some(questions),
-                    answers,
-                )
-            }
-            (Self::Pools(driver), task) => {
-                let (driver, questions, answers) = driver.as_ref().clone().asking(hooks)?;
-                let driver = Self::Pools(Box::new(driver));
-                (driver.dispatch(&called, task)?, Some(questions), answers)
-            }
-            (_, task) => (self.dispatch(&called, task)?, None, Answers::default()),
-        };
-        Ok(Asking::new(operation, questions, answers))
-    }
+pub(super) fn start_operation(
+    driver: &AnyDriver,
+    name: &str,
+    given: Value,
+    hooks: &[String],
+) -> Result<Asking, Error> {
+    let (called, task) = (format!("`{name}`"), parse_request(name, given)?);
+    let (operation, questions, answers) = match (driver, task) {
+        (_, OperationRequest::Service(whose, options)) => {
+            let (servers, questions, answers) = service_targets(driver, &whose)?.asking(hooks)?;
+            (
+                servers.service(&options).into_json(),
+                Some(questions),
+                answers,
+            )
+        }
+        (_, OperationRequest::Repair(whose, options)) => {
+            let (servers, questions, answers) = service_targets(driver, &whose)?.asking(hooks)?;
+            (
+                servers.repair(&options).into_json(),
+                Some(questions),
+                answers,
+            )
+        }
+        (AnyDriver::Pools(driver), task) => {
+            let (driver, questions, answers) = driver.as_ref().clone().asking(hooks)?;
+            let driver = AnyDriver::Pools(Box::new(driver));
+            (dispatch(&driver, &called, task)?, Some(questions), answers)
+        }
+        (_, task) => (dispatch(driver, &called, task)?, None, Answers::default()),
+    };
+    Ok(Asking::new(operation, questions, answers))
+}
 
-    pub(super) fn service_targets(&self, whose: &Target) -> Result<Servers, Error> {
-        match whose {
-            Target::Name(name) => self.servers(name, None),
-            Target::Document(written) => {
-                let document = written.read_for(self)?;
-                self.servers(document.name(), Some(&document))
-            }
+pub(super) fn service_targets(driver: &AnyDriver, whose: &Target) -> Result<Servers, Error> {
+    match whose {
+        Target::Name(name) => driver.servers(name, None),
+        Target::Document(written) => {
+            let document = written.read_for(driver)?;
+            driver.servers(document.name(), Some(&document))
         }
     }
+}
 
-    fn dispatch(&self, called: &str, task: OperationRequest) -> Result<Operation<String>, Error> {
-        let palette = || self.palette(called);
-        Ok(match task {
-            OperationRequest::Apply(written, options) => {
-                let document = written.read_for(self)?;
-                self.apply(&document, &options, Path::new(""))?.into_json()
-            }
-            OperationRequest::Delete(Target::Name(name)) => self.delete(&name, None)?.into_json(),
-            OperationRequest::Delete(Target::Document(written)) => {
-                let document = written.read_for(self)?;
-                self.delete(document.name(), Some(&document))?.into_json()
-            }
-            OperationRequest::Create(written) => {
-                let cluster = written.cluster()?;
-                palette()?.create(&cluster, &cluster.positions).into_json()
-            }
-            OperationRequest::Update(written, options) => {
-                palette()?.update(&written.cluster()?, &options).into_json()
-            }
-            OperationRequest::DeleteGateway(gateway) => {
-                palette()?.delete_gateway(&gateway).into_json()
-            }
-            // Cluster API has no separate abort.
-            OperationRequest::Abort(cluster) if matches!(self, Self::ClusterApi(_)) => {
-                self.delete(&cluster, None)?.into_json()
-            }
-            OperationRequest::Abort(cluster) => palette()?.abort(&cluster).into_json(),
-            OperationRequest::ForceDelete(cluster, reason) => {
-                palette()?.force_delete(&cluster, &reason).into_json()
-            }
-            OperationRequest::InstallGateway(written, manifest) => {
-                let (gateway, positions) = written.gateway()?;
-                let installing = palette()?.install_gateway(&gateway, &positions, manifest);
-                installing.into_json()
-            }
-            OperationRequest::Service(whose, options) => {
-                self.service_targets(&whose)?.service(&options).into_json()
-            }
-            OperationRequest::Repair(whose, options) => {
-                self.service_targets(&whose)?.repair(&options).into_json()
-            }
-            OperationRequest::Watch(watched) => {
-                let source: PoolsSource = match watched {
-                    WatchSource::File(path) => path.into(),
-                    WatchSource::Document(written) => written.read_for(self)?.pools()?.into(),
-                };
-                self.pools(called)?.keep(source).into_json()
-            }
-        })
-    }
+fn dispatch(
+    driver: &AnyDriver,
+    called: &str,
+    task: OperationRequest,
+) -> Result<Operation<String>, Error> {
+    let palette = || driver.palette(called);
+    Ok(match task {
+        OperationRequest::Apply(written, options) => {
+            let document = written.read_for(driver)?;
+            driver
+                .apply(&document, &options, Path::new(""))?
+                .into_json()
+        }
+        OperationRequest::Delete(Target::Name(name)) => driver.delete(&name, None)?.into_json(),
+        OperationRequest::Delete(Target::Document(written)) => {
+            let document = written.read_for(driver)?;
+            driver.delete(document.name(), Some(&document))?.into_json()
+        }
+        OperationRequest::Create(written) => {
+            let cluster = written.cluster()?;
+            palette()?.create(&cluster, &cluster.positions).into_json()
+        }
+        OperationRequest::Update(written, options) => {
+            palette()?.update(&written.cluster()?, &options).into_json()
+        }
+        OperationRequest::DeleteGateway(gateway) => palette()?.delete_gateway(&gateway).into_json(),
+        // Cluster API has no separate abort.
+        OperationRequest::Abort(cluster) if matches!(driver, AnyDriver::ClusterApi(_)) => {
+            driver.delete(&cluster, None)?.into_json()
+        }
+        OperationRequest::Abort(cluster) => palette()?.abort(&cluster).into_json(),
+        OperationRequest::ForceDelete(cluster, reason) => {
+            palette()?.force_delete(&cluster, &reason).into_json()
+        }
+        OperationRequest::InstallGateway(written, manifest) => {
+            let (gateway, positions) = written.gateway()?;
+            let installing = palette()?.install_gateway(&gateway, &positions, manifest);
+            installing.into_json()
+        }
+        OperationRequest::Service(whose, options) => service_targets(driver, &whose)?
+            .service(&options)
+            .into_json(),
+        OperationRequest::Repair(whose, options) => service_targets(driver, &whose)?
+            .repair(&options)
+            .into_json(),
+        OperationRequest::Watch(watched) => {
+            let source: PoolsSource = match watched {
+                WatchSource::File(path) => path.into(),
+                WatchSource::Document(written) => written.read_for(driver)?.pools()?.into(),
+            };
+            driver.pools(called)?.keep(source).into_json()
+        }
+    })
 }
 
 /// Starts the operation called `name` on a driver that has no hooks.
@@ -191,5 +181,9 @@ pub(crate) fn start_without_hooks(
     name: &str,
     arguments: Value,
 ) -> Result<Operation<String>, Error> {
-    driver.dispatch(&format!("`{name}`"), parse_request(name, arguments)?)
+    dispatch(
+        driver,
+        &format!("`{name}`"),
+        parse_request(name, arguments)?,
+    )
 }

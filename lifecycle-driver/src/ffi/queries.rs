@@ -1,13 +1,12 @@
 //! Runs a query by name for the bindings.
 
-use futures_util::future::BoxFuture;
 use lifecycle_core::MachineSet;
 use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::documents::{DocumentArg, Target};
-use super::{parse_request, to_json};
+use super::documents::{DocumentArg, Target, parse_request, to_json};
+use super::operations::service_targets;
 use crate::Created;
 use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
@@ -48,109 +47,95 @@ enum Query {
     CheckManifests(DocumentArg),
 }
 
-impl AnyDriver {
-    /// Answers a question by its name, with what it is asked about:
-    ///
-    /// | Driver | Questions |
-    /// |---|---|
-    /// | any | `check` and `preview` of a document, `preview_delete` of a document or a name, `status` and `describe` of a name, `preview_service` and `preview_repair` of a document or a name with options |
-    /// | of clusters | `kubeconfig` of a name |
-    /// | through Palette | `preflight` and `preview_update` of a document, `observe` of a document or a name, `read_back` of a list of resources, and what is asked of gateways |
-    /// | of pools | `list`, `get` of a name, `pause` and `resume` of a name, `scale` of a name, a pool or `null` and a size, `remove` and `readmit` of a name and a machine, `begin_maintenance` and `end_maintenance` of some machines, `check_manifests` of the document of a cluster |
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput), and those of the method of this name.
-    pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
-        Box::pin(async move {
-            let asked = parse_request(name, given)?;
-            let called = format!("`{name}`");
-            let (palette, pools) = (|| self.palette(&called), || self.pools(&called));
-            match asked {
-                Query::Check(written) => {
-                    let is_gateway = |name: &str| written.fields.get(name).is_some();
-                    let document = match (self, DocumentKind::detect(is_gateway)) {
-                        (Self::Clusters(_), DocumentKind::Gateway) => {
-                            written.read(DocumentKind::Gateway)?
-                        }
-                        _ => written.read_for(self)?,
-                    };
-                    to_json(&self.check(&document).await?)
+pub(super) async fn run_query(
+    driver: &AnyDriver,
+    name: &str,
+    given: Value,
+) -> Result<String, Error> {
+    let asked = parse_request(name, given)?;
+    let called = format!("`{name}`");
+    let (palette, pools) = (|| driver.palette(&called), || driver.pools(&called));
+    match asked {
+        Query::Check(written) => {
+            let is_gateway = |name: &str| written.fields.get(name).is_some();
+            let document = match (driver, DocumentKind::detect(is_gateway)) {
+                (AnyDriver::Clusters(_), DocumentKind::Gateway) => {
+                    written.read(DocumentKind::Gateway)?
                 }
-                Query::Preview(written) => to_json(&self.preview(&written.read_for(self)?).await?),
-                Query::PreviewDelete(Target::Name(name)) => {
-                    to_json(&self.preview_delete(&name, None).await?)
-                }
-                Query::PreviewDelete(Target::Document(written)) => {
-                    let document = written.read_for(self)?;
-                    to_json(
-                        &self
-                            .preview_delete(document.name(), Some(&document))
-                            .await?,
-                    )
-                }
-                Query::Status(name) => to_json(&self.status(&name).await?),
-                Query::Describe(name) => match self {
-                    Self::Pools(driver) => to_json(&driver.describe(&name).await?),
-                    _ => to_json(&self.describe(&name).await?),
-                },
-                Query::Kubeconfig(cluster) => to_json(&self.kubeconfig(&cluster).await?.expose()),
-                Query::Preflight(written) => {
-                    let cluster = written.cluster()?;
-                    to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
-                }
-                Query::PreviewUpdate(written) => {
-                    to_json(&palette()?.preview_update(&written.cluster()?).await?)
-                }
-                Query::Observe(Target::Name(cluster)) => {
-                    let document = self.describe(&cluster).await?;
-                    to_json(&palette()?.observe(&document).await?)
-                }
-                Query::Observe(Target::Document(written)) => {
-                    to_json(&palette()?.observe(&written.cluster()?.document).await?)
-                }
-                Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
-                Query::PreflightGateway(written) => {
-                    let (gateway, positions) = written.gateway()?;
-                    to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
-                }
-                Query::PreviewDeleteGateway(gateway) => {
-                    to_json(&palette()?.preview_delete_gateway(&gateway).await?)
-                }
-                Query::GatewayQuestion(answers) => {
-                    to_json(&palette()?.gateway_question(&answers).await?)
-                }
-                Query::VendorInstallers(written) => {
-                    let installers = vendor_installers(&written.gateway()?.0);
-                    to_json(&installers.map(|installer| installer.to_string()))
-                }
-                Query::List => to_json(&pools()?.list().await?),
-                Query::Get(name) => to_json(&pools()?.get(&name).await?),
-                Query::Remove(name, machine) => to_json(&pools()?.remove(&name, &machine).await?),
-                Query::Readmit(name, machine) => to_json(&pools()?.readmit(&name, &machine).await?),
-                Query::BeginMaintenance(set) => to_json(&pools()?.begin_maintenance(&set).await?),
-                Query::EndMaintenance(set) => to_json(&pools()?.end_maintenance(&set).await?),
-                Query::Pause(name) => to_json(&pools()?.pause(&name).await?),
-                Query::Resume(name) => to_json(&pools()?.resume(&name).await?),
-                Query::Scale(name, pool, size) => {
-                    to_json(&pools()?.scale(&name, pool.as_deref(), size).await?)
-                }
-                Query::PreviewService(whose, options, hooks) => {
-                    // No hook is called, but the preview depends on which hooks exist.
-                    let (servers, _questions, _answers) =
-                        self.service_targets(&whose)?.asking(&hooks)?;
-                    to_json(&servers.preview_service(&options).await?)
-                }
-                Query::PreviewRepair(whose, options) => to_json(
-                    &self
-                        .service_targets(&whose)?
-                        .preview_repair(&options)
-                        .await?,
-                ),
-                Query::CheckManifests(written) => {
-                    let cluster = written.cluster()?;
-                    to_json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
-                }
-            }
-        })
+                _ => written.read_for(driver)?,
+            };
+            to_json(&driver.check(&document).await?)
+        }
+        Query::Preview(written) => to_json(&driver.preview(&written.read_for(driver)?).await?),
+        Query::PreviewDelete(Target::Name(name)) => {
+            to_json(&driver.preview_delete(&name, None).await?)
+        }
+        Query::PreviewDelete(Target::Document(written)) => {
+            let document = written.read_for(driver)?;
+            to_json(
+                &driver
+                    .preview_delete(document.name(), Some(&document))
+                    .await?,
+            )
+        }
+        Query::Status(name) => to_json(&driver.status(&name).await?),
+        Query::Describe(name) => match driver {
+            AnyDriver::Pools(driver) => to_json(&driver.describe(&name).await?),
+            _ => to_json(&driver.describe(&name).await?),
+        },
+        Query::Kubeconfig(cluster) => to_json(&driver.kubeconfig(&cluster).await?.expose()),
+        Query::Preflight(written) => {
+            let cluster = written.cluster()?;
+            to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
+        }
+        Query::PreviewUpdate(written) => {
+            to_json(&palette()?.preview_update(&written.cluster()?).await?)
+        }
+        Query::Observe(Target::Name(cluster)) => {
+            let document = driver.describe(&cluster).await?;
+            to_json(&palette()?.observe(&document).await?)
+        }
+        Query::Observe(Target::Document(written)) => {
+            to_json(&palette()?.observe(&written.cluster()?.document).await?)
+        }
+        Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
+        Query::PreflightGateway(written) => {
+            let (gateway, positions) = written.gateway()?;
+            to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
+        }
+        Query::PreviewDeleteGateway(gateway) => {
+            to_json(&palette()?.preview_delete_gateway(&gateway).await?)
+        }
+        Query::GatewayQuestion(answers) => to_json(&palette()?.gateway_question(&answers).await?),
+        Query::VendorInstallers(written) => {
+            let installers = vendor_installers(&written.gateway()?.0);
+            to_json(&installers.map(|installer| installer.to_string()))
+        }
+        Query::List => to_json(&pools()?.list().await?),
+        Query::Get(name) => to_json(&pools()?.get(&name).await?),
+        Query::Remove(name, machine) => to_json(&pools()?.remove(&name, &machine).await?),
+        Query::Readmit(name, machine) => to_json(&pools()?.readmit(&name, &machine).await?),
+        Query::BeginMaintenance(set) => to_json(&pools()?.begin_maintenance(&set).await?),
+        Query::EndMaintenance(set) => to_json(&pools()?.end_maintenance(&set).await?),
+        Query::Pause(name) => to_json(&pools()?.pause(&name).await?),
+        Query::Resume(name) => to_json(&pools()?.resume(&name).await?),
+        Query::Scale(name, pool, size) => {
+            to_json(&pools()?.scale(&name, pool.as_deref(), size).await?)
+        }
+        Query::PreviewService(whose, options, hooks) => {
+            // No hook is called, but the preview depends on which hooks exist.
+            let (servers, _questions, _answers) =
+                service_targets(driver, &whose)?.asking(&hooks)?;
+            to_json(&servers.preview_service(&options).await?)
+        }
+        Query::PreviewRepair(whose, options) => to_json(
+            &service_targets(driver, &whose)?
+                .preview_repair(&options)
+                .await?,
+        ),
+        Query::CheckManifests(written) => {
+            let cluster = written.cluster()?;
+            to_json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
+        }
     }
 }

@@ -123,22 +123,6 @@ fn read_token_file(path: &Path) -> Result<Secret, String> {
     }
 }
 
-impl From<Secret> for IssuedCredentials {
-    fn from(token: Secret) -> Self {
-        Self {
-            token,
-            certificate: None,
-            expires_at: None,
-        }
-    }
-}
-
-impl IssuedCredentials {
-    fn is_valid(&self) -> bool {
-        self.expires_at.is_none_or(|until| Timestamp::now() < until)
-    }
-}
-
 /// A plugin that takes longer is assumed to be waiting for user input.
 const PLUGIN_TIMEOUT: Duration = Duration::from_secs(25);
 
@@ -195,6 +179,22 @@ pub(super) struct IssuedCredentials {
     /// A certificate and its key, in PEM.
     pub(super) certificate: Option<Secret>,
     pub(super) expires_at: Option<Timestamp>,
+}
+
+impl From<Secret> for IssuedCredentials {
+    fn from(token: Secret) -> Self {
+        Self {
+            token,
+            certificate: None,
+            expires_at: None,
+        }
+    }
+}
+
+impl IssuedCredentials {
+    fn is_valid(&self) -> bool {
+        self.expires_at.is_none_or(|until| Timestamp::now() < until)
+    }
 }
 
 impl ExecPlugin {

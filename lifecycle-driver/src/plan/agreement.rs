@@ -10,6 +10,7 @@ use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use sdk_transport::Error;
 use serde_json::json;
 
+use super::render::join_at_most;
 use crate::status::count;
 use crate::{NodeSeen, ResourceKind};
 
@@ -43,6 +44,15 @@ pub struct Place {
     pub management_cluster: Option<String>,
 }
 
+impl Place {
+    pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
+        Self {
+            maas: normalize_url(maas.base_url()),
+            ..Self::default()
+        }
+    }
+}
+
 /// A resource in use that an operation may release, redeploy or delete.
 #[plain(Eq, PartialOrd, Ord)]
 pub struct Lost {
@@ -59,15 +69,6 @@ pub struct Lost {
     pub taken_ms: Option<Millis>,
     /// The MAAS ID of the current installation on a machine in a machine pool.
     pub installation: Option<i64>,
-}
-
-impl Place {
-    pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
-        Self {
-            maas: normalize_url(maas.base_url()),
-            ..Self::default()
-        }
-    }
 }
 
 /// Removes credentials and trailing slashes, so that equivalent URLs compare equal.
@@ -94,6 +95,13 @@ impl Lost {
     pub(crate) fn is_same_resource(&self, now: &Self) -> bool {
         (self.kind, &self.uid, self.taken_ms) == (now.kind, &now.uid, now.taken_ms)
             && (self.installation.is_none() || self.installation == now.installation)
+    }
+
+    pub(crate) fn describe_loss(&self) -> String {
+        match &self.pool {
+            Some(pool) => format!("{} of {pool} would go", self.name),
+            None => format!("the {} {} would go", self.kind, self.name),
+        }
     }
 }
 
@@ -337,22 +345,10 @@ impl Agreement {
     }
 }
 
-impl Lost {
-    pub(crate) fn describe_loss(&self) -> String {
-        match &self.pool {
-            Some(pool) => format!("{} of {pool} would go", self.name),
-            None => format!("the {} {} would go", self.kind, self.name),
-        }
-    }
-}
-
 /// Builds the [`PLAN_CHANGED`] error. `consequence` says what state the operation leaves.
 pub(crate) fn plan_changed_error(name: &str, more: &[String], then: &str) -> Error {
     const MAX_LISTED: usize = 5;
-    let mut said = more[..more.len().min(MAX_LISTED)].join(", ");
-    if more.len() > MAX_LISTED {
-        said.push_str(&format!(" and {} more", more.len() - MAX_LISTED));
-    }
+    let said = join_at_most(more, MAX_LISTED);
     let message = format!("{name} needs more than was agreed to: {said}; {then}");
     Error::refused(PLAN_CHANGED, message)
         .with_hint("look at a new plan, and agree to that")

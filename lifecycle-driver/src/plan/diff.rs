@@ -145,7 +145,7 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, found: &mut Vec<Fiel
         (Some(a), Some(b)) => {
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
             for name in names {
-                let token = name.replace('~', "~0").replace('/', "~1");
+                let token = escape_pointer(name);
                 let of = |parts: &BTreeMap<String, &Value>| {
                     parts.get(name).map_or(Value::Null, |part| (*part).clone())
                 };
@@ -236,6 +236,11 @@ impl fmt::Display for FieldDiff {
             elide_middle(&wanted)
         )
     }
+}
+
+/// Escapes a field name as a JSON pointer token.
+pub(crate) fn escape_pointer(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
 }
 
 pub(crate) fn unescape_pointer(path: &str) -> String {

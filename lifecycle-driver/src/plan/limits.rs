@@ -22,6 +22,25 @@ pub(crate) struct PoolSize {
     pub(crate) is_replaced: bool,
 }
 
+impl PoolSize {
+    /// Describes how the removal of nodes would exceed the saved plan.
+    fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
+        let name = &self.name;
+        let of_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
+        let named = u32::try_from(agreed.lost.iter().filter(of_pool).count()).unwrap_or(u32::MAX);
+        let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
+        let (taken, chosen) = (count(&agreed.taken), count(&agreed.chosen));
+        let (goes, may_go) = match self.is_replaced {
+            true => (self.current, named.max(taken)),
+            false => (
+                self.current.saturating_sub(self.desired),
+                named.saturating_sub(taken) + chosen,
+            ),
+        };
+        (goes > may_go).then(|| format!("{goes} nodes of {name} would go instead of {may_go}"))
+    }
+}
+
 /// A limit, with where it was set.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum LossLimit {
@@ -182,28 +201,7 @@ impl OperationLimits {
         let of_call = self.max_lost.map(LossLimit::Call);
         of_call.or(of_document.map(LossLimit::Document))
     }
-}
 
-impl PoolSize {
-    /// Describes how the removal of nodes would exceed the saved plan.
-    fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
-        let name = &self.name;
-        let of_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
-        let named = u32::try_from(agreed.lost.iter().filter(of_pool).count()).unwrap_or(u32::MAX);
-        let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
-        let (taken, chosen) = (count(&agreed.taken), count(&agreed.chosen));
-        let (goes, may_go) = match self.is_replaced {
-            true => (self.current, named.max(taken)),
-            false => (
-                self.current.saturating_sub(self.desired),
-                named.saturating_sub(taken) + chosen,
-            ),
-        };
-        (goes > may_go).then(|| format!("{goes} nodes of {name} would go instead of {may_go}"))
-    }
-}
-
-impl OperationLimits {
     /// Permits a request to Palette or Cluster API if it is within the saved plan.
     ///
     /// Pass `pools` if an earlier request under the same plan is in progress. Pool sizes are then checked instead of

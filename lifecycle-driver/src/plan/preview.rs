@@ -87,50 +87,7 @@ impl ClusterPreview {
             );
         }
     }
-}
 
-/// An operation on a cluster that is still in progress.
-#[plain(Copy, Eq)]
-#[non_exhaustive]
-pub enum Unfinished {
-    /// The creation of the cluster.
-    Creation,
-    /// An update of the cluster.
-    Change,
-}
-
-/// A headline, the replaced nodes, blockers, risks, warnings and changes. `{:#}` does not shorten long lists of names.
-impl fmt::Display for ClusterPreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_escaped!(f, "{}", self.headline())?;
-        if self.feasible {
-            f.write_str(&format_estimate(&self.plan))?;
-        }
-        writeln!(f)?;
-        self.write_replaced(f)?;
-        if let Some(place) = self.place() {
-            write_line!(f, "  In Palette: {place}")?;
-        }
-        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
-        if self.needs_approval {
-            writeln!(f, "  This needs an approval: `approve_repave`")?;
-        }
-        write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
-        // The engine's warnings are already listed as risks.
-        let is_risk = |warning: &Problem| {
-            let mut risks = self.plan.risks.iter();
-            risks.any(|risk| risk.message == warning.message)
-        };
-        let warnings = self.warnings.iter().filter(|it| !is_risk(it));
-        write_notices(f, '!', warnings.map(Notice::from))?;
-        for change in &self.changes {
-            write_line!(f, "  {change}")?;
-        }
-        Ok(())
-    }
-}
-
-impl ClusterPreview {
     /// Returns whether `apply` has anything to do, including waiting for an earlier change.
     #[must_use]
     pub fn has_work(&self) -> bool {
@@ -221,6 +178,47 @@ impl ClusterPreview {
             name: name.to_owned(),
             ..Self::default()
         }
+    }
+}
+
+/// An operation on a cluster that is still in progress.
+#[plain(Copy, Eq)]
+#[non_exhaustive]
+pub enum Unfinished {
+    /// The creation of the cluster.
+    Creation,
+    /// An update of the cluster.
+    Change,
+}
+
+/// A headline, the replaced nodes, blockers, risks, warnings and changes. `{:#}` does not shorten long lists of names.
+impl fmt::Display for ClusterPreview {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write_escaped!(f, "{}", self.headline())?;
+        if self.feasible {
+            f.write_str(&format_estimate(&self.plan))?;
+        }
+        writeln!(f)?;
+        self.write_replaced(f)?;
+        if let Some(place) = self.place() {
+            write_line!(f, "  In Palette: {place}")?;
+        }
+        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
+        if self.needs_approval {
+            writeln!(f, "  This needs an approval: `approve_repave`")?;
+        }
+        write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
+        // The engine's warnings are already listed as risks.
+        let is_risk = |warning: &Problem| {
+            let mut risks = self.plan.risks.iter();
+            risks.any(|risk| risk.message == warning.message)
+        };
+        let warnings = self.warnings.iter().filter(|it| !is_risk(it));
+        write_notices(f, '!', warnings.map(Notice::from))?;
+        for change in &self.changes {
+            write_line!(f, "  {change}")?;
+        }
+        Ok(())
     }
 }
 

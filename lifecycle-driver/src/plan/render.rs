@@ -18,13 +18,22 @@ const MAX_SIMILAR_NOTICES: usize = 3;
 const HOUR_S: u32 = 3600;
 
 /// Joins names with commas. Shortens a long list unless `lists_all` is set.
-pub(crate) fn format_names(names: &[String], is_whole: bool) -> String {
-    match names.get(..MAX_LISTED_NAMES) {
-        Some(first) if names.len() > MAX_LISTED_NAMES && !is_whole => {
-            let more = names.len() - MAX_LISTED_NAMES;
-            format!("{} and {more} more", first.join(", "))
-        }
-        _ => names.join(", "),
+pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
+    join_at_most(
+        names,
+        if lists_all {
+            names.len()
+        } else {
+            MAX_LISTED_NAMES
+        },
+    )
+}
+
+/// Joins up to `limit` items with commas, followed by `and N more` for the rest.
+pub(crate) fn join_at_most(items: &[String], limit: usize) -> String {
+    match items.split_at(limit.min(items.len())) {
+        (all, []) => all.join(", "),
+        (first, rest) => format!("{} and {} more", first.join(", "), rest.len()),
     }
 }
 

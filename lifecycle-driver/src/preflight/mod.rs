@@ -208,39 +208,7 @@ impl Preflight {
         let problems: Vec<Problem> = self.problems().cloned().collect();
         Err(crate::problem::problems_to_error(&problems))
     }
-}
 
-/// One line per check, followed by its problems.
-impl fmt::Display for Preflight {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for check in &self.checks {
-            let mark = match check.outcome {
-                CheckOutcome::Passed => "ok",
-                CheckOutcome::Warned => "warning",
-                CheckOutcome::Failed => "FAILED",
-                CheckOutcome::Skipped => "skipped",
-            };
-            write_line!(f, "{mark:<8} {:<16} {}", check.name.title(), check.summary)?;
-            for problem in &check.problems {
-                write_line!(f, "         {problem}")?;
-            }
-        }
-        Ok(())
-    }
-}
-
-/// Checks that only apply to a new cluster. For an existing cluster, the plan shows what is missing.
-const CREATION_ONLY_CHECKS: [CheckName; 4] = [
-    CheckName::CloudAccount,
-    CheckName::Name,
-    CheckName::Machines,
-    CheckName::Network,
-];
-
-/// The summary of the plan check when an earlier check found the cause.
-const SEE_ABOVE: &str = "what failed above has to be mended first";
-
-impl Preflight {
     /// Adds the plan check, and downgrades to warnings all problems that do not block the plan.
     pub(crate) fn with_plan(mut self, preview: Result<ClusterPreview, Error>) -> Self {
         let preview = match preview {
@@ -286,6 +254,36 @@ impl Preflight {
         Self::from_checks(self.checks, self.addresses)
     }
 }
+
+/// One line per check, followed by its problems.
+impl fmt::Display for Preflight {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for check in &self.checks {
+            let mark = match check.outcome {
+                CheckOutcome::Passed => "ok",
+                CheckOutcome::Warned => "warning",
+                CheckOutcome::Failed => "FAILED",
+                CheckOutcome::Skipped => "skipped",
+            };
+            write_line!(f, "{mark:<8} {:<16} {}", check.name.title(), check.summary)?;
+            for problem in &check.problems {
+                write_line!(f, "         {problem}")?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Checks that only apply to a new cluster. For an existing cluster, the plan shows what is missing.
+const CREATION_ONLY_CHECKS: [CheckName; 4] = [
+    CheckName::CloudAccount,
+    CheckName::Name,
+    CheckName::Machines,
+    CheckName::Network,
+];
+
+/// The summary of the plan check when an earlier check found the cause.
+const SEE_ABOVE: &str = "what failed above has to be mended first";
 
 /// Returns whether `others` contains the problem with any severity.
 fn is_listed(problem: &Problem, others: &[Problem]) -> bool {

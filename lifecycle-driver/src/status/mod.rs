@@ -195,36 +195,7 @@ impl Look {
         }
         events
     }
-}
 
-impl MachineSeen {
-    /// `before` is the previous snapshot, from which an unchanged status keeps its start time.
-    pub(crate) fn from_summary(
-        machine: MachineSummary,
-        pool: String,
-        back: bool,
-        (before, at_ms): (&Look, Millis),
-    ) -> Self {
-        let mut known = before.machines.iter();
-        let known =
-            known.find(|it| it.system_id == machine.system_id && it.label == machine.status_name);
-        Self {
-            pool,
-            back,
-            since_ms: known.map_or(at_ms, |it| it.since_ms),
-            status: to_engine_status(machine.status),
-            label: machine.status_name,
-            system_id: machine.system_id,
-            hostname: machine.hostname,
-        }
-    }
-}
-
-pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
-    u32::try_from(items.count()).unwrap_or(u32::MAX)
-}
-
-impl Look {
     /// Estimates a node's progress in thousandths from its status and, while it is deploying, from the usual duration.
     fn node_permille(&self, node: &NodeSeen, timings: &Timings) -> u32 {
         if node.ready {
@@ -273,6 +244,33 @@ impl Look {
         let is_done = self.is_running_and_healthy() && ready == total;
         (if is_done { 100 } else { percent }, ready, total)
     }
+}
+
+impl MachineSeen {
+    /// `before` is the previous snapshot, from which an unchanged status keeps its start time.
+    pub(crate) fn from_summary(
+        machine: MachineSummary,
+        pool: String,
+        back: bool,
+        (before, at_ms): (&Look, Millis),
+    ) -> Self {
+        let mut known = before.machines.iter();
+        let known =
+            known.find(|it| it.system_id == machine.system_id && it.label == machine.status_name);
+        Self {
+            pool,
+            back,
+            since_ms: known.map_or(at_ms, |it| it.since_ms),
+            status: to_engine_status(machine.status),
+            label: machine.status_name,
+            system_id: machine.system_id,
+            hostname: machine.hostname,
+        }
+    }
+}
+
+pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
+    u32::try_from(items.count()).unwrap_or(u32::MAX)
 }
 
 /// Builds the timeout error of a cluster operation from its progress and last status. `reason` ends the sentence.
