@@ -109,8 +109,8 @@ impl fmt::Display for DeletedCluster {
             self.name,
             duration_text(self.duration_s)
         )?;
-        let erased = self.machines.iter().filter(|it| is_releasing(it));
-        match erased.count() {
+        let releasing = self.machines.iter().filter(|it| is_releasing(it));
+        match releasing.count() {
             0 => {}
             1 => f.write_str("MAAS is still releasing 1 machine; ")?,
             count => write_escaped!(f, "MAAS is still releasing {count} machines; ")?,
@@ -121,9 +121,9 @@ impl fmt::Display for DeletedCluster {
             ([], ..) => "what is left is in nobody's way",
             _ => "left over are",
         })?;
-        let left = self.leftovers.iter().chain(&self.dns_names);
-        let mut left = left.chain(&self.objects);
-        left.try_for_each(|leftover| write!(f, "\n  {}", OneLine(leftover)))
+        let leftovers = self.leftovers.iter().chain(&self.dns_names);
+        let mut leftovers = leftovers.chain(&self.objects);
+        leftovers.try_for_each(|leftover| write!(f, "\n  {}", OneLine(leftover)))
     }
 }
 
@@ -167,11 +167,11 @@ pub(crate) async fn leftover_dns_names(
             return Vec::new();
         }
     };
-    let is_left = |name: &&DnsResource| match hosts {
+    let is_leftover = |name: &&DnsResource| match hosts {
         [] => name.ip_addresses.is_empty() && is_api_server_name(&name.fqdn, cluster),
         hosts => hosts.contains(&name.fqdn),
     };
-    let names = names.iter().filter(is_left);
+    let names = names.iter().filter(is_leftover);
     names
         .map(|name| Leftover {
             resource: Resource::dns_name(&name.fqdn, name.id),
@@ -203,11 +203,11 @@ pub(crate) fn leftover_machines(
     let machines = look
         .unreleased_machines()
         .filter(|machine| !is_releasing(machine));
-    let left = machines.map(|machine| Leftover {
+    let leftovers = machines.map(|machine| Leftover {
         resource: resource_of(machine),
         detail: format!("MAAS calls it {}", machine.label),
     });
-    left.collect()
+    leftovers.collect()
 }
 
 pub(crate) fn being_deleted_error(name: &str) -> Error {
@@ -294,11 +294,11 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<'_, L> {
         if !look.is("Deleted") {
             return Ok(Next::Wait);
         }
-        let gone_ms = *self.deleted_at_ms.get_or_insert(look.at_ms);
-        let are_back = look.machines.iter().all(|machine| machine.back);
-        let has_waited = look.at_ms.saturating_sub(gone_ms) >= RELEASE_TIMEOUT_MS
+        let deleted_at_ms = *self.deleted_at_ms.get_or_insert(look.at_ms);
+        let all_released = look.machines.iter().all(|machine| machine.back);
+        let release_timed_out = look.at_ms.saturating_sub(deleted_at_ms) >= RELEASE_TIMEOUT_MS
             && !look.machines.iter().any(is_releasing);
-        Ok(match are_back || has_waited || self.is_forced {
+        Ok(match all_released || release_timed_out || self.is_forced {
             true => Next::Done,
             false => Next::Wait,
         })

@@ -47,37 +47,37 @@ impl Calls {
         call: impl Future<Output = Result<T, Error>>,
     ) -> Option<T> {
         let started = Instant::now();
-        let ended = call.await;
-        self.record(name, started, ended, BTreeSet::new())
+        let outcome = call.await;
+        self.record(name, started, outcome, BTreeSet::new())
     }
 
     /// Makes a call by name, such as `Clusters.list`, and looks for unknown fields. Reads only the first page of a
     /// list.
     async fn read<A: Api>(&mut self, client: &A, call: &str, keys: Value) -> Option<Value> {
         let started = Instant::now();
-        let ended = match find::<A>(call) {
+        let outcome = match find::<A>(call) {
             Ok((_, entry)) => {
-                let answer = invoke_as_json(client, call, keys).await;
-                answer.map(|it| (it, entry.definition.answer))
+                let response = invoke_as_json(client, call, keys).await;
+                response.map(|it| (it, entry.definition.answer))
             }
             Err(error) => Err(error),
         };
         let mut unknown = BTreeSet::new();
-        let ended = ended.map(|(answer, kind)| {
-            collect_unknown_fields(&kind, &answer, &mut unknown);
-            answer
+        let outcome = outcome.map(|(response, kind)| {
+            collect_unknown_fields(&kind, &response, &mut unknown);
+            response
         });
-        self.record(&display_name::<A>(call), started, ended, unknown)
+        self.record(&display_name::<A>(call), started, outcome, unknown)
     }
 
     fn record<T>(
         &mut self,
         name: &str,
         started: Instant,
-        ended: Result<T, Error>,
+        outcome: Result<T, Error>,
         unknown: BTreeSet<String>,
     ) -> Option<T> {
-        let (value, error) = match ended {
+        let (value, error) = match outcome {
             Ok(value) => (Some(value), None),
             Err(error) => (None, Some(error)),
         };

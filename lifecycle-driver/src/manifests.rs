@@ -48,13 +48,13 @@ impl Manifests {
         options: &Options,
     ) -> Result<Self, Error> {
         let document = with_addons(document, file)?;
-        let written = cluster_api::manifests(&document, options);
-        let written = written.map_err(|refused| to_input_error(file, refused, positions))?;
-        let warnings = written.warnings.iter().cloned().map(Problem::from);
+        let generated = cluster_api::manifests(&document, options);
+        let generated = generated.map_err(|refused| to_input_error(file, refused, positions))?;
+        let warnings = generated.warnings.iter().cloned().map(Problem::from);
         Ok(Self {
-            yaml: written.to_yaml(),
+            yaml: generated.to_yaml(),
             warnings: warnings.map(|warning| warning.located(positions)).collect(),
-            objects: written.objects,
+            objects: generated.objects,
         })
     }
 }
@@ -69,9 +69,9 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
     let mut document = document.clone();
     let mut files = ReferencedFiles::in_folder(folder);
     for (index, addon) in document.addons.iter_mut().enumerate() {
-        let mut called = format!("addons[{index}]");
+        let mut source = format!("addons[{index}]");
         if !addon.trim_end().contains('\n') {
-            called = folder.join(addon.trim()).display().to_string();
+            source = folder.join(addon.trim()).display().to_string();
             if addon.contains("://") {
                 let error =
                     Error::invalid_input(format!("addons[{index}] is an address, not a file"));
@@ -84,13 +84,13 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
             }
             *addon = files.read(addon, &format!("addons[{index}]"))?;
         }
-        let objects = read_trees(addon).map_err(|error| error.in_file(&called))?;
+        let objects = read_trees(addon).map_err(|error| error.in_file(&source))?;
         let objects = objects.iter().map(Node::to_json);
         let is_object =
             |object: &Value| object["kind"].is_string() && object["apiVersion"].is_string();
         let mut objects = objects.filter(|object| !object.is_null()).peekable();
         if objects.peek().is_none() || !objects.all(|object| is_object(&object)) {
-            let error = Error::invalid_input(format!("{called} is no Kubernetes manifest"));
+            let error = Error::invalid_input(format!("{source} is no Kubernetes manifest"));
             return Err(error.with_hint("each object has `apiVersion` and `kind`; charts of Helm become manifests with `helm template`"));
         }
         // A single line would later be mistaken for a file name.

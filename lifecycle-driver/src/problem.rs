@@ -177,8 +177,8 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
             std::iter::once(heading).chain(lines).collect()
         }
     };
-    let of_client = ErrorKind::ALL.iter().find(|kind| kind.code() == first.code);
-    let error = match of_client {
+    let client_kind = ErrorKind::ALL.iter().find(|kind| kind.code() == first.code);
+    let error = match client_kind {
         Some(kind) => Error::new(*kind, ""),
         None => Error::refused(first.code.clone(), ""),
     };
@@ -211,17 +211,17 @@ pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
 /// Converts an error of one of the given kinds to `None`.
 pub(crate) fn tolerate<T>(
     kinds: &[ErrorKind],
-    answer: Result<T, Error>,
+    result: Result<T, Error>,
 ) -> Result<Option<T>, Error> {
-    match answer {
+    match result {
         Err(error) if kinds.contains(&error.kind()) => Ok(None),
-        answer => answer.map(Some),
+        result => result.map(Some),
     }
 }
 
 /// Converts a `NotFound` error to `None`.
-pub(crate) fn if_found<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
-    tolerate(&[ErrorKind::NotFound], answer)
+pub(crate) fn if_found<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
+    tolerate(&[ErrorKind::NotFound], result)
 }
 
 /// Returns the known name that is most similar to `wrong`, if any is similar enough.
@@ -232,7 +232,7 @@ pub(crate) fn nearest_name<'a>(
     known
         .into_iter()
         .map(|name| (normalized_damerau_levenshtein(wrong, name), name))
-        .filter(|(likeness, _)| *likeness > 0.5)
+        .filter(|(similarity, _)| *similarity > 0.5)
         .max_by(|(a, _), (b, _)| a.total_cmp(b))
         .map(|(_, name)| name)
 }

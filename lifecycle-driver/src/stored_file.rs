@@ -36,22 +36,22 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
         Some(_) => return OpenOptions::new().append(true).open(file)?.write_all(bytes),
         None => {}
     }
-    let there = match fs::metadata(file) {
-        Ok(there) if !there.is_file() => {
+    let existing = match fs::metadata(file) {
+        Ok(existing) if !existing.is_file() => {
             return OpenOptions::new().write(true).open(file)?.write_all(bytes);
         }
-        Ok(there) => Some(there),
+        Ok(existing) => Some(existing),
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         Err(error) => return Err(error),
     };
     let file = &resolve_symlinks(file)?;
-    let replaced = write_sibling_temp_file(file, bytes, readers, there.as_ref())
+    let replaced = write_sibling_temp_file(file, bytes, readers, existing.as_ref())
         .and_then(|new| new.persist(file).map_err(|error| error.error));
     match replaced {
         Ok(_) => Ok(()),
         // The folder can be read-only, and a bind-mounted file cannot be replaced by renaming.
         Err(error)
-            if there.is_some()
+            if existing.is_some()
                 && matches!(
                     error.kind(),
                     ErrorKind::PermissionDenied | ErrorKind::ResourceBusy
@@ -113,7 +113,7 @@ fn write_sibling_temp_file(
     file: &Path,
     bytes: &[u8],
     readers: Readers,
-    there: Option<&Metadata>,
+    existing: Option<&Metadata>,
 ) -> io::Result<NamedTempFile> {
     let folder = file.parent().filter(|it| !it.as_os_str().is_empty());
     #[cfg_attr(not(unix), allow(unused_mut))]
@@ -125,11 +125,11 @@ fn write_sibling_temp_file(
     }
     let new = builder.tempfile_in(folder.unwrap_or(Path::new(".")));
     let mut new = new.map_err(without_path)?;
-    if let Some(there) = there {
+    if let Some(existing) = existing {
         #[cfg(unix)]
-        keep_owner(new.as_file(), there);
+        keep_owner(new.as_file(), existing);
         if readers == Readers::Usual {
-            new.as_file().set_permissions(there.permissions())?;
+            new.as_file().set_permissions(existing.permissions())?;
         }
     }
     new.as_file_mut().write_all(bytes)?;
@@ -148,9 +148,9 @@ fn without_path(error: io::Error) -> io::Error {
 
 /// Keeps the owner when root replaces a user's file. For other users, the call may fail and is not needed.
 #[cfg(unix)]
-fn keep_owner(new: &File, there: &Metadata) {
+fn keep_owner(new: &File, existing: &Metadata) {
     use std::os::unix::fs::{MetadataExt, fchown};
-    let _ = fchown(new, Some(there.uid()), Some(there.gid()));
+    let _ = fchown(new, Some(existing.uid()), Some(existing.gid()));
 }
 
 fn overwrite(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn what_holds_a_secret_is_a_new_file_that_only_its_owner_reads() {
+    fn secret_replaces_the_file_with_owner_only_permissions() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("manifest.yaml");
         fs::write(&file, "old and long").unwrap();
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn links_permissions_and_what_is_no_file_stay() {
+    fn replace_preserves_symlinks_permissions_and_special_files() {
         let folder = tempfile::tempdir().unwrap();
         let (file, link) = (folder.path().join("real"), folder.path().join("link"));
         symlink("real", &link).unwrap();
@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn changes_under_a_lock_are_made_one_after_the_other() {
+    fn lock_serializes_concurrent_updates() {
         let folder = tempfile::tempdir().unwrap();
         let file = &folder.path().join("count");
         replace(file, b"0", Readers::Usual).unwrap();

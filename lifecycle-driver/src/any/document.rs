@@ -16,7 +16,7 @@ use crate::{ClusterFile, Problem};
 
 /// Defines the document kinds. Each entry has a type, a name for messages, a parser for text and one for JSON values.
 macro_rules! kinds {
-    ($($(#[$doc:meta])* $kind:ident = $document:ident, $words:literal, $checked:ident, $of_values:ident;)*) => {
+    ($($(#[$doc:meta])* $kind:ident = $document:ident, $description:literal, $checked:ident, $of_values:ident;)*) => {
         /// The kind of a document: cluster, gateway or machine pools.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
@@ -75,7 +75,7 @@ macro_rules! kinds {
             }
 
             const fn describe_kind(&self) -> &'static str {
-                match &self.described { $(Described::$kind(_) => $words,)* }
+                match &self.described { $(Described::$kind(_) => $description,)* }
             }
 
             /// Returns the name of the cluster, gateway or machine pools.

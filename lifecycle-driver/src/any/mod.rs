@@ -155,19 +155,21 @@ impl AnyDriver {
         options: &ApplyOptions,
         manifest: &Path,
     ) -> Result<Operation<AnyOutcome>, Error> {
-        let applying = match (self, &document.described) {
+        let operation = match (self, &document.described) {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
                 let positions = &document.positions;
-                let installing = driver.apply_gateway(gateway, positions, manifest, options);
-                return Ok(installing.map(|it| Ok(it.into())));
+                let operation = driver.apply_gateway(gateway, positions, manifest, options);
+                return Ok(operation.map(|outcome| Ok(outcome.into())));
             }
             (Self::Clusters(driver), _) => driver.apply(&document.cluster()?, options),
             (Self::ClusterApi(driver), _) => driver.apply(&cluster_with_addons(document)?, options),
             (Self::Pools(driver), _) => {
-                return Ok(driver.apply(&document.pools()?).map(|it| Ok(it.into())));
+                return Ok(driver
+                    .apply(&document.pools()?)
+                    .map(|outcome| Ok(outcome.into())));
             }
         };
-        Ok(applying.map(|it| Ok(it.into())))
+        Ok(operation.map(|outcome| Ok(outcome.into())))
     }
 
     /// Deletes the named cluster, gateway or machine pools and releases the machines.
@@ -182,21 +184,21 @@ impl AnyDriver {
         name: &str,
         document: Option<&AnyDocument>,
     ) -> Result<Operation<AnyOutcome>, Error> {
-        let deleting = match (self, document) {
-            (Self::Clusters(driver), Some(it)) if it.gateway().is_ok() => {
+        let operation = match (self, document) {
+            (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
                 driver.delete_gateway(name)
             }
             (Self::Clusters(driver), _) => driver.delete(name),
             (Self::ClusterApi(driver), _) => driver.delete(name),
             (Self::Pools(driver), document) => {
-                let releasing = match document {
+                let operation = match document {
                     Some(document) => driver.give_back(&document.pools()?),
                     None => driver.delete(name),
                 };
-                return Ok(releasing.map(|it| Ok(it.into())));
+                return Ok(operation.map(|outcome| Ok(outcome.into())));
             }
         };
-        Ok(deleting.map(|it| Ok(it.into())))
+        Ok(operation.map(|outcome| Ok(outcome.into())))
     }
 
     /// Returns what [`AnyDriver::delete`] would do. Changes nothing.
@@ -209,7 +211,7 @@ impl AnyDriver {
         document: Option<&AnyDocument>,
     ) -> Result<DeletionPreview, Error> {
         match (self, document) {
-            (Self::Clusters(driver), Some(it)) if it.gateway().is_ok() => {
+            (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
                 driver.preview_delete_gateway(name).await
             }
             (Self::Clusters(driver), _) => driver.preview_delete(name).await,

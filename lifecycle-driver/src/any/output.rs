@@ -9,25 +9,25 @@ use crate::gateway::InstalledGateway;
 use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
 use crate::{Agreement, AppliedCluster, ClusterPreview, DeletedCluster};
 
-macro_rules! one_of {
-    ($(#[$doc:meta])* $name:ident { $($kind:ident: $about:literal,)* }) => {
+macro_rules! define_wrapper_enum {
+    ($(#[$doc:meta])* $name:ident { $($kind:ident: $description:literal,)* }) => {
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, Serialize)]
         #[serde(untagged)]
         #[non_exhaustive]
         pub enum $name {
-            $(#[doc = $about] $kind(Box<$kind>),)*
+            $(#[doc = $description] $kind(Box<$kind>),)*
         }
 
         $(impl From<$kind> for $name {
-            fn from(answer: $kind) -> Self {
-                Self::$kind(Box::new(answer))
+            fn from(value: $kind) -> Self {
+                Self::$kind(Box::new(value))
             }
         })*
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                match self { $(Self::$kind(answer) => answer.fmt(f),)* }
+                match self { $(Self::$kind(value) => value.fmt(f),)* }
             }
         }
 
@@ -35,28 +35,28 @@ macro_rules! one_of {
             /// Returns the name of the cluster, gateway or machine pools.
             #[must_use]
             pub fn name(&self) -> &str {
-                match self { $(Self::$kind(answer) => &answer.name,)* }
+                match self { $(Self::$kind(value) => &value.name,)* }
             }
         }
     };
 }
 
-one_of! {
+define_wrapper_enum! {
     /// The changes that applying a document would make.
     AnyPreview {
-        ClusterPreview: "With a cluster.",
-        PoolsPreview: "With pools of machines.",
+        ClusterPreview: "The preview for a cluster or a gateway.",
+        PoolsPreview: "The preview for machine pools.",
     }
 }
 
-one_of! {
+define_wrapper_enum! {
     /// The result of applying or deleting a document.
     AnyOutcome {
-        AppliedCluster: "A cluster is as described.",
-        AppliedPools: "Pools of machines are as described.",
-        InstalledGateway: "A gateway is as described.",
-        DeletedCluster: "A cluster or a gateway is deleted.",
-        ReleasedPools: "The machines of pools were given back.",
+        AppliedCluster: "A cluster was applied.",
+        AppliedPools: "Machine pools were applied.",
+        InstalledGateway: "A gateway was applied.",
+        DeletedCluster: "A cluster or a gateway was deleted.",
+        ReleasedPools: "The machines of machine pools were released.",
     }
 }
 

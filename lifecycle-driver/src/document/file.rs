@@ -167,16 +167,16 @@ impl<'a> ReferencedFiles<'a> {
 
     /// Reads the file `name`, which is the value of `field`.
     pub(crate) fn read(&mut self, name: &str, field: &str) -> Result<String, Error> {
-        let advice = "name a file beside the document, or write the text with `|`";
+        let default_hint = "name a file beside the document, or write the text with `|`";
         let path = self.folder.join(name.trim());
         if !looks_like_path(name.trim()) && !path.exists() {
             let message =
                 format!("{field}: a single line is read as a file name, and there is no such file");
-            return Err(Error::invalid_input(message).with_hint(advice));
+            return Err(Error::invalid_input(message).with_hint(default_hint));
         }
         let (text, _) = read_file(&path).map_err(|error| {
             Error::invalid_input(format!("{field}: {}", error.message()))
-                .with_hint(error.hint().unwrap_or(advice))
+                .with_hint(error.hint().unwrap_or(default_hint))
         })?;
         self.bytes_read += text.len();
         if self.bytes_read > Self::MAX_BYTES {
@@ -199,7 +199,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         let error = file::too_large(file::MAX_FILE_BYTES);
         return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
     }
-    let wide = |from: fn([u8; 2]) -> u16| {
+    let decode_utf16 = |from: fn([u8; 2]) -> u16| {
         let units = bytes[2..]
             .chunks(2)
             .map(|unit| from([unit[0], unit.get(1).copied().unwrap_or_default()]));
@@ -208,8 +208,8 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
             .ok()
     };
     let text = match bytes {
-        [0xff, 0xfe, ..] => wide(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => wide(u16::from_be_bytes),
+        [0xff, 0xfe, ..] => decode_utf16(u16::from_le_bytes),
+        [0xfe, 0xff, ..] => decode_utf16(u16::from_be_bytes),
         // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
         _ if bytes.contains(&0) => None,
         _ => std::str::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))

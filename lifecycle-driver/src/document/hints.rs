@@ -30,17 +30,17 @@ pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
 type Detector = fn(Line<'_>) -> Option<Cause>;
 
 /// Replaces the error for an invalid value with its likely cause, if one is detected.
-pub(super) fn explain_value_error(text: &str, fault: Located<Finding>) -> Located<Finding> {
-    let (line, own) = (line_index(&fault), text.lines().enumerate());
-    let own = own.skip(line).take(1);
-    let found = own
+pub(super) fn explain_value_error(text: &str, error: Located<Finding>) -> Located<Finding> {
+    let (line, current) = (line_index(&error), text.lines().enumerate());
+    let current = current.skip(line).take(1);
+    let cause = current
         .into_iter()
         .find_map(|line| detect_unrendered_template(line).or_else(|| detect_space_lookalike(line)));
-    with_cause(fault, found)
+    with_cause(error, cause)
 }
 
 /// Replaces a parser error with its likely cause and position, if one is detected.
-pub(super) fn explain_syntax_error(text: &str, fault: Located<Finding>) -> Located<Finding> {
+pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Located<Finding> {
     const DETECTORS: [Detector; 5] = [
         detect_tab_indent,
         detect_unrendered_template,
@@ -48,34 +48,34 @@ pub(super) fn explain_syntax_error(text: &str, fault: Located<Finding>) -> Locat
         detect_missing_space,
         detect_missing_colon,
     ];
-    let line = line_index(&fault);
+    let line = line_index(&error);
     let lines: Vec<Line<'_>> = text.lines().enumerate().collect();
     // The parser reports many mistakes on a later line, and a tab on the previous line.
     let after = lines.get(line + 1).copied().and_then(detect_tab_indent);
-    let near = lines
+    let nearby = lines
         .iter()
         .take(line + 1)
         .rev()
         .filter(|(_, line)| has_content(line));
-    let near: Vec<Line<'_>> = near.take(3).copied().collect();
-    let found = after
+    let nearby: Vec<Line<'_>> = nearby.take(3).copied().collect();
+    let cause = after
         .or_else(|| {
             DETECTORS
                 .iter()
-                .find_map(|mistake| near.iter().copied().find_map(mistake))
+                .find_map(|detector| nearby.iter().copied().find_map(detector))
         })
         .or_else(|| detect_bad_indentation(&lines, line));
-    with_cause(fault, found)
+    with_cause(error, cause)
 }
 
-fn line_index(fault: &Located<Finding>) -> usize {
-    let line = fault.position.map_or(1, |position| position.line);
+fn line_index(error: &Located<Finding>) -> usize {
+    let line = error.position.map_or(1, |position| position.line);
     usize::try_from(line).unwrap_or_default().saturating_sub(1)
 }
 
-fn with_cause(fault: Located<Finding>, found: Option<Cause>) -> Located<Finding> {
-    let Some((line, column, message, hint)) = found else {
-        return fault;
+fn with_cause(error: Located<Finding>, cause: Option<Cause>) -> Located<Finding> {
+    let Some((line, column, message, hint)) = cause else {
+        return error;
     };
     let number = |n: usize| u32::try_from(n).unwrap_or(u32::MAX).saturating_add(1);
     Located {
@@ -120,16 +120,19 @@ fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
 }
 
 fn detect_space_lookalike((index, line): Line<'_>) -> Option<Cause> {
-    let (column, found) = line
+    let (column, lookalike) = line
         .chars()
         .enumerate()
-        .find(|(_, letter)| SPACE_LOOKALIKES.contains(letter))?;
-    let name = if found == '\u{a0}' {
+        .find(|(_, character)| SPACE_LOOKALIKES.contains(character))?;
+    let name = if lookalike == '\u{a0}' {
         "a no-break space"
     } else {
         "an invisible character"
     };
-    let message = format!("{name} (U+{:04X}) where a space belongs", u32::from(found));
+    let message = format!(
+        "{name} (U+{:04X}) where a space belongs",
+        u32::from(lookalike)
+    );
     let hint = "type a space instead; such characters come with text that is copied from a page"
         .to_owned();
     Some((index, column, message, hint))
@@ -138,7 +141,7 @@ fn detect_space_lookalike((index, line): Line<'_>) -> Option<Cause> {
 /// Detects a key that stands alone on its line without a colon.
 fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     let name = line.trim();
-    let is_name = |letter: char| letter.is_ascii_lowercase() || letter == '_';
+    let is_name = |character: char| character.is_ascii_lowercase() || character == '_';
     name.chars().all(is_name).then(|| {
         let message = format!("a colon is missing after `{name}`");
         (
@@ -154,7 +157,7 @@ fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
 fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
     let content = line.trim_start().trim_start_matches("- ");
     if let Some(rest) = content.strip_prefix('-')
-        && rest.starts_with(|letter: char| letter.is_ascii_alphabetic())
+        && rest.starts_with(|character: char| character.is_ascii_alphabetic())
         && rest.contains(':')
     {
         let column = line.len() - rest.len();
@@ -165,7 +168,7 @@ fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
     let is_name = !name.is_empty()
         && name
             .chars()
-            .all(|letter| letter.is_ascii_alphanumeric() || letter == '_');
+            .all(|character| character.is_ascii_alphanumeric() || character == '_');
     if !is_name || value.is_empty() || value.starts_with([' ', '/', '\r']) {
         return None;
     }
@@ -180,7 +183,7 @@ fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
         .get(last)
         .copied()
         .filter(|(_, line)| has_content(line))?;
-    let own = indent_width(line);
+    let current = indent_width(line);
     let mut open = Vec::new();
     for (_, above) in lines[..last]
         .iter()
@@ -198,13 +201,13 @@ fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
             }
         }
     }
-    if open.is_empty() || open.contains(&own) {
+    if open.is_empty() || open.contains(&current) {
         return None;
     }
-    let near = open.iter().min_by_key(|column| column.abs_diff(own))?;
+    let nearby = open.iter().min_by_key(|column| column.abs_diff(current))?;
     let message = format!(
-        "this line begins with {own} spaces, and no line above it that it could belong to does"
+        "this line begins with {current} spaces, and no line above it that it could belong to does"
     );
-    let hint = format!("the nearest one has {near}");
-    Some((index, own, message, hint))
+    let hint = format!("the nearest one has {nearby}");
+    Some((index, current, message, hint))
 }

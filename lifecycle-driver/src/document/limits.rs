@@ -86,9 +86,9 @@ pub(super) fn count_alias_copies(
     limits: Limits,
 ) -> Result<HashMap<usize, usize>, SyntaxError> {
     let mut sizes: HashMap<usize, ExpandedSize> = HashMap::new();
-    let mut copied = HashMap::new();
+    let mut copies = HashMap::new();
     let mut open: Vec<(usize, ExpandedSize)> = Vec::new();
-    let mut sum = 0_usize;
+    let mut total_copies = 0_usize;
     for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
         let (anchor, size) = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
@@ -102,7 +102,7 @@ pub(super) fn count_alias_copies(
                 continue;
             }
             Event::SequenceEnd | Event::MappingEnd => match open.pop() {
-                Some(ended) => ended,
+                Some(closed) => closed,
                 None => continue,
             },
             Event::Scalar(text, _, anchor, _) => {
@@ -114,9 +114,9 @@ pub(super) fn count_alias_copies(
                 let Some(size) = sizes.get(&anchor).copied() else {
                     continue;
                 };
-                sum = sum.saturating_add(size.values);
+                total_copies = total_copies.saturating_add(size.values);
                 let at = Some(marker_position(&span.start));
-                if sum > limits.alias_copies {
+                if total_copies > limits.alias_copies {
                     let message = format!("aliases copy more than {} values", limits.alias_copies);
                     let hint = "refer to fewer or smaller groups, or write out what is meant";
                     return Err(syntax_error(at, message, hint));
@@ -124,7 +124,7 @@ pub(super) fn count_alias_copies(
                 if open.len() + size.depth > limits.depth {
                     return Err(limits.too_deep(at));
                 }
-                copied.insert(anchor, size.values);
+                copies.insert(anchor, size.values);
                 (0, size)
             }
             _ => continue,
@@ -137,5 +137,5 @@ pub(super) fn count_alias_copies(
             parent.depth = parent.depth.max(size.depth + 1);
         }
     }
-    Ok(copied)
+    Ok(copies)
 }

@@ -280,10 +280,10 @@ fn read_and_check<D>(
             let findings = locate(check(&document), &positions);
             (Some(document), findings)
         }
-        Err(mut faults) => {
-            let rest = partial::check_readable_part(root, &faults, read, check);
-            faults.extend(locate(rest, &positions));
-            (None, faults)
+        Err(mut errors) => {
+            let partial_findings = partial::check_readable_part(root, &errors, read, check);
+            errors.extend(locate(partial_findings, &positions));
+            (None, errors)
         }
     }
 }

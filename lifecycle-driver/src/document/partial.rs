@@ -44,34 +44,36 @@ type ReadErrors = Vec<Located<Finding>>;
 /// Returns the findings of `check` for the readable part of `root`, which `read` rejected with `errors`.
 pub(super) fn check_readable_part<D>(
     root: &Node,
-    faults: &ReadErrors,
+    errors: &ReadErrors,
     read: impl Fn(&Node) -> Result<D, ReadErrors>,
     check: impl Fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let Ok(stand_ins) = yaml::read(PLACEHOLDERS) else {
+    let Ok(placeholders) = yaml::read(PLACEHOLDERS) else {
         return Vec::new();
     };
     let mut root = root.clone();
-    let mut mended = BTreeSet::new();
-    let mut open = faults.clone();
+    let mut patched = BTreeSet::new();
+    let mut remaining = errors.clone();
     for _ in 0..MAX_ROUNDS {
-        for Located { item, .. } in &open {
+        for Located { item, .. } in &remaining {
             let path: Vec<String> = item.path.split('/').skip(1).map(unescape_pointer).collect();
-            patch_invalid_value(&mut root, &path, item.code, &stand_ins);
+            patch_invalid_value(&mut root, &path, item.code, &placeholders);
             // An unknown field is not a path in the document, so it hides no findings.
             if item.code != Code::UnknownField {
-                mended.insert(item.path.clone());
+                patched.insert(item.path.clone());
             }
         }
         match read(&root) {
             Ok(document) => {
                 let mut findings = check(&document);
                 findings.retain(|finding| {
-                    !mended.iter().any(|path| paths_overlap(path, &finding.path))
+                    !patched
+                        .iter()
+                        .any(|path| paths_overlap(path, &finding.path))
                 });
                 return findings;
             }
-            Err(more) => open = more,
+            Err(more) => remaining = more,
         }
     }
     Vec::new()
@@ -87,11 +89,11 @@ fn paths_overlap(a: &str, b: &str) -> bool {
     within(a, b) || within(b, a)
 }
 
-fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, stand_ins: &Node) {
+fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, placeholders: &Node) {
     if matches!(code, Code::UnknownField | Code::DuplicateField) {
         remove_entry(root, path);
-    } else if let Some(stand_in) = find_placeholder(stand_ins, path) {
-        insert_placeholder(root, path, stand_in);
+    } else if let Some(placeholder) = find_placeholder(placeholders, path) {
+        insert_placeholder(root, path, placeholder);
     } else if code == Code::Required {
         // There is no placeholder for the missing field, so remove its parent.
         remove_entry(root, &path[..path.len().saturating_sub(1)]);
@@ -100,9 +102,9 @@ fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, stand_ins: 
     }
 }
 
-fn find_placeholder<'n>(stand_ins: &'n Node, path: &[String]) -> Option<&'n Node> {
+fn find_placeholder<'n>(placeholders: &'n Node, path: &[String]) -> Option<&'n Node> {
     path.iter()
-        .try_fold(stand_ins, |node, token| match &node.value {
+        .try_fold(placeholders, |node, token| match &node.value {
             Value::Map(entries) => entries
                 .iter()
                 .find(|entry| entry.key == *token)
@@ -152,9 +154,9 @@ fn remove_entry(root: &mut Node, path: &[String]) {
     }
 }
 
-fn insert_placeholder(root: &mut Node, path: &[String], stand_in: &Node) {
+fn insert_placeholder(root: &mut Node, path: &[String], placeholder: &Node) {
     let Some((token, parents)) = path.split_last() else {
-        *root = stand_in.clone();
+        *root = placeholder.clone();
         return;
     };
     let mut node = Some(root);
@@ -163,12 +165,12 @@ fn insert_placeholder(root: &mut Node, path: &[String], stand_in: &Node) {
     }
     let Some(node) = node else { return };
     if let Some(present) = child_mut(node, token) {
-        present.value = stand_in.value.clone();
+        present.value = placeholder.value.clone();
     } else if let Value::Map(entries) = &mut node.value {
         entries.push(Entry {
             key: token.clone(),
             key_position: None,
-            value: stand_in.clone(),
+            value: placeholder.clone(),
         });
     }
 }

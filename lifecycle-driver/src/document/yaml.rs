@@ -117,14 +117,14 @@ fn read_with_limits(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError
     };
     for event in Parser::new_from_str(&text) {
         let (event, span) = event.map_err(|error| {
-            let fault = syntax_error(Some(marker_position(error.marker())), error.info(), "");
-            hints::explain_syntax_error(&text, fault)
+            let error = syntax_error(Some(marker_position(error.marker())), error.info(), "");
+            hints::explain_syntax_error(&text, error)
         })?;
         if builder.alias_copies.is_none() && has_anchor(&event) {
             builder.alias_copies = Some(limits::count_alias_copies(&text, limits)?);
         }
         let read = builder.handle_event(event, marker_position(&span.start));
-        read.map_err(|fault| hints::explain_value_error(&text, fault))?;
+        read.map_err(|error| hints::explain_value_error(&text, error))?;
     }
     Ok(builder.roots)
 }
@@ -270,9 +270,9 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
     if entries.iter().all(|entry| entry.key != "<<") {
         return Ok(entries);
     }
-    let (merges, mut own): (Vec<_>, Vec<_>) =
+    let (merges, mut explicit): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|entry| entry.key == "<<");
-    let mut known: HashSet<String> = own.iter().map(|entry| entry.key.clone()).collect();
+    let mut known: HashSet<String> = explicit.iter().map(|entry| entry.key.clone()).collect();
     for merge in merges {
         let at = merge.value.position;
         let bases = match merge.value.value {
@@ -287,13 +287,13 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
                     "write `<<: *name`, where `&name` marks the group",
                 ));
             };
-            own.extend(
+            explicit.extend(
                 base.into_iter()
                     .filter(|entry| known.insert(entry.key.clone())),
             );
         }
     }
-    Ok(own)
+    Ok(explicit)
 }
 
 fn mapping_key(node: &Node) -> Option<String> {
@@ -364,18 +364,18 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
     let whole = strip_markdown_fence(text.strip_prefix('\u{feff}').unwrap_or(text));
     let (mut parts, mut begin, mut end) = (Vec::new(), 0, 0);
     // Lines before the first marker, such as directives, belong to the document that follows.
-    let mut has_begun = false;
+    let mut in_document = false;
     for line in whole.split_inclusive('\n') {
         let begins = is_document_marker(line, "---");
-        if begins && has_begun {
+        if begins && in_document {
             parts.push(begin..end);
             begin = end;
         }
         end += line.len();
-        has_begun = begins || has_begun || has_content(line);
+        in_document = begins || in_document || has_content(line);
         if is_document_marker(line, "...") {
             parts.push(begin..end);
-            (begin, has_begun) = (end, false);
+            (begin, in_document) = (end, false);
         }
     }
     parts.push(begin..end);
@@ -385,12 +385,12 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
     }
     check_file_size(&whole, parts.len())?;
     let (mut lines_before, mut counted_to) = (0, 0);
-    let alone = parts.into_iter().map(|part| {
+    let padded = parts.into_iter().map(|part| {
         lines_before += whole[counted_to..part.start].matches('\n').count();
         counted_to = part.start;
         Cow::Owned("\n".repeat(lines_before) + &whole[part])
     });
-    Ok(alone.collect())
+    Ok(padded.collect())
 }
 
 fn check_file_size(text: &str, documents: usize) -> Result<(), SyntaxError> {
@@ -403,20 +403,22 @@ fn check_file_size(text: &str, documents: usize) -> Result<(), SyntaxError> {
         _ => return Ok(()),
     };
     let message = format!("the file exceeds the limit of {limit}");
-    let fault = syntax_error(None, message, "split it into several files");
-    Err(fault)
+    let error = syntax_error(None, message, "split it into several files");
+    Err(error)
 }
 
 /// YAML treats `---` and `...` at the start of a line as markers everywhere, even inside a scalar.
-fn is_document_marker(line: &str, mark: &str) -> bool {
-    let rest = line.strip_prefix(mark);
+fn is_document_marker(line: &str, marker: &str) -> bool {
+    let rest = line.strip_prefix(marker);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace))
 }
 
 /// Returns whether a line holds more than a marker, a directive or a comment.
 fn has_content(line: &str) -> bool {
-    let marks = ["---", "..."];
-    let rest = marks.iter().find(|mark| is_document_marker(line, mark));
+    let markers = ["---", "..."];
+    let rest = markers
+        .iter()
+        .find(|marker| is_document_marker(line, marker));
     let rest = rest.map_or(line, |_| &line[3..]).trim_start();
     !rest.is_empty() && !rest.starts_with('#') && !line.starts_with('%')
 }
@@ -427,7 +429,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_document_has_its_lines() {
+    fn split_documents_keep_their_line_numbers() {
         let text =
             "\u{feff}# two\n---\na: 1\n--- # empty\n---\r\nb: |\n  ---\n  c\n...\n--- {d: 2}\n";
         let texts = split_documents(text).unwrap();
@@ -452,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn one_document_is_the_whole_text() {
+    fn single_document_is_not_split() {
         let directive = "%YAML 1.2\n# one\n---\na: 1\n  # more\n";
         for text in ["", "# nothing", "a: 1", directive] {
             assert_eq!(split_documents(text).unwrap(), [text]);

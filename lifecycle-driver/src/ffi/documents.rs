@@ -71,14 +71,14 @@ fn restore_explicit_defaults(document: &mut Value, written: &Value) {
         (Value::Object(document), Value::Object(written)) => {
             for (name, value) in written.iter().filter(|(_, value)| !value.is_null()) {
                 match document.get_mut(name) {
-                    Some(there) => restore_explicit_defaults(there, value),
+                    Some(existing) => restore_explicit_defaults(existing, value),
                     None => drop(document.insert(name.clone(), value.clone())),
                 }
             }
         }
         (Value::Array(document), Value::Array(written)) => {
-            for (there, value) in document.iter_mut().zip(written) {
-                restore_explicit_defaults(there, value);
+            for (existing, value) in document.iter_mut().zip(written) {
+                restore_explicit_defaults(existing, value);
             }
         }
         _ => {}
@@ -92,10 +92,10 @@ fn restore_explicit_defaults(document: &mut Value, written: &Value) {
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem and its position in `file`.
 pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error> {
     let read = AnyDocument::parse_as(DocumentKind::named(kind)?, text, file)?;
-    let mut answer = json!({ "document": read.described, "warnings": read.warnings });
+    let mut result = json!({ "document": read.described, "warnings": read.warnings });
     let written = read_tree(text).map_err(|error| error.in_file(file))?;
-    restore_explicit_defaults(&mut answer["document"], &written.to_json());
-    to_json(&answer)
+    restore_explicit_defaults(&mut result["document"], &written.to_json());
+    to_json(&result)
 }
 
 /// Serializes the values of a document as YAML. `kind` is `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.
@@ -128,13 +128,13 @@ enum ManifestsRequest {
 ///
 /// # Errors
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem in the input.
-pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
-    match parse_request(name, given)? {
-        ManifestsRequest::Manifests(written, given) => {
+pub fn cluster_api(name: &str, arguments: Value) -> Result<String, Error> {
+    match parse_request(name, arguments)? {
+        ManifestsRequest::Manifests(written, arguments) => {
             let (cluster, file) = (written.cluster()?, written.file);
             let mut options = Options::new();
-            options.namespace = given.namespace;
-            if let Some(earlier) = &given.earlier {
+            options.namespace = arguments.namespace;
+            if let Some(earlier) = &arguments.earlier {
                 options = options.earlier(objects_of(earlier, "earlier")?);
             }
             let file = file.as_deref().unwrap_or("document");
@@ -153,9 +153,10 @@ pub fn cluster_api(name: &str, given: Value) -> Result<String, Error> {
 }
 
 /// Deserializes `{name: arguments}` into the enum variant called `name`.
-pub(super) fn parse_request<T: DeserializeOwned>(name: &str, given: Value) -> Result<T, Error> {
-    let named = Value::Object([(name.to_owned(), given)].into_iter().collect());
-    serde_json::from_value(named).map_err(|error| Error::invalid_input(format!("{name}: {error}")))
+pub(super) fn parse_request<T: DeserializeOwned>(name: &str, arguments: Value) -> Result<T, Error> {
+    let request = Value::Object([(name.to_owned(), arguments)].into_iter().collect());
+    serde_json::from_value(request)
+        .map_err(|error| Error::invalid_input(format!("{name}: {error}")))
 }
 
 pub(super) fn to_json<T: Serialize>(value: &T) -> Result<String, Error> {

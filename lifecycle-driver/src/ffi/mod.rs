@@ -84,7 +84,7 @@ impl AnyDriver {
 }
 
 /// Defines the types that the bindings print with their Rust `Display` text.
-macro_rules! worded {
+macro_rules! displayable_types {
     ($($kind:ident),*) => {
         /// The names of the types that [`format_value`] can format.
         pub const WORDED: &[&str] = &[$(stringify!($kind)),*];
@@ -94,16 +94,16 @@ macro_rules! worded {
         /// # Errors
         /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the value is not of that type.
         pub fn format_value(kind: &str, value: Value) -> Result<Option<String>, Error> {
-            let words = match kind {
+            let text = match kind {
                 $(stringify!($kind) => serde_json::from_value::<$kind>(value).map(|value| value.to_string()),)*
                 _ => return Ok(None),
             };
-            words.map(Some).map_err(|error| Error::invalid_input(format!("no {kind}: {error}")))
+            text.map(Some).map_err(|error| Error::invalid_input(format!("no {kind}: {error}")))
         }
     };
 }
 
-worded![
+displayable_types![
     AppliedCluster,
     AppliedPools,
     ClusterChange,

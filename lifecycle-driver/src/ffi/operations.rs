@@ -50,19 +50,19 @@ pub struct Limits {
 
 /// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
 fn reject_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
-    given: D,
+    arguments: D,
 ) -> Result<Option<T>, D::Error> {
-    T::deserialize(given).map(Some)
+    T::deserialize(arguments).map(Some)
 }
 
 /// Parses a saved plan, given directly or inside a preview.
-fn parse_agreement(given: &Value) -> Result<Agreement, Error> {
-    let within = given.get("agreement").filter(|it| !it.is_null());
-    if within.is_none() && (given.is_null() || given.get("blockers").is_some()) {
+fn parse_agreement(arguments: &Value) -> Result<Agreement, Error> {
+    let nested = arguments.get("agreement").filter(|it| !it.is_null());
+    if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
         let hint = "a preview of what cannot be carried out has none: its `blockers` say why";
         return Err(Error::invalid_input("`agreed` has no agreement").with_hint(hint));
     }
-    let text = within.unwrap_or(given).to_string();
+    let text = nested.unwrap_or(arguments).to_string();
     let read = input::from_json("agreed", &text, Quoting::Plain);
     read.map_err(|error| error.with_hint("expected a preview or its `agreement`"))
 }
@@ -79,42 +79,52 @@ pub(super) fn apply_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriv
 pub(super) fn start_operation(
     driver: &AnyDriver,
     name: &str,
-    given: Value,
+    arguments: Value,
     hooks: &[String],
 ) -> Result<Asking, Error> {
-    let (called, task) = (format!("`{name}`"), parse_request(name, given)?);
-    let (operation, questions, answers) = match (driver, task) {
-        (_, OperationRequest::Service(whose, options)) => {
-            let (servers, questions, answers) = service_targets(driver, &whose)?.asking(hooks)?;
+    let (call_name, request) = (format!("`{name}`"), parse_request(name, arguments)?);
+    let (operation, hook_requests, hook_replies) = match (driver, request) {
+        (_, OperationRequest::Service(target, options)) => {
+            let (servers, hook_requests, hook_replies) =
+                service_targets(driver, &target)?.asking(hooks)?;
             (
                 servers.service(&options).into_json(),
-                Some(questions),
-                answers,
+                Some(hook_requests),
+                hook_replies,
             )
         }
-        (_, OperationRequest::Repair(whose, options)) => {
-            let (servers, questions, answers) = service_targets(driver, &whose)?.asking(hooks)?;
+        (_, OperationRequest::Repair(target, options)) => {
+            let (servers, hook_requests, hook_replies) =
+                service_targets(driver, &target)?.asking(hooks)?;
             (
                 servers.repair(&options).into_json(),
-                Some(questions),
-                answers,
+                Some(hook_requests),
+                hook_replies,
             )
         }
-        (AnyDriver::Pools(driver), task) => {
-            let (driver, questions, answers) = driver.as_ref().clone().asking(hooks)?;
+        (AnyDriver::Pools(driver), request) => {
+            let (driver, hook_requests, hook_replies) = driver.as_ref().clone().asking(hooks)?;
             let driver = AnyDriver::Pools(Box::new(driver));
-            (dispatch(&driver, &called, task)?, Some(questions), answers)
+            (
+                dispatch(&driver, &call_name, request)?,
+                Some(hook_requests),
+                hook_replies,
+            )
         }
-        (_, task) => (dispatch(driver, &called, task)?, None, Answers::default()),
+        (_, request) => (
+            dispatch(driver, &call_name, request)?,
+            None,
+            Answers::default(),
+        ),
     };
-    Ok(Asking::new(operation, questions, answers))
+    Ok(Asking::new(operation, hook_requests, hook_replies))
 }
 
-pub(super) fn service_targets(driver: &AnyDriver, whose: &Target) -> Result<Servers, Error> {
-    match whose {
+pub(super) fn service_targets(driver: &AnyDriver, target: &Target) -> Result<Servers, Error> {
+    match target {
         Target::Name(name) => driver.servers(name, None),
-        Target::Document(written) => {
-            let document = written.read_for(driver)?;
+        Target::Document(source) => {
+            let document = source.read_for(driver)?;
             driver.servers(document.name(), Some(&document))
         }
     }
@@ -122,28 +132,28 @@ pub(super) fn service_targets(driver: &AnyDriver, whose: &Target) -> Result<Serv
 
 fn dispatch(
     driver: &AnyDriver,
-    called: &str,
-    task: OperationRequest,
+    call_name: &str,
+    request: OperationRequest,
 ) -> Result<Operation<String>, Error> {
-    let palette = || driver.palette(called);
-    Ok(match task {
-        OperationRequest::Apply(written, options) => {
-            let document = written.read_for(driver)?;
+    let palette = || driver.palette(call_name);
+    Ok(match request {
+        OperationRequest::Apply(source, options) => {
+            let document = source.read_for(driver)?;
             driver
                 .apply(&document, &options, Path::new(""))?
                 .into_json()
         }
         OperationRequest::Delete(Target::Name(name)) => driver.delete(&name, None)?.into_json(),
-        OperationRequest::Delete(Target::Document(written)) => {
-            let document = written.read_for(driver)?;
+        OperationRequest::Delete(Target::Document(source)) => {
+            let document = source.read_for(driver)?;
             driver.delete(document.name(), Some(&document))?.into_json()
         }
-        OperationRequest::Create(written) => {
-            let cluster = written.cluster()?;
+        OperationRequest::Create(source) => {
+            let cluster = source.cluster()?;
             palette()?.create(&cluster, &cluster.positions).into_json()
         }
-        OperationRequest::Update(written, options) => {
-            palette()?.update(&written.cluster()?, &options).into_json()
+        OperationRequest::Update(source, options) => {
+            palette()?.update(&source.cluster()?, &options).into_json()
         }
         OperationRequest::DeleteGateway(gateway) => palette()?.delete_gateway(&gateway).into_json(),
         // Cluster API has no separate abort.
@@ -154,23 +164,23 @@ fn dispatch(
         OperationRequest::ForceDelete(cluster, reason) => {
             palette()?.force_delete(&cluster, &reason).into_json()
         }
-        OperationRequest::InstallGateway(written, manifest) => {
-            let (gateway, positions) = written.gateway()?;
-            let installing = palette()?.install_gateway(&gateway, &positions, manifest);
-            installing.into_json()
+        OperationRequest::InstallGateway(source, manifest) => {
+            let (gateway, positions) = source.gateway()?;
+            let operation = palette()?.install_gateway(&gateway, &positions, manifest);
+            operation.into_json()
         }
-        OperationRequest::Service(whose, options) => service_targets(driver, &whose)?
+        OperationRequest::Service(target, options) => service_targets(driver, &target)?
             .service(&options)
             .into_json(),
-        OperationRequest::Repair(whose, options) => service_targets(driver, &whose)?
+        OperationRequest::Repair(target, options) => service_targets(driver, &target)?
             .repair(&options)
             .into_json(),
-        OperationRequest::Watch(watched) => {
-            let source: PoolsSource = match watched {
+        OperationRequest::Watch(source) => {
+            let source: PoolsSource = match source {
                 WatchSource::File(path) => path.into(),
-                WatchSource::Document(written) => written.read_for(driver)?.pools()?.into(),
+                WatchSource::Document(source) => source.read_for(driver)?.pools()?.into(),
             };
-            driver.pools(called)?.keep(source).into_json()
+            driver.pools(call_name)?.keep(source).into_json()
         }
     })
 }

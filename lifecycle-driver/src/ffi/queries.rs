@@ -50,28 +50,28 @@ enum Query {
 pub(super) async fn run_query(
     driver: &AnyDriver,
     name: &str,
-    given: Value,
+    arguments: Value,
 ) -> Result<String, Error> {
-    let asked = parse_request(name, given)?;
-    let called = format!("`{name}`");
-    let (palette, pools) = (|| driver.palette(&called), || driver.pools(&called));
-    match asked {
-        Query::Check(written) => {
-            let is_gateway = |name: &str| written.fields.get(name).is_some();
-            let document = match (driver, DocumentKind::detect(is_gateway)) {
+    let query = parse_request(name, arguments)?;
+    let call_name = format!("`{name}`");
+    let (palette, pools) = (|| driver.palette(&call_name), || driver.pools(&call_name));
+    match query {
+        Query::Check(source) => {
+            let has_field = |name: &str| source.fields.get(name).is_some();
+            let document = match (driver, DocumentKind::detect(has_field)) {
                 (AnyDriver::Clusters(_), DocumentKind::Gateway) => {
-                    written.read(DocumentKind::Gateway)?
+                    source.read(DocumentKind::Gateway)?
                 }
-                _ => written.read_for(driver)?,
+                _ => source.read_for(driver)?,
             };
             to_json(&driver.check(&document).await?)
         }
-        Query::Preview(written) => to_json(&driver.preview(&written.read_for(driver)?).await?),
+        Query::Preview(source) => to_json(&driver.preview(&source.read_for(driver)?).await?),
         Query::PreviewDelete(Target::Name(name)) => {
             to_json(&driver.preview_delete(&name, None).await?)
         }
-        Query::PreviewDelete(Target::Document(written)) => {
-            let document = written.read_for(driver)?;
+        Query::PreviewDelete(Target::Document(source)) => {
+            let document = source.read_for(driver)?;
             to_json(
                 &driver
                     .preview_delete(document.name(), Some(&document))
@@ -84,31 +84,31 @@ pub(super) async fn run_query(
             _ => to_json(&driver.describe(&name).await?),
         },
         Query::Kubeconfig(cluster) => to_json(&driver.kubeconfig(&cluster).await?.expose()),
-        Query::Preflight(written) => {
-            let cluster = written.cluster()?;
+        Query::Preflight(source) => {
+            let cluster = source.cluster()?;
             to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
         }
-        Query::PreviewUpdate(written) => {
-            to_json(&palette()?.preview_update(&written.cluster()?).await?)
+        Query::PreviewUpdate(source) => {
+            to_json(&palette()?.preview_update(&source.cluster()?).await?)
         }
         Query::Observe(Target::Name(cluster)) => {
             let document = driver.describe(&cluster).await?;
             to_json(&palette()?.observe(&document).await?)
         }
-        Query::Observe(Target::Document(written)) => {
-            to_json(&palette()?.observe(&written.cluster()?.document).await?)
+        Query::Observe(Target::Document(source)) => {
+            to_json(&palette()?.observe(&source.cluster()?.document).await?)
         }
         Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
-        Query::PreflightGateway(written) => {
-            let (gateway, positions) = written.gateway()?;
+        Query::PreflightGateway(source) => {
+            let (gateway, positions) = source.gateway()?;
             to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
         }
         Query::PreviewDeleteGateway(gateway) => {
             to_json(&palette()?.preview_delete_gateway(&gateway).await?)
         }
         Query::GatewayQuestion(answers) => to_json(&palette()?.gateway_question(&answers).await?),
-        Query::VendorInstallers(written) => {
-            let installers = vendor_installers(&written.gateway()?.0);
+        Query::VendorInstallers(source) => {
+            let installers = vendor_installers(&source.gateway()?.0);
             to_json(&installers.map(|installer| installer.to_string()))
         }
         Query::List => to_json(&pools()?.list().await?),
@@ -122,19 +122,19 @@ pub(super) async fn run_query(
         Query::Scale(name, pool, size) => {
             to_json(&pools()?.scale(&name, pool.as_deref(), size).await?)
         }
-        Query::PreviewService(whose, options, hooks) => {
+        Query::PreviewService(target, options, hooks) => {
             // No hook is called, but the preview depends on which hooks exist.
-            let (servers, _questions, _answers) =
-                service_targets(driver, &whose)?.asking(&hooks)?;
+            let (servers, _hook_requests, _hook_replies) =
+                service_targets(driver, &target)?.asking(&hooks)?;
             to_json(&servers.preview_service(&options).await?)
         }
-        Query::PreviewRepair(whose, options) => to_json(
-            &service_targets(driver, &whose)?
+        Query::PreviewRepair(target, options) => to_json(
+            &service_targets(driver, &target)?
                 .preview_repair(&options)
                 .await?,
         ),
-        Query::CheckManifests(written) => {
-            let cluster = written.cluster()?;
+        Query::CheckManifests(source) => {
+            let cluster = source.cluster()?;
             to_json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
         }
     }

@@ -87,12 +87,16 @@ impl MaasInventory {
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
         let listed = list_pool_machines(maas, &plan, known_pools).await;
-        let unfit = match &listed {
+        let undeployable = match &listed {
             Ok(machines) => find_undeployable(maas, document, machines).await?,
             Err(_) => Vec::new(),
         };
         let mut machines = listed.map(|mut machines| {
-            machines.retain(|machine| !unfit.iter().any(|(name, _)| *name == machine.hostname));
+            machines.retain(|machine| {
+                !undeployable
+                    .iter()
+                    .any(|(name, _)| *name == machine.hostname)
+            });
             machines.iter().map(to_candidate).collect::<Vec<_>>()
         });
         let needs_hosts = document.vm_hosts || plan.pools().any(is_virtual);
@@ -124,7 +128,7 @@ impl MaasInventory {
             machines,
             vm_hosts,
             usable_vm_host_ids: hosts.iter().map(|host| host.id).collect(),
-            undeployable: unfit,
+            undeployable,
         })
     }
 
@@ -133,13 +137,13 @@ impl MaasInventory {
     /// An allocation by constraints composes a VM on any host with capacity, regardless of the resource pool
     /// (`get_allocated_composed_machine` in MAAS 3.7).
     pub(crate) fn composition_hint(&self, pool: &PoolSpec) -> Option<String> {
-        let anywhere = PoolSpec {
+        let in_any_resource_pool = PoolSpec {
             resource_pool: String::new(),
             ..pool.clone()
         };
         let has_room = |host: &&VmHost| {
             let free = &host.available;
-            matches_pool(host, &anywhere)
+            matches_pool(host, &in_any_resource_pool)
                 && free.cores >= pool.min_cpu.into()
                 && free.memory >= pool.min_mem_mib.into()
         };
@@ -169,7 +173,7 @@ async fn find_undeployable(
     let facts = DeployFacts::gather(maas, free.clone()).await?;
     let mut deployment = DeployOptions::new();
     deployment.distro_series.clone_from(&document.image);
-    let mut unfit = Vec::new();
+    let mut undeployable = Vec::new();
     for machine in free {
         let check = facts.check(machine, &deployment);
         // A separate check reports a missing image.
@@ -178,14 +182,14 @@ async fn find_undeployable(
             .iter()
             .filter(|problem| problem.fatal && problem.code != "image");
         let reasons: Vec<_> = reasons.map(|problem| problem.message.as_str()).collect();
-        let why = match reasons.as_slice() {
+        let reason = match reasons.as_slice() {
             [] if document.vm_hosts => boot_interface_problem(machine),
             [] => None,
             reasons => Some(format!("MAAS would not deploy it: {}", reasons.join("; "))),
         };
-        unfit.extend(why.map(|why| (check.hostname, why)));
+        undeployable.extend(reason.map(|reason| (check.hostname, reason)));
     }
-    Ok(unfit)
+    Ok(undeployable)
 }
 
 pub(crate) async fn list_zones(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
@@ -290,27 +294,27 @@ async fn list_pool_machines(
         return Ok(all.into_items());
     }
     // MAAS rejects the whole request if one resource pool is unknown.
-    let asked: Vec<String> = wanted
+    let existing_pools: Vec<String> = wanted
         .into_iter()
         .filter(|pool| known_pools.iter().any(|known| known == pool))
         .map(str::to_owned)
         .collect();
-    if asked.is_empty() {
+    if existing_pools.is_empty() {
         return Ok(Vec::new());
     }
-    let filter = MachineFilter::new().pool(asked);
+    let filter = MachineFilter::new().pool(existing_pools);
     // Skip machines that cannot be decoded.
     Ok(maas.machines().list(&filter).await?.into_items())
 }
 
 /// Converts a machine that the engine may choose to allocate.
 fn to_candidate(machine: &maas_client::Machine) -> Machine {
-    let mut seen = to_engine_machine(machine);
+    let mut converted = to_engine_machine(machine);
     // With manual power control, MAAS reports "off" until the deployment and cannot tell the state afterwards.
     if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
-        seen.power = Power::Unknown;
+        converted.power = Power::Unknown;
     }
-    seen
+    converted
 }
 
 /// Converts a machine for the engine, without its owner.
@@ -412,10 +416,10 @@ fn supports_in_memory(version: &str) -> bool {
         return true;
     };
     let version = [major, minor, number().unwrap_or(0)];
-    let of_line = MIN_IN_MEMORY_VERSIONS
+    let series_minimum = MIN_IN_MEMORY_VERSIONS
         .iter()
         .find(|it| it[..2] == version[..2]);
-    version >= *of_line.unwrap_or(&MIN_IN_MEMORY_VERSIONS[2])
+    version >= *series_minimum.unwrap_or(&MIN_IN_MEMORY_VERSIONS[2])
 }
 
 /// Fails with `E_UNSUPPORTED` if the MAAS version is too old to deploy the pool's machines in memory.
@@ -436,15 +440,18 @@ pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
 /// Fails with [`IN_MAINTENANCE`] unless `hostnames` is empty. `consequence` says what cannot be done.
 pub(crate) fn reject_machines_in_maintenance(
     mut hostnames: Vec<&str>,
-    then: &str,
+    consequence: &str,
 ) -> Result<(), Error> {
     hostnames.sort_unstable();
-    let are = match &*hostnames {
+    let verb = match &*hostnames {
         [] => return Ok(()),
         [_] => "is",
         _ => "are",
     };
-    let message = format!("{} {are} in maintenance: {then}", hostnames.join(", "));
+    let message = format!(
+        "{} {verb} in maintenance: {consequence}",
+        hostnames.join(", ")
+    );
     Err(Error::refused(IN_MAINTENANCE, message).with_hint(
         "whoever works there ends it: `palette-maas pools maintenance NODE --end`, or the tag `maintenance` in MAAS",
     ))
@@ -469,7 +476,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn machines_run_from_memory_since_the_releases_that_the_provider_names() {
+    fn in_memory_deployment_requires_a_minimum_maas_version() {
         for version in [
             "3.5.10",
             "3.6.3",

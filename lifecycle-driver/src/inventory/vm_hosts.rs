@@ -94,14 +94,14 @@ pub(crate) async fn usable_vm_hosts(
     maas: &maas_client::Client,
     hosts: &[VmHost],
 ) -> Result<Vec<VmHost>, Error> {
-    let server = |host: &VmHost| host.host.as_ref()?.system_id.clone();
-    let servers: Vec<String> = hosts.iter().filter_map(server).collect();
-    if servers.is_empty() {
+    let host_id = |host: &VmHost| host.host.as_ref()?.system_id.clone();
+    let system_ids: Vec<String> = hosts.iter().filter_map(host_id).collect();
+    if system_ids.is_empty() {
         return Ok(Vec::new());
     }
-    let filter = MachineFilter::new().system_id(servers);
-    let servers = maas.machines().list(&filter).await?.into_items();
-    let servers: BTreeSet<&str> = servers
+    let filter = MachineFilter::new().system_id(system_ids);
+    let machines = maas.machines().list(&filter).await?.into_items();
+    let system_ids: BTreeSet<&str> = machines
         .iter()
         .filter(|machine| {
             machine.status == NodeStatus::Deployed
@@ -112,13 +112,13 @@ pub(crate) async fn usable_vm_hosts(
         })
         .map(|machine| &*machine.system_id)
         .collect();
-    let serves = |host: &&VmHost| server(host).is_some_and(|id| servers.contains(&*id));
-    Ok(hosts.iter().filter(serves).cloned().collect())
+    let is_usable = |host: &&VmHost| host_id(host).is_some_and(|id| system_ids.contains(&*id));
+    Ok(hosts.iter().filter(is_usable).cloned().collect())
 }
 
 /// Returns the VMs that fit on the hosts: first the full size of each pool, then one spare for each.
 pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
-    let mut rooms: Vec<HostCapacity<'_>> = hosts
+    let mut capacities: Vec<HostCapacity<'_>> = hosts
         .iter()
         .map(|host| HostCapacity {
             host,
@@ -135,15 +135,18 @@ pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<M
     let spare = pools.iter().map(|pool| (*pool, 1));
     for (pool, count) in wanted.chain(spare) {
         for _ in 0..count {
-            let fitting = rooms.iter_mut().filter(|room| room.fits(pool));
+            let fitting = capacities.iter_mut().filter(|capacity| capacity.fits(pool));
             // Spread the VMs of a pool across hosts.
-            let best = fitting.min_by_key(|room| {
-                let there = on_host.get(&(&*pool.id, room.host.id));
-                (there.copied().unwrap_or(0), std::cmp::Reverse(room.cores))
+            let best = fitting.min_by_key(|capacity| {
+                let placed = on_host.get(&(&*pool.id, capacity.host.id));
+                (
+                    placed.copied().unwrap_or(0),
+                    std::cmp::Reverse(capacity.cores),
+                )
             });
-            let Some(room) = best else { break };
-            *on_host.entry((&pool.id, room.host.id)).or_default() += 1;
-            machines.push(room.reserve_machine(pool));
+            let Some(capacity) = best else { break };
+            *on_host.entry((&pool.id, capacity.host.id)).or_default() += 1;
+            machines.push(capacity.reserve_machine(pool));
         }
     }
     machines
@@ -159,14 +162,14 @@ fn largest_disk_bytes(host: &VmHost) -> u64 {
 /// it.
 pub(crate) fn boot_interface_problem(machine: &maas_client::Machine) -> Option<String> {
     let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
-    let mut above = vec![machine.boot_interface.as_ref()?];
-    let mut seen = BTreeSet::new();
-    while let Some(it) = above.pop().filter(|it| seen.insert(it.id)) {
+    let mut pending = vec![machine.boot_interface.as_ref()?];
+    let mut visited = BTreeSet::new();
+    while let Some(it) = pending.pop().filter(|it| visited.insert(it.id)) {
         let kind = match it.kind {
             InterfaceType::Bond => "bond",
             InterfaceType::Vlan => "VLAN",
             _ => {
-                above.extend(it.children.iter().filter_map(interface));
+                pending.extend(it.children.iter().filter_map(interface));
                 continue;
             }
         };
@@ -189,47 +192,53 @@ impl Guests {
     /// Lists the guests on the given machines. VMs that are among these machines themselves are not guests.
     pub(crate) async fn list(
         maas: &maas_client::Client,
-        servers: &BTreeSet<&str>,
+        system_ids: &BTreeSet<&str>,
     ) -> Result<Self, Error> {
-        if servers.is_empty() {
+        if system_ids.is_empty() {
             return Ok(Self::default());
         }
-        Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, servers).await
+        Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, system_ids).await
     }
 
     /// Like [`Guests::list`], for VM hosts that were already read.
     pub(crate) async fn list_on_hosts(
         maas: &maas_client::Client,
         hosts: &[VmHost],
-        servers: &BTreeSet<&str>,
+        system_ids: &BTreeSet<&str>,
     ) -> Result<Self, Error> {
         let mut guests = Self::default();
         for host in hosts {
-            let server = host.host.as_ref().and_then(|it| it.system_id.as_deref());
-            let Some(server) = server.filter(|id| servers.contains(id)) else {
+            let host_id = host.host.as_ref().and_then(|it| it.system_id.as_deref());
+            let Some(host_id) = host_id.filter(|id| system_ids.contains(id)) else {
                 continue;
             };
             let filter = MachineFilter::new().pod(&host.name);
             let machines = maas.machines().list(&filter).await?.complete()?;
             let others = machines.iter().filter(|machine| {
                 let is_in_use = [NodeStatus::Deployed, NodeStatus::Deploying];
-                is_in_use.contains(&machine.status) && !servers.contains(&*machine.system_id)
+                is_in_use.contains(&machine.status) && !system_ids.contains(&*machine.system_id)
             });
             let names = others.map(|machine| format!("{} on {}", machine.hostname, host.name));
-            guests.0.entry(server.to_owned()).or_default().extend(names);
+            guests
+                .0
+                .entry(host_id.to_owned())
+                .or_default()
+                .extend(names);
         }
         Ok(guests)
     }
 
     fn in_use_error<'s>(
         &self,
-        servers: impl IntoIterator<Item = &'s str>,
-        then: &str,
+        system_ids: impl IntoIterator<Item = &'s str>,
+        consequence: &str,
     ) -> Option<Error> {
-        let guests = servers.into_iter().filter_map(|server| self.0.get(server));
+        let guests = system_ids
+            .into_iter()
+            .filter_map(|host_id| self.0.get(host_id));
         let guests: Vec<&str> = guests.flatten().map(String::as_str).collect();
         let message = format!(
-            "virtual machines run on its servers, {then}: {}",
+            "virtual machines run on its servers, {consequence}: {}",
             guests.join(", ")
         );
         (!guests.is_empty()).then(|| Error::refused(VM_HOST_IN_USE, message))
@@ -254,11 +263,11 @@ impl Guests {
 /// Fails with [`VM_HOST_IN_USE`] if any of the machines hosts guests. `consequence` says what cannot be done.
 pub(crate) async fn check_no_guests(
     maas: &maas_client::Client,
-    servers: &BTreeSet<&str>,
-    then: &str,
+    system_ids: &BTreeSet<&str>,
+    consequence: &str,
 ) -> Result<(), Error> {
-    let guests = Guests::list(maas, servers).await?;
-    let error = guests.in_use_error(servers.iter().copied(), &format!("so {then}"));
+    let guests = Guests::list(maas, system_ids).await?;
+    let error = guests.in_use_error(system_ids.iter().copied(), &format!("so {consequence}"));
     let hint = "delete the clusters that they belong to first";
     error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
 }

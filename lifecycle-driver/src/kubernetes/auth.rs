@@ -65,9 +65,9 @@ impl Authenticator {
         let issued = match &self.user.credentials {
             Credentials::Certificate => return Ok(None),
             Credentials::Token(token) => IssuedCredentials::from(token.clone()),
-            Credentials::TokenFile(path, otherwise) => {
+            Credentials::TokenFile(path, fallback) => {
                 let earlier = latest.as_ref().map(|issued| &issued.token);
-                let known = earlier.or(otherwise.as_ref());
+                let known = earlier.or(fallback.as_ref());
                 let token = read_token_file(path).or_else(|problem| {
                     known.cloned().ok_or_else(|| {
                         let path = path.display();
@@ -78,19 +78,19 @@ impl Authenticator {
                 })?;
                 IssuedCredentials::from(token)
             }
-            Credentials::ExecPlugin(program, presented) => {
-                let is_refused = self.is_rejected.swap(false, Ordering::Relaxed);
-                let current = latest.as_ref().filter(|it| !is_refused && it.is_valid());
+            Credentials::ExecPlugin(plugin, tls_identity) => {
+                let is_rejected = self.is_rejected.swap(false, Ordering::Relaxed);
+                let current = latest.as_ref().filter(|it| !is_rejected && it.is_valid());
                 if let Some(current) = current {
                     return Ok(Some(current.clone()));
                 }
                 // A plugin that succeeded before may succeed again, so the error is retryable.
-                let issued = program.run().await;
+                let issued = plugin.run().await;
                 let issued = issued.map_err(|error| error.with_retryable(latest.is_some()))?;
                 if let Some(certificate) = &issued.certificate {
-                    let presented = presented.renew(certificate);
-                    presented.map_err(|error| {
-                        program.failure_error(&format!("gave no usable certificate: {error}"))
+                    let tls_identity = tls_identity.renew(certificate);
+                    tls_identity.map_err(|error| {
+                        plugin.failure_error(&format!("gave no usable certificate: {error}"))
                     })?;
                 }
                 issued
@@ -109,9 +109,9 @@ impl Authenticator {
 
     /// Records that the API server rejected the credentials. Returns whether the next request will have new ones.
     pub(super) fn invalidate(&self) -> bool {
-        let renews = matches!(self.user.credentials, Credentials::ExecPlugin(..));
-        self.is_rejected.store(renews, Ordering::Relaxed);
-        renews
+        let can_renew = matches!(self.user.credentials, Credentials::ExecPlugin(..));
+        self.is_rejected.store(can_renew, Ordering::Relaxed);
+        can_renew
     }
 }
 
@@ -145,7 +145,7 @@ pub(super) struct ExecPlugin {
     file: String,
     /// A command that runs the plugin interactively, for hints.
     #[serde(skip)]
-    trial: String,
+    test_command: String,
     /// The cluster information to pass to the plugin.
     #[serde(skip)]
     cluster: Option<Value>,
@@ -199,28 +199,28 @@ impl IssuedCredentials {
 
 impl ExecPlugin {
     /// Parses the `exec` entry of a user.
-    pub(super) fn read(exec: &Value, user: Entry<'_>, trial: String) -> Result<Self, Error> {
+    pub(super) fn read(exec: &Value, user: Entry<'_>, test_command: String) -> Result<Self, Error> {
         let file = user.file();
         // `args` and `env` often hold secrets, which serde's own message would repeat.
-        let mut program: Self =
+        let mut plugin: Self =
             input::from_json("", &exec.to_string(), Quoting::Never).map_err(|error| {
                 Error::invalid_input(format!("`exec` of a user in {file}: {}", error.message()))
             })?;
-        program.file = file;
-        program.trial = trial;
+        plugin.file = file;
+        plugin.test_command = test_command;
         // Like `kubectl`, resolve a path relative to the kubeconfig, and look up a bare name in `PATH`.
-        if program.command.contains(std::path::is_separator) {
-            program.command = user.resolve(&program.command).display().to_string();
+        if plugin.command.contains(std::path::is_separator) {
+            plugin.command = user.resolve(&plugin.command).display().to_string();
         }
-        Ok(program)
+        Ok(plugin)
     }
 
     /// Sets the cluster information, if the plugin requests it with `provideClusterInfo`.
-    pub(super) fn with_cluster(mut self, cluster: &Value, authority: Option<&[u8]>) -> Self {
+    pub(super) fn with_cluster(mut self, cluster: &Value, ca_pem: Option<&[u8]>) -> Self {
         if self.provide_cluster_info {
             let mut extensions = cluster["extensions"].as_array().into_iter().flatten();
             let own = extensions.find(|it| it["name"] == "client.authentication.k8s.io/exec");
-            let mut told = json!({"config": own.map(|own| &own["extension"])});
+            let mut cluster_info = json!({"config": own.map(|own| &own["extension"])});
             let fields = [
                 "server",
                 "tls-server-name",
@@ -229,21 +229,21 @@ impl ExecPlugin {
             ];
             for name in fields {
                 if let Some(value) = cluster.get(name) {
-                    told[name] = value.clone();
+                    cluster_info[name] = value.clone();
                 }
             }
-            if let Some(pem) = authority {
-                told["certificate-authority-data"] = STANDARD.encode(pem).into();
+            if let Some(pem) = ca_pem {
+                cluster_info["certificate-authority-data"] = STANDARD.encode(pem).into();
             }
-            self.cluster = Some(told);
+            self.cluster = Some(cluster_info);
         }
         self
     }
 
     pub(super) async fn run(&self) -> Result<IssuedCredentials, Error> {
-        let mut asked = json!({"apiVersion": self.api_version, "kind": "ExecCredential", "spec": {"interactive": false}});
+        let mut request = json!({"apiVersion": self.api_version, "kind": "ExecCredential", "spec": {"interactive": false}});
         if let Some(cluster) = &self.cluster {
-            asked["spec"]["cluster"] = cluster.clone();
+            request["spec"]["cluster"] = cluster.clone();
         }
         let mut command = Command::new(&self.command);
         if let Some(inherited) = environment::of_call() {
@@ -253,7 +253,7 @@ impl ExecPlugin {
         command
             .args(self.args.iter().flatten())
             .envs(own.map(|it| (&it.name, &it.value)))
-            .env("KUBERNETES_EXEC_INFO", asked.to_string())
+            .env("KUBERNETES_EXEC_INFO", request.to_string())
             .stdin(Stdio::null())
             .kill_on_drop(true);
         let child = command
@@ -274,9 +274,9 @@ impl ExecPlugin {
             return Err(self.failure_error(&describe_exit(&output)));
         }
         // The parser's error could quote a secret.
-        let answer: ExecCredential = serde_json::from_slice(&output.stdout)
+        let response: ExecCredential = serde_json::from_slice(&output.stdout)
             .map_err(|_| self.failure_error("wrote no `ExecCredential` with a status"))?;
-        let status = answer.status;
+        let status = response.status;
         let certificate = [status.client_certificate_data, status.client_key_data];
         let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
         if has_certificate != has_key {
@@ -305,12 +305,12 @@ impl ExecPlugin {
         Error::invalid_input(message).with_hint(hint)
     }
 
-    pub(super) fn failure_error(&self, what: &str) -> Error {
+    pub(super) fn failure_error(&self, problem: &str) -> Error {
         let Self { command, file, .. } = self;
-        let message = format!("{command}, which {file} names for credentials, {what}");
+        let message = format!("{command}, which {file} names for credentials, {problem}");
         let hint = format!(
             "`{}` in a terminal shows what it needs, such as a login",
-            self.trial
+            self.test_command
         );
         Error::new(ErrorKind::Unauthorized, message).with_hint(hint)
     }
@@ -341,10 +341,10 @@ async fn bounded_output(mut child: Child) -> io::Result<Output> {
 fn describe_exit(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let last = text.lines().rfind(|line| !line.trim().is_empty());
-    let said: String = last.unwrap_or_default().trim().chars().take(300).collect();
-    match &*said {
+    let excerpt: String = last.unwrap_or_default().trim().chars().take(300).collect();
+    match &*excerpt {
         "" => format!("failed: {}", output.status),
-        said => format!("failed: {said}"),
+        excerpt => format!("failed: {excerpt}"),
     }
 }
 
@@ -367,7 +367,7 @@ const HEADER_NAME_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
 
 /// Converts `as`, `as-uid`, `as-groups` and `as-user-extra` to request headers. Returns no headers without `as`.
 pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<HeaderMap, Error> {
-    let refused = |field: &str, problem: &str| {
+    let invalid = |field: &str, problem: &str| {
         let file = user.file();
         Error::invalid_input(format!(
             "`{field}` of the user {user_name} in {file} {problem}"
@@ -381,30 +381,30 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
         let header = HeaderName::try_from(header).ok();
         let (header, value) = header
             .zip(value)
-            .ok_or_else(|| refused(field, "is no text of one line"))?;
+            .ok_or_else(|| invalid(field, "is no text of one line"))?;
         headers.append(header, value);
         Ok::<_, Error>(())
     };
-    let given = |field: &str| user.value.get(field).filter(|value| !is_empty(value));
-    if let Some(name) = given("as") {
+    let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty(value));
+    if let Some(name) = field_value("as") {
         add("as", "impersonate-user", name)?;
     } else if let Some(field) = ["as-uid", "as-groups", "as-user-extra"]
         .into_iter()
-        .find(|it| given(it).is_some())
+        .find(|it| field_value(it).is_some())
     {
-        return Err(refused(field, "needs `as`").with_hint("name the user to act as"));
+        return Err(invalid(field, "needs `as`").with_hint("name the user to act as"));
     }
-    if let Some(uid) = given("as-uid") {
+    if let Some(uid) = field_value("as-uid") {
         add("as-uid", "impersonate-uid", uid)?;
     }
-    for group in given("as-groups")
+    for group in field_value("as-groups")
         .and_then(Value::as_array)
         .into_iter()
         .flatten()
     {
         add("as-groups", "impersonate-group", group)?;
     }
-    for (key, values) in given("as-user-extra")
+    for (key, values) in field_value("as-user-extra")
         .and_then(Value::as_object)
         .into_iter()
         .flatten()

@@ -227,8 +227,8 @@ impl ApiServer {
     /// Deletes the Node, but not a newer one with the same name.
     pub(crate) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
-        let this = delete_options(&node.metadata);
-        ignore_if_gone(self.delete("kubernetes.delete_node", &path, &this).await)
+        let options = delete_options(&node.metadata);
+        ignore_if_gone(self.delete("kubernetes.delete_node", &path, &options).await)
     }
 
     /// Evicts a pod if its disruption budgets allow it.
@@ -240,22 +240,22 @@ impl ApiServer {
             "deleteOptions": delete_options(&pod.metadata),
         });
         let call = self.build_call("kubernetes.evict", Method::POST, &path, Some(&eviction))?;
-        let answer = self.execute(&call).await;
-        ignore_if_gone(answer.and_then(|answer| check_eviction_status(answer.body())))
+        let response = self.execute(&call).await;
+        ignore_if_gone(response.and_then(|response| check_eviction_status(response.body())))
     }
 
     /// Deletes a pod regardless of disruption budgets.
     pub(crate) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
-        let (path, this) = (pod.path(), delete_options(&pod.metadata));
-        ignore_if_gone(self.delete("kubernetes.delete_pod", &path, &this).await)
+        let (path, options) = (pod.path(), delete_options(&pod.metadata));
+        ignore_if_gone(self.delete("kubernetes.delete_pod", &path, &options).await)
     }
 }
 
 /// A failed eviction can have the HTTP status 201, so check the `Status` in the body.
-fn check_eviction_status(answer: &[u8]) -> Result<(), Error> {
-    let answer: EvictionStatus = serde_json::from_slice(answer).unwrap_or_default();
-    if answer.status == "Failure" {
-        return Err(Error::new(ErrorKind::StateConflict, answer.message)
+fn check_eviction_status(response: &[u8]) -> Result<(), Error> {
+    let response: EvictionStatus = serde_json::from_slice(response).unwrap_or_default();
+    if response.status == "Failure" {
+        return Err(Error::new(ErrorKind::StateConflict, response.message)
             .with_server_code(Some(EVICTION_FAILED.to_owned())));
     }
     Ok(())

@@ -80,7 +80,7 @@ impl PodRules {
         {
             return PodAction::Skip;
         }
-        let label = labels.get(DRAIN_LABEL).map(|how| how.to_lowercase());
+        let label = labels.get(DRAIN_LABEL).map(|value| value.to_lowercase());
         match label.as_deref() {
             Some("skip") => return PodAction::Skip,
             Some("wait-completed" | "waitcompleted") => {
@@ -89,16 +89,16 @@ impl PodRules {
             _ => {}
         }
         let only_name = || Labels::from([(NAMESPACE_NAME_LABEL.to_owned(), namespace.clone())]);
-        let of_namespace = self.namespaces.get(namespace).cloned();
-        let of_namespace = of_namespace.unwrap_or_else(only_name);
+        let namespace_labels = self.namespaces.get(namespace).cloned();
+        let namespace_labels = namespace_labels.unwrap_or_else(only_name);
         let mut rules = self.rules.iter();
         let found =
-            rules.find_map(|rule| Some((rule, rule.policy_for_pod(labels, &of_namespace)?)));
-        let Some((rule, treatment)) = found else {
+            rules.find_map(|rule| Some((rule, rule.policy_for_pod(labels, &namespace_labels)?)));
+        let Some((rule, policy)) = found else {
             return PodAction::Evict(0);
         };
-        match treatment.behavior {
-            DrainBehavior::Drain => PodAction::Evict(treatment.order),
+        match policy.behavior {
+            DrainBehavior::Drain => PodAction::Evict(policy.order),
             DrainBehavior::Skip => PodAction::Skip,
             DrainBehavior::WaitCompleted => {
                 PodAction::WaitCompleted(format!("the MachineDrainRule {}", rule.name()))
@@ -108,20 +108,20 @@ impl PodRules {
 
     /// Returns whether the pod must be gone before the drain is complete. A pod past its grace period counts only if
     /// `waits_for_overdue` is set.
-    pub(crate) fn blocks_drain(&self, pod: &Pod, is_patient: bool, now: Millis) -> bool {
-        let until = pod.metadata.deletion_timestamp;
-        let is_overdue = until.is_some_and(|until| until.as_millisecond() <= now);
+    pub(crate) fn blocks_drain(&self, pod: &Pod, waits_for_overdue: bool, now: Millis) -> bool {
+        let deadline = pod.metadata.deletion_timestamp;
+        let is_overdue = deadline.is_some_and(|deadline| deadline.as_millisecond() <= now);
         !matches!(self.action_for(pod), PodAction::Skip)
             && !pod.is_finished()
-            && (is_patient || !is_overdue)
+            && (waits_for_overdue || !is_overdue)
     }
 
     /// Returns the pods with the lowest order that are not terminating yet. Later batches wait until this one is gone.
     pub(crate) fn next_batch<'p>(&self, pods: &'p [Pod]) -> Vec<(&'p Pod, PodAction)> {
-        let mut fates: Vec<_> = pods.iter().map(|pod| (pod, self.action_for(pod))).collect();
-        let first = fates.iter().map(|(_, fate)| fate.order()).min();
-        fates.retain(|(pod, fate)| Some(fate.order()) == first && !pod.is_terminating());
-        fates
+        let mut actions: Vec<_> = pods.iter().map(|pod| (pod, self.action_for(pod))).collect();
+        let first = actions.iter().map(|(_, action)| action.order()).min();
+        actions.retain(|(pod, action)| Some(action.order()) == first && !pod.is_terminating());
+        actions
     }
 }
 
@@ -228,17 +228,17 @@ impl DrainRule {
         &self.metadata.name
     }
 
-    pub(crate) fn applies_to_machine(&self, labels: &Labels, of_cluster: &Labels) -> bool {
-        matches_any(&self.spec.machines, labels, of_cluster)
+    pub(crate) fn applies_to_machine(&self, labels: &Labels, cluster_labels: &Labels) -> bool {
+        matches_any(&self.spec.machines, labels, cluster_labels)
     }
 
     /// Returns `None` if the rule does not match the pod.
     pub(crate) fn policy_for_pod(
         &self,
         labels: &Labels,
-        of_namespace: &Labels,
+        namespace_labels: &Labels,
     ) -> Option<DrainPolicy> {
-        matches_any(&self.spec.pods, labels, of_namespace).then_some(self.spec.drain)
+        matches_any(&self.spec.pods, labels, namespace_labels).then_some(self.spec.drain)
     }
 }
 
@@ -327,10 +327,10 @@ pub(crate) async fn count_volumes_to_detach(
         .list_if_permitted("kubernetes.volume_attachments", path)
         .await?;
     let attachments = attachments.into_iter().flatten();
-    let here = attachments.filter(|it: &VolumeAttachment| {
+    let on_node = attachments.filter(|it: &VolumeAttachment| {
         it.status.attached && it.spec.node_name == node.metadata.name
     });
-    let mut by_driver: BTreeSet<String> = here
+    let mut by_driver: BTreeSet<String> = on_node
         .map(|it| {
             let volume = it.spec.source.persistent_volume_name;
             volume.unwrap_or(it.metadata.name)
@@ -352,20 +352,20 @@ pub(crate) async fn count_volumes_to_detach(
             continue;
         };
         let claim = claim.full_name();
-        let of_node = spec.csi.is_some_and(|csi| {
+        let is_on_node = spec.csi.is_some_and(|csi| {
             let (driver, handle) = (csi.driver, csi.volume_handle);
             attached.remove(&format!("kubernetes.io/csi/{driver}^{handle}"))
         });
-        if by_driver.remove(&metadata.name) || of_node {
+        if by_driver.remove(&metadata.name) || is_on_node {
             claimed.insert(claim.clone());
         }
         known.insert(claim);
     }
-    let kept = claims_in_use(staying);
+    let staying_claims = claims_in_use(staying);
     // Without the PersistentVolumes, only the number of volumes that stay is known.
-    let unknown = kept.difference(&known).count();
-    let nameless = (attached.len() + by_driver.len()).saturating_sub(unknown);
-    Ok(claimed.difference(&kept).count() + nameless)
+    let unknown = staying_claims.difference(&known).count();
+    let unidentified = (attached.len() + by_driver.len()).saturating_sub(unknown);
+    Ok(claimed.difference(&staying_claims).count() + unidentified)
 }
 
 pub(crate) fn describe_attached_volumes(count: usize) -> String {
@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn each_condition_of_a_selector_has_to_hold() {
+    fn label_selector_requires_all_conditions() {
         let expression = |operator: &str, values: Value| json!({"selector": {"matchExpressions": [{"key": "os", "operator": operator, "values": values}]}});
         let cases = [
             (
@@ -422,21 +422,21 @@ mod tests {
                 [false, false, false],
             ),
         ];
-        let of_cluster = labels(&[("stage", "test")]);
+        let cluster_labels = labels(&[("stage", "test")]);
         for (selector, expected) in cases {
             let rule = rule(&json!([selector]), &json!([]));
             let machines = [&[("os", "linux")][..], &[("os", "windows")], &[]];
-            let found = machines.map(|it| rule.applies_to_machine(&labels(it), &of_cluster));
+            let found = machines.map(|it| rule.applies_to_machine(&labels(it), &cluster_labels));
             assert_eq!(found, expected, "{selector}");
         }
     }
 
     #[test]
-    fn one_selector_of_several_is_enough() {
+    fn drain_rule_applies_if_any_selector_matches() {
         let app = |name: &str| json!({"selector": {"matchLabels": {"app": name}}});
-        let mut of_namespace = app("db");
-        of_namespace["namespaceSelector"] = json!({"matchLabels": {"team": "storage"}});
-        let rule = rule(&json!([]), &json!([app("web"), of_namespace]));
+        let mut namespace_labels = app("db");
+        namespace_labels["namespaceSelector"] = json!({"matchLabels": {"team": "storage"}});
+        let rule = rule(&json!([]), &json!([app("web"), namespace_labels]));
         let treats = |app: &str, team: &str| {
             let found = rule.policy_for_pod(&labels(&[("app", app)]), &labels(&[("team", team)]));
             found.is_some()

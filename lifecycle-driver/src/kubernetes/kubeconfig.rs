@@ -26,15 +26,15 @@ impl Kubeconfig {
         environment: Environment<'_>,
     ) -> Result<Self, Error> {
         let name = context.map_or_else(|| files.current_context(), |name| Ok(name.to_owned()))?;
-        let trial = files.test_command(context);
+        let test_command = files.test_command(context);
         let context = files.entry("context", &name)?;
         let cluster = files.entry("cluster", &context.text("cluster").unwrap_or_default())?;
         let user_name = context.text("user").unwrap_or_default();
         let user = files.entry("user", &user_name)?;
         let server = server_url(cluster)?;
         let mut tls = TlsOptions::new();
-        let authority = cluster.pem_data("certificate-authority")?;
-        if let Some(pem) = &authority {
+        let ca_pem = cluster.pem_data("certificate-authority")?;
+        if let Some(pem) = &ca_pem {
             tls = tls.ca_pem(pem.clone()).only_these_ca();
         }
         if let Some(name) = cluster.text("tls-server-name") {
@@ -58,11 +58,11 @@ impl Kubeconfig {
         } else if has_certificate {
             Credentials::Certificate
         } else if let Some(exec) = user.value.get("exec") {
-            let program = ExecPlugin::read(exec, user, trial)?;
-            let presented = ClientIdentity::default();
-            tls = tls.client_identity(presented.clone());
-            let program = program.with_cluster(cluster.value, authority.as_deref());
-            Credentials::ExecPlugin(program, presented)
+            let plugin = ExecPlugin::read(exec, user, test_command)?;
+            let tls_identity = ClientIdentity::default();
+            tls = tls.client_identity(tls_identity.clone());
+            let plugin = plugin.with_cluster(cluster.value, ca_pem.as_deref());
+            Credentials::ExecPlugin(plugin, tls_identity)
         } else {
             return Err(no_credentials_error(user, &user_name));
         };
@@ -193,7 +193,7 @@ users:
 ";
 
     #[tokio::test]
-    async fn the_first_of_several_files_that_has_an_entry_counts() {
+    async fn first_kubeconfig_file_with_an_entry_wins() {
         let folder = tempfile::tempdir().unwrap();
         let files = [
             ("a/config", CLUSTERS),
@@ -210,27 +210,27 @@ users:
         let current = kubeconfig(folder.path(), &files, &named, None).unwrap();
         assert_eq!(current.server.as_str(), "https://shop:6443/");
 
-        let refused = |named: &[&str], context: &str| {
-            let refused = kubeconfig(folder.path(), &files, named, Some(context));
-            format!("{:?}", refused.err().unwrap())
+        let error_text = |named: &[&str], context: &str| {
+            let error_text = kubeconfig(folder.path(), &files, named, Some(context));
+            format!("{:?}", error_text.err().unwrap())
         };
-        let text = refused(&named, "factory");
+        let text = error_text(&named, "factory");
         assert!(
             text.contains("has no context factory") && text.contains("lab, lab, shop"),
             "{text}"
         );
-        let text = refused(&["missing"], "lab");
+        let text = error_text(&["missing"], "lab");
         assert!(
             text.contains("there is no kubeconfig") && text.contains("missing"),
             "{text}"
         );
-        let text = refused(&["a/config", "b/token"], "lab");
+        let text = error_text(&["a/config", "b/token"], "lab");
         assert!(text.contains("token") && !text.contains("sesame"), "{text}");
     }
 
     /// Operators of many clusters keep them all in one file.
     #[test]
-    fn hundreds_of_clusters_are_read() {
+    fn kubeconfig_with_hundreds_of_clusters_is_accepted() {
         let folder = tempfile::tempdir().unwrap();
         let pem = STANDARD.encode("-----BEGIN CERTIFICATE-----".repeat(60));
         let (mut clusters, mut contexts, mut users) = (String::new(), String::new(), String::new());
@@ -252,7 +252,7 @@ users:
     }
 
     #[tokio::test]
-    async fn a_token_file_is_read_again_and_wins_over_a_token() {
+    async fn token_file_is_reloaded_and_overrides_inline_token() {
         let folder = tempfile::tempdir().unwrap();
         let both = USERS.replace("tokenFile: token", "token: written, tokenFile: token");
         let open = || {
@@ -274,7 +274,7 @@ users:
     }
 
     #[tokio::test]
-    async fn a_user_acts_as_another_one() {
+    async fn impersonation_fields_become_request_headers() {
         let folder = tempfile::tempdir().unwrap();
         let read = |user: &str| {
             let text = USERS.replace("tokenFile: token", &format!("token: sesame, {user}"));

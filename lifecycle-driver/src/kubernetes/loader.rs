@@ -245,7 +245,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pod_without_a_kubeconfig_has_its_service_account() {
+    fn pod_without_kubeconfig_uses_its_service_account() {
         let folder = tempfile::tempdir().unwrap();
         let environment = |name: &str| match name {
             "KUBERNETES_SERVICE_HOST" => Some("fd00::1".into()),

@@ -112,12 +112,12 @@ impl ApiServer {
     /// Returns whether the user may do this in all namespaces, like `kubectl auth can-i`. `resource` can include a
     /// subresource or a group: `pods/eviction`, `volumeattachments.storage.k8s.io`.
     pub(crate) async fn is_allowed(&self, verb: &str, resource: &str) -> Result<bool, Error> {
-        let (resource, part) = resource.split_once('/').unwrap_or((resource, ""));
+        let (resource, subresource) = resource.split_once('/').unwrap_or((resource, ""));
         let (resource, group) = resource.split_once('.').unwrap_or((resource, ""));
-        let asked =
-            json!({"verb": verb, "group": group, "resource": resource, "subresource": part});
+        let attributes =
+            json!({"verb": verb, "group": group, "resource": resource, "subresource": subresource});
         let review = json!({
-            "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {"resourceAttributes": asked},
+            "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {"resourceAttributes": attributes},
         });
         let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
         let call = self.build_call("kubernetes.can", Method::POST, path, Some(&review))?;

@@ -38,14 +38,14 @@ pub(super) fn select_proxy(
 }
 
 /// The error does not quote the URL, which may contain a password.
-fn parse_proxy_url(url: &str, place: &str) -> Result<Proxy, Error> {
+fn parse_proxy_url(url: &str, source: &str) -> Result<Proxy, Error> {
     let parsed = Url::parse(url).ok().filter(Url::has_host);
     match parsed.as_ref().map(Url::scheme) {
         Some("http" | "https" | "socks5h") => Ok(Proxy::Always(url.to_owned())),
         // `kubectl` lets the proxy resolve hostnames.
         Some("socks5") => Ok(Proxy::Always(url.replacen("socks5", "socks5h", 1))),
         _ => Err(
-            Error::invalid_input(format!("{place} is no URL of a proxy")).with_hint(
+            Error::invalid_input(format!("{source} is no URL of a proxy")).with_hint(
                 "write it like `http://proxy.example.com:3128`, `https://…` or `socks5://…`",
             ),
         ),
@@ -84,11 +84,11 @@ fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
             .strip_prefix('*')
             .filter(|rest| rest.starts_with('.'))
             .unwrap_or(name);
-        let below = name.trim_start_matches('.');
-        let is_below = host
-            .strip_suffix(below)
+        let domain = name.trim_start_matches('.');
+        let is_subdomain = host
+            .strip_suffix(domain)
             .is_some_and(|rest| rest.ends_with('.'));
-        has_port && !below.is_empty() && (is_below || host == name)
+        has_port && !domain.is_empty() && (is_subdomain || host == name)
     })
 }
 
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn no_proxy_is_read_as_kubectl_reads_it() {
+    fn no_proxy_matching_follows_kubectl() {
         let server = "https://api.lab.example:6443";
         for (server, no_proxy, is_exempt) in [
             (server, "", false),
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_proxy_of_a_kubeconfig_counts_for_every_server() {
+    fn proxy_url_overrides_proxy_environment_variables() {
         let variables = [("HTTPS_PROXY", "http://other"), ("NO_PROXY", "*")];
         for (given, used) in [
             ("http://proxy:3128", "http://proxy:3128"),
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn other_variables_send_nothing_through_a_proxy() {
+    fn all_proxy_and_http_proxy_are_ignored() {
         let variables = [
             ("ALL_PROXY", "http://all"),
             ("HTTP_PROXY", "http://plain"),

@@ -197,15 +197,16 @@ impl Agreement {
         &mut self,
         pool: &str,
         nodes: impl Iterator<Item = &'a NodeSeen>,
-        goes: impl Fn(&NodeSeen) -> bool,
+        is_removed: impl Fn(&NodeSeen) -> bool,
         size: u32,
     ) {
-        let (lost, stay): (Vec<_>, Vec<_>) = nodes.partition(|node| size == 0 || goes(node));
+        let (lost, remaining): (Vec<_>, Vec<_>) =
+            nodes.partition(|node| size == 0 || is_removed(node));
         self.add_lost_nodes(lost);
-        let stay = count(stay.iter().filter(|node| !node.name.is_empty()));
+        let remaining = count(remaining.iter().filter(|node| !node.name.is_empty()));
         let counts = [
-            (&mut self.chosen, stay.saturating_sub(size)),
-            (&mut self.taken, size.saturating_sub(stay)),
+            (&mut self.chosen, remaining.saturating_sub(size)),
+            (&mut self.taken, size.saturating_sub(remaining)),
         ];
         for (counts, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
             counts.insert(pool.to_owned(), count);
@@ -232,11 +233,11 @@ impl Agreement {
     }
 
     fn checksum(&self) -> String {
-        let nameless = Self {
+        let without_id = Self {
             id: String::new(),
             ..self.clone()
         };
-        fingerprint(&nameless)
+        fingerprint(&without_id)
     }
 
     /// Returns the number of in-use machines that are released or redeployed. Restarted machines do not count.
@@ -264,31 +265,31 @@ impl Agreement {
 
     /// Fails unless the plan is intact and was made for the same operation, endpoints and document as `wanted`.
     pub(crate) fn check_matches(&self, wanted: &Self) -> Result<(), Error> {
-        let refused = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
+        let reject = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
         if self.version != VERSION {
             let message = format!(
                 "the plan has version {}, and this release reads version {VERSION}",
                 self.version
             );
-            return refused(message, "apply it with the release that has made it");
+            return reject(message, "apply it with the release that has made it");
         }
         if self.id != self.checksum() {
             let message = "the plan was changed since it was made, or is not whole".to_owned();
-            return refused(message, "make it anew");
+            return reject(message, "make it anew");
         }
-        let mut facts = self
+        let mut fields = self
             .identity_fields()
             .into_iter()
             .zip(wanted.identity_fields());
-        if let Some(((what, then), (_, now))) = facts.find(|(then, now)| then != now) {
-            return refused(format!("the plan {what} {then}, not {now}"), "make it anew");
+        if let Some(((what, then), (_, now))) = fields.find(|(then, now)| then != now) {
+            return reject(format!("the plan {what} {then}, not {now}"), "make it anew");
         }
         if self.document != wanted.document {
             let message = match self.purpose {
                 Purpose::Service => format!("the plan for {} is for other options", self.name),
                 _ => format!("the plan for {} is for another document", self.name),
             };
-            return refused(message, "make it anew for what it says now");
+            return reject(message, "make it anew for what it says now");
         }
         Ok(())
     }
@@ -315,22 +316,22 @@ impl Agreement {
 
     /// Describes each way in which `needed` exceeds this plan.
     pub(crate) fn describe_excess(&self, needed: &Self) -> Vec<String> {
-        let mut more = Vec::new();
+        let mut excess = Vec::new();
         let name = &self.name;
         match (&self.uid, &needed.uid) {
             (Some(then), Some(now)) if then != now => {
-                more.push(format!("{name} is another one by now"));
+                excess.push(format!("{name} is another one by now"));
             }
-            (None, Some(_)) => more.push(format!("{name} exists by now")),
-            (Some(_), None) => more.push(format!("{name} is gone")),
+            (None, Some(_)) => excess.push(format!("{name} exists by now")),
+            (Some(_), None) => excess.push(format!("{name} is gone")),
             _ => {}
         }
         let lost = needed.lost.iter().filter(|it| !self.allows_loss_of(it));
-        more.extend(lost.map(Lost::describe_loss));
+        excess.extend(lost.map(Lost::describe_loss));
         for (pool, count) in &needed.chosen {
             let agreed = self.chosen.get(pool).copied().unwrap_or(0);
             if *count > agreed {
-                more.push(format!(
+                excess.push(format!(
                     "{count} nodes of {pool} would go instead of {agreed}"
                 ));
             }
@@ -338,19 +339,19 @@ impl Agreement {
         for (pool, count) in &needed.taken {
             let agreed = self.taken.get(pool).copied().unwrap_or(0);
             if *count > agreed {
-                more.push(format!("{count} machines for {pool} instead of {agreed}"));
+                excess.push(format!("{count} machines for {pool} instead of {agreed}"));
             }
         }
-        more
+        excess
     }
 }
 
 /// Builds the [`PLAN_CHANGED`] error. `consequence` says what state the operation leaves.
-pub(crate) fn plan_changed_error(name: &str, more: &[String], then: &str) -> Error {
+pub(crate) fn plan_changed_error(name: &str, excess: &[String], consequence: &str) -> Error {
     const MAX_LISTED: usize = 5;
-    let said = join_at_most(more, MAX_LISTED);
-    let message = format!("{name} needs more than was agreed to: {said}; {then}");
+    let listed = join_at_most(excess, MAX_LISTED);
+    let message = format!("{name} needs more than was agreed to: {listed}; {consequence}");
     Error::refused(PLAN_CHANGED, message)
         .with_hint("look at a new plan, and agree to that")
-        .with_details(json!({ "more": more }))
+        .with_details(json!({ "more": excess }))
 }

@@ -25,12 +25,12 @@ impl ReplacementTargets {
         loses_nodes: impl Fn(&str) -> bool,
     ) -> Self {
         let pools = wanted.pools().filter(|pool| loses_nodes(&pool.id));
-        let made_from = pools.map(|pool| {
+        let revisions = pools.map(|pool| {
             let parts = [Some(&*pool.revision), profile];
             let parts: Vec<&str> = parts.into_iter().flatten().collect();
             (pool.id.clone(), parts.join("-"))
         });
-        Self(made_from.collect())
+        Self(revisions.collect())
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -38,18 +38,22 @@ impl ReplacementTargets {
     }
 
     /// Returns whether the cluster's approval annotation covers every target.
-    pub(crate) fn is_approved_by(&self, note: Option<&str>) -> bool {
-        let parts = note.unwrap_or_default().split(' ');
+    pub(crate) fn is_approved_by(&self, annotation: Option<&str>) -> bool {
+        let parts = annotation.unwrap_or_default().split(' ');
         let approved: BTreeMap<&str, &str> = parts.filter_map(|it| it.split_once('=')).collect();
         let mut pools = self.0.iter();
-        !self.is_empty() && pools.all(|(pool, by)| approved.get(&**pool) == Some(&&**by))
+        !self.is_empty()
+            && pools.all(|(pool, revision)| approved.get(&**pool) == Some(&&**revision))
     }
 }
 
 /// The value of the annotation: `control-plane=0f3a9c21 workers=77b1e0d4`.
 impl fmt::Display for ReplacementTargets {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let pools = self.0.iter().map(|(pool, by)| format!("{pool}={by}"));
+        let pools = self
+            .0
+            .iter()
+            .map(|(pool, revision)| format!("{pool}={revision}"));
         write_escaped!(f, "{}", pools.collect::<Vec<_>>().join(" "))
     }
 }
@@ -76,15 +80,15 @@ pub(crate) struct ApprovalNeeds {
 
 impl ApprovalPolicy {
     /// Returns whether the change may be sent.
-    pub(crate) const fn allows(self, asks: ApprovalNeeds) -> bool {
+    pub(crate) const fn allows(self, needs: ApprovalNeeds) -> bool {
         match self {
             Self::Proceed => true,
             // Palette must hold the change for approval before it replaces the first node.
             Self::WaitForPalette => {
-                !asks.replaces_nodes
-                    || (asks.is_profile_change_only && asks.palette_requires_approval)
+                !needs.replaces_nodes
+                    || (needs.is_profile_change_only && needs.palette_requires_approval)
             }
-            Self::Fail => !asks.replaces_nodes && !asks.palette_requires_approval,
+            Self::Fail => !needs.replaces_nodes && !needs.palette_requires_approval,
         }
     }
 
@@ -146,47 +150,49 @@ mod tests {
     }
 
     #[test]
-    fn nobody_waits_for_an_answer_where_nobody_is_asked() {
-        let asks = |replaces_nodes, is_about_profile, palette_asks| ApprovalNeeds {
-            replaces_nodes,
-            is_profile_change_only: is_about_profile,
-            palette_requires_approval: palette_asks,
-        };
-        for (change, asks, waits, ends) in [
-            ("a larger pool", asks(false, true, false), true, true),
-            ("another Kubernetes", asks(true, true, true), true, false),
-            ("an SSH key", asks(true, false, false), false, false),
-            ("both", asks(true, false, true), false, false),
+    fn policy_waits_only_when_palette_requires_approval() {
+        let needs =
+            |replaces_nodes, is_profile_change_only, palette_requires_approval| ApprovalNeeds {
+                replaces_nodes,
+                is_profile_change_only,
+                palette_requires_approval,
+            };
+        for (change, needs, waits, ends) in [
+            ("a larger pool", needs(false, true, false), true, true),
+            ("another Kubernetes", needs(true, true, true), true, false),
+            ("an SSH key", needs(true, false, false), false, false),
+            ("both", needs(true, false, true), false, false),
             (
                 "what only Palette knows",
-                asks(false, true, true),
+                needs(false, true, true),
                 true,
                 false,
             ),
         ] {
             assert_eq!(
-                ApprovalPolicy::WaitForPalette.allows(asks),
+                ApprovalPolicy::WaitForPalette.allows(needs),
                 waits,
                 "{change}"
             );
-            assert_eq!(ApprovalPolicy::Fail.allows(asks), ends, "{change}");
-            assert!(ApprovalPolicy::Proceed.allows(asks), "{change}");
+            assert_eq!(ApprovalPolicy::Fail.allows(needs), ends, "{change}");
+            assert!(ApprovalPolicy::Proceed.allows(needs), "{change}");
         }
     }
 
     #[test]
-    fn what_is_left_of_an_approved_replacement_is_approved_and_nothing_else() {
+    fn approval_covers_remaining_pools_but_not_other_revisions() {
         let all = |spec: &ClusterSpec| ReplacementTargets::new(spec, Some("profile-1"), |_| true);
-        let note = all(&spec("a")).to_string();
-        assert_eq!(note, "control-plane=cp-profile-1 workers=a-profile-1");
-        let left = ReplacementTargets::new(&spec("a"), Some("profile-1"), |pool| pool == "workers");
-        assert!(left.is_approved_by(Some(&note)));
+        let annotation = all(&spec("a")).to_string();
+        assert_eq!(annotation, "control-plane=cp-profile-1 workers=a-profile-1");
+        let remaining =
+            ReplacementTargets::new(&spec("a"), Some("profile-1"), |pool| pool == "workers");
+        assert!(remaining.is_approved_by(Some(&annotation)));
         let of_another_version = ReplacementTargets::new(&spec("a"), Some("profile-2"), |_| true);
         for other in [all(&spec("b")), of_another_version] {
-            assert!(!other.is_approved_by(Some(&note)));
+            assert!(!other.is_approved_by(Some(&annotation)));
         }
-        assert!(!left.is_approved_by(None));
+        assert!(!remaining.is_approved_by(None));
         let nothing = ReplacementTargets::new(&spec("a"), None, |_| false);
-        assert!(!nothing.is_approved_by(Some(&note)));
+        assert!(!nothing.is_approved_by(Some(&annotation)));
     }
 }

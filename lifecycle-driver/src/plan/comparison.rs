@@ -64,19 +64,19 @@ impl FiguresRecorder {
     }
 
     pub(crate) fn record(&mut self, look: &Look) {
-        let of_nodes = look.nodes.iter().map(|node| node.pool.as_str());
-        let of_machines = look.machines.iter().map(|machine| machine.pool.as_str());
-        let pools: BTreeSet<&str> = of_nodes.chain(of_machines).collect();
+        let node_pools = look.nodes.iter().map(|node| node.pool.as_str());
+        let machine_pools = look.machines.iter().map(|machine| machine.pool.as_str());
+        let pools: BTreeSet<&str> = node_pools.chain(machine_pools).collect();
         let figures = &mut self.figures;
         for pool in pools {
             let key = cluster_pool_key(&self.cluster, pool);
-            let held = count(
+            let allocated = count(
                 look.machines
                     .iter()
                     .filter(|m| m.pool == pool && is_held(m.status)),
             );
             let peak = figures.peak_machines.entry(key.clone()).or_default();
-            *peak = held.max(*peak);
+            *peak = allocated.max(*peak);
             let available = count(
                 look.pool(pool)
                     .filter(|n| n.ready && !n.cordoned && n.state == "Running"),

@@ -76,11 +76,11 @@ impl Change {
 }
 
 /// Builds the error for changes that were applied and differ again, which means that another client reverted them.
-pub(crate) fn concurrent_change_error(cluster: &str, again: &[Change]) -> Error {
-    let again: Vec<String> = again.iter().map(ToString::to_string).collect();
+pub(crate) fn concurrent_change_error(cluster: &str, changes: &[Change]) -> Error {
+    let changes: Vec<String> = changes.iter().map(ToString::to_string).collect();
     let message = format!(
         "somebody else has changed {cluster} meanwhile; to be as described it needs: {}",
-        again.join("; ")
+        changes.join("; ")
     );
     Error::new(ErrorKind::StateConflict, message)
         .with_hint("apply the document again to have it so, or change the document")
@@ -120,9 +120,9 @@ pub(crate) struct FieldDiff {
 
 /// Returns all fields that differ. Absent, empty and `false` are equal, except in labels and annotations.
 pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
-    let mut found = Vec::new();
-    collect_diffs(String::new(), now, wanted, &mut found);
-    found
+    let mut diffs = Vec::new();
+    collect_diffs(String::new(), now, wanted, &mut diffs);
+    diffs
 }
 
 /// A label or annotation with an empty value differs from an absent one.
@@ -131,14 +131,14 @@ fn is_label(path: &str) -> bool {
     group.ends_with("labels") || group.ends_with("annotations")
 }
 
-fn collect_diffs(path: String, now: &Value, wanted: &Value, found: &mut Vec<FieldDiff>) {
-    let is_nothing = |value: &Value| match value {
+fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<FieldDiff>) {
+    let is_empty = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
         Value::String(text) => text.is_empty() && !is_label(&path),
         Value::Array(items) => items.is_empty(),
         _ => false,
     };
-    if now == wanted || (is_nothing(now) && is_nothing(wanted)) {
+    if now == wanted || (is_empty(now) && is_empty(wanted)) {
         return;
     }
     match (children(now), children(wanted)) {
@@ -146,13 +146,13 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, found: &mut Vec<Fiel
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
             for name in names {
                 let token = escape_pointer(name);
-                let of = |parts: &BTreeMap<String, &Value>| {
+                let child = |parts: &BTreeMap<String, &Value>| {
                     parts.get(name).map_or(Value::Null, |part| (*part).clone())
                 };
-                collect_diffs(format!("{path}/{token}"), &of(&a), &of(&b), found);
+                collect_diffs(format!("{path}/{token}"), &child(&a), &child(&b), diffs);
             }
         }
-        _ => found.push(FieldDiff {
+        _ => diffs.push(FieldDiff {
             path,
             current: now.clone(),
             desired: wanted.clone(),
@@ -174,8 +174,8 @@ fn children(value: &Value) -> Option<BTreeMap<String, &Value>> {
 }
 
 impl FieldDiff {
-    pub(crate) fn no_effect_warning(&self, why: &str) -> Problem {
-        let message = format!("{} changes nothing on the cluster: {why}", self.name());
+    pub(crate) fn no_effect_warning(&self, reason: &str) -> Problem {
+        let message = format!("{} changes nothing on the cluster: {reason}", self.name());
         Problem::new(Code::Unsupported, &self.path, message).into_warning()
     }
 
@@ -195,11 +195,11 @@ impl FieldDiff {
             _ if self.current.is_boolean() || self.desired.is_boolean() => "false",
             _ => "none",
         };
-        let shown = |value: &Value| match value.as_str() {
+        let display = |value: &Value| match value.as_str() {
             Some("") if is_label(&self.path) => value.to_string(),
             _ => format_value(value, default),
         };
-        (shown(&self.current), shown(&self.desired))
+        (display(&self.current), display(&self.desired))
     }
 
     /// Formats the change as `2 → 3`. For long lists, shows only the added and removed items.

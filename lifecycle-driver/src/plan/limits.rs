@@ -26,18 +26,20 @@ impl PoolSize {
     /// Describes how the removal of nodes would exceed the saved plan.
     fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
-        let of_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
-        let named = u32::try_from(agreed.lost.iter().filter(of_pool).count()).unwrap_or(u32::MAX);
+        let is_in_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
+        let named =
+            u32::try_from(agreed.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
         let (taken, chosen) = (count(&agreed.taken), count(&agreed.chosen));
-        let (goes, may_go) = match self.is_replaced {
+        let (removed, allowed) = match self.is_replaced {
             true => (self.current, named.max(taken)),
             false => (
                 self.current.saturating_sub(self.desired),
                 named.saturating_sub(taken) + chosen,
             ),
         };
-        (goes > may_go).then(|| format!("{goes} nodes of {name} would go instead of {may_go}"))
+        (removed > allowed)
+            .then(|| format!("{removed} nodes of {name} would go instead of {allowed}"))
     }
 }
 
@@ -149,10 +151,10 @@ impl OperationLimits {
         &self,
         needed: &Agreement,
         in_use: u32,
-        of_document: Option<Pct>,
+        document_limit: Option<Pct>,
     ) -> Result<(), Error> {
         self.check_saved_plan(needed)?;
-        self.check_limit(needed, in_use, of_document)
+        self.check_limit(needed, in_use, document_limit)
     }
 
     /// The part of [`OperationLimits::check`] that concerns the saved plan.
@@ -166,9 +168,9 @@ impl OperationLimits {
         &self,
         needed: &Agreement,
         in_use: u32,
-        of_document: Option<Pct>,
+        document_limit: Option<Pct>,
     ) -> Result<(), Error> {
-        let excess = self.limit_error(needed, in_use, of_document, "nothing was changed");
+        let excess = self.limit_error(needed, in_use, document_limit, "nothing was changed");
         excess.map_or(Ok(()), Err)
     }
 
@@ -178,9 +180,9 @@ impl OperationLimits {
         &self,
         needed: Option<&Agreement>,
         in_use: u32,
-        of_document: Option<Pct>,
+        document_limit: Option<Pct>,
     ) -> Option<Problem> {
-        let excess = self.limit_error(needed?, in_use, of_document, "it will be refused")?;
+        let excess = self.limit_error(needed?, in_use, document_limit, "it will be refused")?;
         Some(Problem::from_error(&excess).into_warning())
     }
 
@@ -188,18 +190,18 @@ impl OperationLimits {
         &self,
         needed: &Agreement,
         in_use: u32,
-        of_document: Option<Pct>,
-        then: &str,
+        document_limit: Option<Pct>,
+        consequence: &str,
     ) -> Option<Error> {
-        let limit = self.loss_limit(of_document)?;
-        let checked = limit.check(&needed.name, needed.machines_lost(), in_use, then);
+        let limit = self.loss_limit(document_limit)?;
+        let checked = limit.check(&needed.name, needed.machines_lost(), in_use, consequence);
         checked.err()
     }
 
     /// Returns the limit of the call, or else the limit of the document.
-    pub(crate) fn loss_limit(&self, of_document: Option<Pct>) -> Option<LossLimit> {
-        let of_call = self.max_lost.map(LossLimit::Call);
-        of_call.or(of_document.map(LossLimit::Document))
+    pub(crate) fn loss_limit(&self, document_limit: Option<Pct>) -> Option<LossLimit> {
+        let call_limit = self.max_lost.map(LossLimit::Call);
+        call_limit.or(document_limit.map(LossLimit::Document))
     }
 
     /// Permits a request to Palette or Cluster API if it is within the saved plan.
@@ -212,27 +214,27 @@ impl OperationLimits {
     pub(crate) fn permit(
         &self,
         needed: &Agreement,
-        now: Option<Vec<PoolSize>>,
+        pools: Option<Vec<PoolSize>>,
     ) -> Result<Permit, Error> {
         let Some(agreed) = &self.agreement else {
             return Ok(Permit(()));
         };
         let mut needed = needed.clone();
-        let mut then = "nothing was changed";
-        let mut more = Vec::new();
-        if let Some(pools) = now {
-            then = "what was begun goes on by itself";
-            more.extend(pools.iter().filter_map(|pool| pool.describe_excess(agreed)));
+        let mut consequence = "nothing was changed";
+        let mut excess = Vec::new();
+        if let Some(pools) = pools {
+            consequence = "what was begun goes on by itself";
+            excess.extend(pools.iter().filter_map(|pool| pool.describe_excess(agreed)));
             needed.lost.clear();
             needed.chosen.clear();
             if agreed.uid.is_none() {
                 needed.uid = None;
             }
         }
-        more.extend(agreed.describe_excess(&needed));
-        match more.is_empty() {
+        excess.extend(agreed.describe_excess(&needed));
+        match excess.is_empty() {
             true => Ok(Permit(())),
-            false => Err(plan_changed_error(&agreed.name, &more, then)),
+            false => Err(plan_changed_error(&agreed.name, &excess, consequence)),
         }
     }
 
@@ -264,8 +266,8 @@ impl OperationLimits {
         match self.agreement {
             None => Ok(Permit(())),
             Some(_) => {
-                let more = ["a server would be replaced".to_owned()];
-                Err(plan_changed_error(name, &more, "it stays as it is"))
+                let excess = ["a server would be replaced".to_owned()];
+                Err(plan_changed_error(name, &excess, "it stays as it is"))
             }
         }
     }

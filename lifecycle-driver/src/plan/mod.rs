@@ -27,13 +27,13 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
         preview(world, Some(&request), &PreviewOptions::default())
     };
     let present = world.desired.clusters.iter().flat_map(|it| &it.workers);
-    let leaving: Vec<_> = present
+    let removed: Vec<_> = present
         .filter(|pool| target.pool(&pool.id).is_none())
         .cloned()
         .collect();
-    if !leaving.is_empty() {
+    if !removed.is_empty() {
         let mut before = target.clone();
-        before.workers.extend(leaving);
+        before.workers.extend(removed);
         let before = planned(before);
         if !before.feasible {
             return before;
@@ -43,19 +43,20 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
 }
 
 /// Returns the blockers of a plan. A blocker for a pool gets the pool's position in the document.
-pub(crate) fn located_blockers(written: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
-    let document = written.document();
+pub(crate) fn located_blockers(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
+    let document = source.document();
     let workers = document.workers.iter().enumerate();
     let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
     let control_plane = (&document.control_plane.name, "/control_plane".to_owned());
-    let places = workers.chain([control_plane]);
-    let places = places.map(|(pool, place)| (cluster_pool_key(&document.name, pool), place));
-    let places: BTreeMap<String, String> = places.collect();
+    let pointers = workers.chain([control_plane]);
+    let pointers =
+        pointers.map(|(pool, pointer)| (cluster_pool_key(&document.name, pool), pointer));
+    let pointers: BTreeMap<String, String> = pointers.collect();
     let blockers = plan_blockers(plan).into_iter().map(|mut problem| {
-        if let Some(place) = places.get(&problem.path) {
-            problem.path.clone_from(place);
+        if let Some(pointer) = pointers.get(&problem.path) {
+            problem.path.clone_from(pointer);
         }
-        written.locate(problem)
+        source.locate(problem)
     });
     blockers.collect()
 }

@@ -57,26 +57,26 @@ impl ClusterPreview {
     /// their pool.
     pub(crate) fn warn_of_reallocation(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
         for (index, pool) in document.workers.iter().enumerate() {
-            let own: Vec<&str> = nodes
+            let pool_nodes: Vec<&str> = nodes
                 .iter()
                 .filter(|node| node.pool == pool.name)
                 .map(|node| &*node.name)
                 .collect();
-            let surplus = own.len().saturating_sub(pool.size as usize);
+            let surplus = pool_nodes.len().saturating_sub(pool.size as usize);
             // MAAS displays a machine's name with its domain.
             let named = pool.remove_first.iter().take(surplus);
             let named = named.filter_map(|name| name.split('.').next());
-            let leaving: Vec<&str> = named.filter(|name| own.contains(name)).collect();
-            let is_rolled = self
+            let removed_first: Vec<&str> = named.filter(|name| pool_nodes.contains(name)).collect();
+            let replaces_other_nodes = self
                 .replaces
                 .iter()
-                .any(|name| own.contains(&&**name) && !leaving.contains(&&**name));
-            if leaving.is_empty() || !is_rolled {
+                .any(|name| pool_nodes.contains(&&**name) && !removed_first.contains(&&**name));
+            if removed_first.is_empty() || !replaces_other_nodes {
                 continue;
             }
             let message = format!(
                 "{} may be taken again: pool {} takes new machines for the same change",
-                leaving.join(", "),
+                removed_first.join(", "),
                 pool.name
             );
             let place = format!("/workers/{index}/remove_first");
@@ -236,7 +236,7 @@ pub(crate) fn worker_outage_s(document: &ClusterDocument, plan: &Plan) -> u32 {
     let workers = document.workers.iter().map(|pool| &pool.name);
     let takes_workloads =
         workers.chain(control_plane.allow_workloads.then_some(&control_plane.name));
-    let without = takes_workloads.filter_map(|pool| {
+    let outages = takes_workloads.filter_map(|pool| {
         let key = cluster_pool_key(&document.name, pool);
         if *plan.min_available.get(&key)? > 0 {
             return Some(0);
@@ -245,7 +245,7 @@ pub(crate) fn worker_outage_s(document: &ClusterDocument, plan: &Plan) -> u32 {
         let seconds = risks.filter_map(|risk| risk.args.get("seconds")?.as_u64());
         u32::try_from(seconds.max()?).ok()
     });
-    without.min().unwrap_or(0)
+    outages.min().unwrap_or(0)
 }
 
 /// The error code of [`Driver::apply`](crate::Driver::apply) for a change that replaces nodes without approval.

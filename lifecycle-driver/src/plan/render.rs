@@ -86,12 +86,12 @@ pub(crate) struct Notice<'a> {
 
 impl<'a> Notice<'a> {
     fn new(code: &'a str, path: &'a str, message: &'a str, text: String) -> Self {
-        let (machine, about) = message.split_once(' ').unwrap_or((message, ""));
+        let (machine, rest_of_message) = message.split_once(' ').unwrap_or((message, ""));
         Self {
             code,
             path,
             machine,
-            rest_of_message: about,
+            rest_of_message,
             text,
         }
     }
@@ -132,28 +132,28 @@ fn shorten_name_lists(text: &str) -> String {
 pub(crate) fn write_notices<'a>(
     f: &mut Formatter<'_>,
     sign: char,
-    notes: impl Iterator<Item = Notice<'a>>,
+    notices: impl Iterator<Item = Notice<'a>>,
 ) -> fmt::Result {
     let mut groups: Vec<Vec<Notice<'_>>> = Vec::new();
-    for note in notes {
-        match groups.iter_mut().find(|group| group[0].is_similar(&note)) {
-            Some(group) => group.push(note),
-            None => groups.push(vec![note]),
+    for notice in notices {
+        match groups.iter_mut().find(|group| group[0].is_similar(&notice)) {
+            Some(group) => group.push(notice),
+            None => groups.push(vec![notice]),
         }
     }
     for group in groups {
         if group.len() > MAX_SIMILAR_NOTICES && !f.alternate() {
-            let others = group[1..].iter().map(|note| note.machine.to_owned());
+            let others = group[1..].iter().map(|notice| notice.machine.to_owned());
             let others: Vec<String> = others.collect();
             let (first, count) = (shorten_name_lists(&group[0].text), others.len());
             let others = format_names(&others, false);
             write_line!(f, "  {sign} {first}; the same for {count} others: {others}")?;
             continue;
         }
-        for note in group {
+        for notice in group {
             match f.alternate() {
-                true => write_line!(f, "  {sign} {}", note.text)?,
-                false => write_line!(f, "  {sign} {}", shorten_name_lists(&note.text))?,
+                true => write_line!(f, "  {sign} {}", notice.text)?,
+                false => write_line!(f, "  {sign} {}", shorten_name_lists(&notice.text))?,
             }
         }
     }
@@ -186,7 +186,7 @@ pub(crate) struct Turnover(BTreeMap<String, PoolTurnover>);
 impl Turnover {
     pub(crate) fn from_plan(plan: &Plan) -> Self {
         let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
-        let mut moments: BTreeMap<(&str, &str, Millis), usize> = BTreeMap::new();
+        let mut simultaneous: BTreeMap<(&str, &str, Millis), usize> = BTreeMap::new();
         for step in &plan.steps {
             for action in &step.actions {
                 let verb = action.verb.name();
@@ -194,7 +194,7 @@ impl Turnover {
                 if !["release", "deploy"].contains(&verb) {
                     continue;
                 }
-                let at_once = moments.entry((pool, verb, step.at_ms)).or_default();
+                let at_once = simultaneous.entry((pool, verb, step.at_ms)).or_default();
                 *at_once += 1;
                 let turnover = pools.entry(pool.to_owned()).or_default();
                 if let Verb::Deploy { mode, .. } = &action.verb {
@@ -325,7 +325,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_name_what_they_count() {
+    fn share_is_pluralized_and_omits_an_unknown_total() {
         assert_eq!(format_share(3, 5, "node"), "3 of 5 nodes");
         assert_eq!(format_share(1, 1, "machine"), "1 of 1 machine");
         // Previews from earlier releases have no total.
@@ -333,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sentence_lists_the_first_names() {
+    fn long_name_list_in_a_sentence_is_shortened() {
         let list = |count: u32| {
             let names: Vec<String> = (1..=count).map(|it| format!("n{it}")).collect();
             format!("MAAS cuts the power of {}: no, really", names.join(", "))

@@ -25,14 +25,14 @@ pub(crate) fn skipped_maas_checks() -> [Check; 4] {
 /// Checks that MAAS has the document's domain, image, zones and resource pools.
 pub(crate) fn check_named_resources(
     document: &ClusterDocument,
-    facts: &MaasInventory,
+    inventory: &MaasInventory,
 ) -> [Check; 3] {
-    [check_domain, check_image, check_placement].map(|check| check(document, facts))
+    [check_domain, check_image, check_placement].map(|check| check(document, inventory))
 }
 
-pub(crate) fn check_domain(document: &ClusterDocument, facts: &MaasInventory) -> Check {
+pub(crate) fn check_domain(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Domain;
-    match &facts.domains {
+    match &inventory.domains {
         Err(error) => Check::from_error(NAME, "cannot be read", error),
         Ok(domains) if domains.contains(&document.domain) => Check::passed(NAME, &document.domain),
         Ok(domains) => {
@@ -44,7 +44,7 @@ pub(crate) fn check_domain(document: &ClusterDocument, facts: &MaasInventory) ->
     }
 }
 
-fn check_image(document: &ClusterDocument, facts: &MaasInventory) -> Check {
+fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Image;
     let Some(wanted) = &document.image else {
         return Check::skipped(
@@ -52,7 +52,7 @@ fn check_image(document: &ClusterDocument, facts: &MaasInventory) -> Check {
             "the document names none; the profile's OS pack decides",
         );
     };
-    let images = match &facts.images {
+    let images = match &inventory.images {
         Ok(images) => images,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
@@ -77,9 +77,9 @@ fn check_image(document: &ClusterDocument, facts: &MaasInventory) -> Check {
     Check::passed(NAME, format!("{wanted} for {arches}"))
 }
 
-pub(crate) fn check_placement(document: &ClusterDocument, facts: &MaasInventory) -> Check {
+pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Placement;
-    let (zones, pools) = match (&facts.zones, &facts.pools) {
+    let (zones, pools) = match (&inventory.zones, &inventory.pools) {
         (Ok(zones), Ok(pools)) => (zones, pools),
         (Err(error), _) | (_, Err(error)) => {
             return Check::from_error(NAME, "cannot be read", error);
@@ -128,26 +128,26 @@ pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &Po
 pub(crate) fn shortage_hint(
     pool: &PoolSpec,
     found: &PoolCapacity,
-    facts: &MaasInventory,
+    inventory: &MaasInventory,
 ) -> String {
     let excluded = found.excluded.iter();
-    let excluded = excluded.map(|(why, count)| format!("{count} {}", why.text()));
-    let instead = facts.composition_hint(pool).unwrap_or_default();
+    let excluded = excluded.map(|(reason, count)| format!("{count} {}", reason.text()));
+    let composition = inventory.composition_hint(pool).unwrap_or_default();
     match &*excluded.collect::<Vec<_>>().join(", ") {
-        "" => format!("there are no other machines in these resource pools{instead}"),
-        some => format!("the other machines of these resource pools are: {some}{instead}"),
+        "" => format!("there are no other machines in these resource pools{composition}"),
+        some => format!("the other machines of these resource pools are: {some}{composition}"),
     }
 }
 
 /// Checks that each pool has enough machines, including a spare for Expand First.
 pub(crate) fn check_machines(
     document: &ClusterDocument,
-    facts: &MaasInventory,
+    inventory: &MaasInventory,
     policy: &Policy,
     now_ms: Millis,
 ) -> Check {
     const NAME: CheckName = CheckName::Machines;
-    let machines = match &facts.machines {
+    let machines = match &inventory.machines {
         Ok(machines) => machines,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
@@ -169,7 +169,7 @@ pub(crate) fn check_machines(
             format!("zones {}", pool.azs.join(", "))
         };
         if is_virtual(pool) {
-            problems.extend(check_vm_host_capacity(pool, found, facts, &path));
+            problems.extend(check_vm_host_capacity(pool, found, inventory, &path));
         } else if found.missing() > 0 {
             let message = format!(
                 "pool {} needs {} machines {kind} in {}, {zones}: {} missing ({} available, {} on their way back)",
@@ -182,7 +182,7 @@ pub(crate) fn check_machines(
             );
             problems.push(
                 Problem::new(Code::Capacity, format!("{path}/size"), message)
-                    .hint(shortage_hint(pool, found, facts))
+                    .hint(shortage_hint(pool, found, inventory))
                     .arg("pool", pool.id.clone())
                     .arg("need", found.need)
                     .arg("available", found.available),
@@ -200,7 +200,7 @@ pub(crate) fn check_machines(
         }
     }
     problems.extend(ignored_constraint_warnings(document, machines));
-    problems.extend(undeployable_warnings(facts));
+    problems.extend(undeployable_warnings(inventory));
     let pools: Vec<String> = report
         .pools
         .iter()
@@ -210,8 +210,8 @@ pub(crate) fn check_machines(
 }
 
 /// Warns about free machines whose deployment would fail.
-pub(crate) fn undeployable_warnings(facts: &MaasInventory) -> impl Iterator<Item = Problem> {
-    facts.undeployable.iter().map(|(hostname, reasons)| {
+pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<Item = Problem> {
+    inventory.undeployable.iter().map(|(hostname, reasons)| {
         let message = format!("{hostname} is free, but {reasons}");
         let hint =
             "it may be taken all the same: mend it, or keep it out with a tag or a resource pool";
@@ -244,9 +244,11 @@ pub(crate) fn ignored_constraint_warnings(
     let servers = pool_paths(&plan).into_iter();
     for (path, pool) in servers.filter(|(_, pool)| !is_virtual(pool)) {
         // The constraints that they do send.
-        let mut asked = pool.clone();
-        (asked.min_disk_gb, asked.arch) = (0, None);
-        let fitting = machines.iter().filter(|machine| machine.fits(&asked));
+        let mut sent_constraints = pool.clone();
+        (sent_constraints.min_disk_gb, sent_constraints.arch) = (0, None);
+        let fitting = machines
+            .iter()
+            .filter(|machine| machine.fits(&sent_constraints));
         let small = fitting
             .clone()
             .filter(|machine| machine.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb);
@@ -286,11 +288,11 @@ pub(crate) fn ignored_constraint_warnings(
 /// Checks the address plan. Without an inventory, checks only the document.
 pub(crate) fn check_network(
     document: &ClusterDocument,
-    facts: Option<&MaasInventory>,
+    inventory: Option<&MaasInventory>,
     policy: &Policy,
 ) -> (Check, Option<NetworkOwner>) {
     const NAME: CheckName = CheckName::Network;
-    let subnets = match facts.map(|facts| &facts.subnets) {
+    let subnets = match inventory.map(|inventory| &inventory.subnets) {
         Some(Ok(subnets)) => subnets.clone(),
         Some(Err(error)) => return (Check::from_error(NAME, "cannot be read", error), None),
         None => Vec::new(),
@@ -300,7 +302,7 @@ pub(crate) fn check_network(
     let mut known = subnets.iter();
     let subnet = known.find(|subnet| Some(&subnet.id) == plan.network.subnet.as_ref());
     let free = subnet.map(|subnet| subnet.free_ips);
-    if let (Some(cidr), Some(_), None) = (document.network.machine_subnet, facts, subnet) {
+    if let (Some(cidr), Some(_), None) = (document.network.machine_subnet, inventory, subnet) {
         let names: Vec<String> = subnets.iter().map(|it| it.cidr.to_string()).collect();
         let message = format!("MAAS has no subnet {cidr}");
         let hint = format!("its subnets are {}", names.join(", "));
@@ -329,39 +331,42 @@ pub(crate) fn check_network(
     if let (Some(free), Some(cidr)) = (free, document.network.machine_subnet) {
         summary = format!("{summary}; {free} free in {cidr}");
     }
-    if facts.is_none() && problems.is_empty() {
-        let because = format!("{summary}; MAAS could not be asked for its subnets");
-        return (Check::skipped(NAME, &because), owner);
+    if inventory.is_none() && problems.is_empty() {
+        let reason = format!("{summary}; MAAS could not be asked for its subnets");
+        return (Check::skipped(NAME, &reason), owner);
     }
     (Check::new(NAME, summary, problems), owner)
 }
 
 /// Describes the capacity of a VM host for a pool, or why the pool cannot use the host.
-fn describe_vm_host(host: &VmHost, pool: &PoolSpec, facts: &MaasInventory) -> String {
+fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -> String {
     let server = host.host.as_ref().and_then(|it| it.system_id.as_ref());
-    let why = match server {
+    let reason = match server {
         None => "has a server that MAAS does not know".to_owned(),
-        _ if !facts.usable_vm_host_ids.contains(&host.id) => "is not in service".to_owned(),
+        _ if !inventory.usable_vm_host_ids.contains(&host.id) => "is not in service".to_owned(),
         _ if !matches_pool(host, pool) => {
             "is in another resource pool or zone, or lacks a tag".to_owned()
         }
         _ => {
-            let left = &host.available;
-            format!("has {} CPUs and {} MiB left", left.cores, left.memory)
+            let available = &host.available;
+            format!(
+                "has {} CPUs and {} MiB left",
+                available.cores, available.memory
+            )
         }
     };
-    format!("{} {why}", host.name)
+    format!("{} {reason}", host.name)
 }
 
 /// Returns a problem if the VM hosts lack capacity for the VMs of a pool.
 pub(crate) fn check_vm_host_capacity(
     pool: &PoolSpec,
     found: &PoolCapacity,
-    facts: &MaasInventory,
+    inventory: &MaasInventory,
     path: &str,
 ) -> Option<Problem> {
     let needs_spare = pool.strategy == Strategy::ExpandFirst && pool.size > 0;
-    let (what, code, field) = match found.missing() {
+    let (shortage, code, field) = match found.missing() {
         0 if needs_spare && found.spare == 0 => (
             "no room for one more, which a new version needs".to_owned(),
             Code::NoSpare,
@@ -374,7 +379,7 @@ pub(crate) fn check_vm_host_capacity(
         }
     };
     let message = format!(
-        "pool {} needs {} virtual machines with ≥{} CPU/{} MiB/{} GB: VM hosts in {} have {what}",
+        "pool {} needs {} virtual machines with ≥{} CPU/{} MiB/{} GB: VM hosts in {} have {shortage}",
         pool.id,
         pool.size,
         pool.min_cpu,
@@ -382,10 +387,10 @@ pub(crate) fn check_vm_host_capacity(
         pool.min_disk_gb,
         pool.source()
     );
-    let hosts: Vec<String> = facts
+    let hosts: Vec<String> = inventory
         .vm_hosts
         .iter()
-        .map(|it| describe_vm_host(it, pool, facts))
+        .map(|it| describe_vm_host(it, pool, inventory))
         .collect();
     let hint = match &*hosts {
         [] => "MAAS has no VM host: create a cluster with `vm_hosts: true` first".to_owned(),

@@ -139,11 +139,11 @@ impl Check {
         Self::failed(name, summary, Problem::from_error(error))
     }
 
-    pub(crate) fn skipped(name: CheckName, because: &str) -> Self {
+    pub(crate) fn skipped(name: CheckName, reason: &str) -> Self {
         Self {
             name,
             outcome: CheckOutcome::Skipped,
-            summary: because.to_owned(),
+            summary: reason.to_owned(),
             problems: Vec::new(),
         }
     }

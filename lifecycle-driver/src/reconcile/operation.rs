@@ -94,29 +94,29 @@ impl<T> Operation<T> {
         W: Future<Output = Result<T, Error>> + Send + 'static,
     {
         let (sender, events) = mpsc::unbounded_channel();
-        let left = Arc::new(Mutex::new(Remainder::default()));
+        let remainder = Arc::new(Mutex::new(Remainder::default()));
         let reporter = Reporter {
             clock,
             started: Arc::default(),
             eta_ms: Arc::default(),
             sender,
-            remainder: Arc::clone(&left),
+            remainder: Arc::clone(&remainder),
         };
-        let began = reporter.clone();
+        let starter = reporter.clone();
         let work = work(reporter);
-        let ledger = Arc::clone(&left);
-        let naming = async move {
-            began.started_ms();
-            drop(began);
+        let shared = Arc::clone(&remainder);
+        let wrapped = async move {
+            starter.started_ms();
+            drop(starter);
             let outcome = work.await;
-            lock(&ledger).goes_on = None;
-            outcome.map_err(|error| attach_created(error, &lock(&ledger).created))
+            lock(&shared).goes_on = None;
+            outcome.map_err(|error| attach_created(error, &lock(&shared).created))
         };
         Self {
-            work: Some(Box::pin(naming)),
+            work: Some(Box::pin(wrapped)),
             outcome: None,
             events,
-            remainder: left,
+            remainder,
         }
     }
 
@@ -134,8 +134,8 @@ impl<T> Operation<T> {
 
     /// Returns a function that yields the current [`Operation::remainder`] without borrowing the operation.
     pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
-        let left = Arc::clone(&self.remainder);
-        move || lock(&left).clone()
+        let remainder = Arc::clone(&self.remainder);
+        move || lock(&remainder).clone()
     }
 
     /// Former name of [`Operation::remainder`].
@@ -171,8 +171,8 @@ impl<T> Operation<T> {
     }
 }
 
-fn lock(left: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
-    left.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
+    remainder.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Adds the created resources to the details of an error.
@@ -283,8 +283,8 @@ impl Reporter {
     }
 
     /// Converts a local timestamp with the skew that is known now.
-    pub(crate) fn corrected_ms(&self, moment: LocalTimestamp) -> Millis {
-        self.clock.put_right(moment.0).as_millisecond()
+    pub(crate) fn corrected_ms(&self, timestamp: LocalTimestamp) -> Millis {
+        self.clock.put_right(timestamp.0).as_millisecond()
     }
 
     fn started_ms(&self) -> Millis {
@@ -292,8 +292,8 @@ impl Reporter {
     }
 
     fn elapsed_ms(&self) -> u64 {
-        let passed_ms = self.now_ms().saturating_sub(self.started_ms());
-        u64::try_from(passed_ms).unwrap_or(0)
+        let elapsed_ms = self.now_ms().saturating_sub(self.started_ms());
+        u64::try_from(elapsed_ms).unwrap_or(0)
     }
 
     /// Returns the elapsed time in seconds.
@@ -313,14 +313,14 @@ impl Reporter {
 
     /// Returns the time until the whole operation times out. The default timeout grows to twice the estimated duration.
     pub(crate) fn time_left(&self, options: &WatchOptions) -> Duration {
-        let began_ms = self.started_ms();
+        let started_ms = self.started_ms();
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
-        let planned_ms = end_ms.map_or(0, |end_ms| end_ms.saturating_sub(began_ms));
-        let mut most_ms = options.timeout_ms;
-        if most_ms == WatchOptions::default().timeout_ms {
-            most_ms = most_ms.max(planned_ms.max(0).unsigned_abs().saturating_mul(2));
+        let planned_ms = end_ms.map_or(0, |end_ms| end_ms.saturating_sub(started_ms));
+        let mut limit_ms = options.timeout_ms;
+        if limit_ms == WatchOptions::default().timeout_ms {
+            limit_ms = limit_ms.max(planned_ms.max(0).unsigned_abs().saturating_mul(2));
         }
-        Duration::from_millis(most_ms.saturating_sub(self.elapsed_ms()))
+        Duration::from_millis(limit_ms.saturating_sub(self.elapsed_ms()))
     }
 
     pub(crate) fn is_timed_out(&self, options: &WatchOptions) -> bool {
@@ -345,12 +345,12 @@ impl Reporter {
     /// Emits a progress event if it differs from `reported`. The percentage never decreases.
     pub(crate) fn progress(
         &self,
-        told: &mut (u8, u32, u32),
+        reported: &mut (u8, u32, u32),
         (percent, done, total): (u8, u32, u32),
     ) {
-        let percent = told.0.max(percent);
-        if *told != (percent, done, total) {
-            *told = (percent, done, total);
+        let percent = reported.0.max(percent);
+        if *reported != (percent, done, total) {
+            *reported = (percent, done, total);
             self.emit(EventKind::Progress {
                 percent,
                 done,
@@ -384,8 +384,8 @@ impl Reporter {
     }
 
     /// Records that the servers now continue by themselves, and how to wait for them.
-    pub(crate) fn set_resume_hint(&self, how: impl Into<String>) {
-        lock(&self.remainder).goes_on = Some(how.into());
+    pub(crate) fn set_resume_hint(&self, hint: impl Into<String>) {
+        lock(&self.remainder).goes_on = Some(hint.into());
     }
 
     /// Records a resource before the request that creates it is sent.
@@ -433,7 +433,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn events_come_in_order_and_before_the_result() {
+    async fn events_arrive_in_order_before_the_result() {
         let clock = clock();
         let pace = clock.clone();
         let mut operation = Operation::start(clock, move |report| async move {
@@ -444,21 +444,21 @@ mod tests {
             }
             Ok(7)
         });
-        let mut seen = Vec::new();
+        let mut received = Vec::new();
         while let Some(event) = operation.next().await {
-            seen.push((event.at_ms, event.kind));
+            received.push((event.at_ms, event.kind));
         }
-        assert_eq!(seen.len(), 3);
-        assert_eq!(seen[2].0 - seen[0].0, 2000);
+        assert_eq!(received.len(), 3);
+        assert_eq!(received[2].0 - received[0].0, 2000);
         assert_eq!(operation.finish().await.unwrap(), 7);
     }
 
     #[tokio::test]
-    async fn what_was_created_is_known_although_the_operation_was_dropped() {
+    async fn unfinished_operation_lists_pending_resources() {
         let resource = Resource::cluster("prod", None);
-        let asked = resource.clone();
+        let pending = resource.clone();
         let mut operation = Operation::<()>::start(clock(), move |report| async move {
-            report.record_pending(&asked);
+            report.record_pending(&pending);
             report.step("sending");
             std::future::pending().await
         });
@@ -467,7 +467,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_error_is_the_result() {
+    async fn awaiting_a_failed_operation_returns_its_error() {
         let operation = Operation::<()>::start(clock(), |report| async move {
             report.step("begin");
             Err(Error::new(ErrorKind::Forbidden, "no"))

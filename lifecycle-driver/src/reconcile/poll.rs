@@ -20,13 +20,13 @@ pub(crate) async fn poll_until<T: Send, F>(
     clock: &Clock,
     options: &WatchOptions,
     report: &Reporter,
-    look: impl FnMut() -> F + Send,
+    poll: impl FnMut() -> F + Send,
 ) -> Result<T, Error>
 where
     F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
 {
     let mut wait = PollReconciler {
-        poll: look,
+        poll,
         report,
         last_response_ms: report.now_ms(),
         result: None,
@@ -56,19 +56,19 @@ where
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
-        let seen = (self.poll)().await?;
+        let observation = (self.poll)().await?;
         self.last_response_ms = report.now_ms();
-        Ok(seen)
+        Ok(observation)
     }
 
-    fn plan(&mut self, seen: Self::Observation) -> Result<Next<Infallible>, Error> {
-        Ok(match seen {
-            ControlFlow::Break(found) => {
-                self.result = Some(found);
+    fn plan(&mut self, observation: Self::Observation) -> Result<Next<Infallible>, Error> {
+        Ok(match observation {
+            ControlFlow::Break(result) => {
+                self.result = Some(result);
                 Next::Done
             }
-            ControlFlow::Continue(why) => {
-                self.reason = why;
+            ControlFlow::Continue(reason) => {
+                self.reason = reason;
                 Next::Wait
             }
         })
@@ -101,7 +101,7 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     clock: &Clock,
     options: &WatchOptions,
     report: Option<&Reporter>,
-    is_passing: fn(&Result<T, Error>) -> bool,
+    should_retry: fn(&Result<T, Error>) -> bool,
     request: impl FnMut() -> F,
 ) -> Result<T, Error> {
     retry_up_to(
@@ -109,7 +109,7 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
         clock,
         options,
         report,
-        is_passing,
+        should_retry,
         request,
     )
     .await
@@ -117,16 +117,16 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
 
 /// Like [`retry`], with a custom maximum number of retries.
 pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
-    pauses: u32,
+    max_retries: u32,
     clock: &Clock,
     options: &WatchOptions,
     report: Option<&Reporter>,
-    is_passing: fn(&Result<T, Error>) -> bool,
+    should_retry: fn(&Result<T, Error>) -> bool,
     mut request: impl FnMut() -> F,
 ) -> Result<T, Error> {
-    for _ in 0..pauses {
+    for _ in 0..max_retries {
         let outcome = request().await;
-        if !is_passing(&outcome) {
+        if !should_retry(&outcome) {
             return outcome;
         }
         if let (Err(error), Some(report)) = (&outcome, report) {

@@ -18,21 +18,21 @@ pub(crate) fn current_spec(
     target: &ClusterSpec,
     workers: Vec<PoolSpec>,
     is_replaced: impl Fn(&str) -> bool,
-    as_it_is: impl Fn(&mut PoolSpec),
+    restore_current: impl Fn(&mut PoolSpec),
 ) -> ClusterSpec {
-    let mut present = target.clone();
-    let is_there = |pool: &PoolSpec| workers.iter().any(|now| now.id == pool.id);
-    present.workers.retain(is_there);
-    let goes = workers.into_iter();
-    let goes = goes.filter(|now| target.pool(&now.id).is_none());
-    present.workers.extend(goes);
-    for pool in present.control_plane.iter_mut().chain(&mut present.workers) {
-        as_it_is(pool);
+    let mut current = target.clone();
+    let exists = |pool: &PoolSpec| workers.iter().any(|now| now.id == pool.id);
+    current.workers.retain(exists);
+    let removed = workers.into_iter();
+    let removed = removed.filter(|now| target.pool(&now.id).is_none());
+    current.workers.extend(removed);
+    for pool in current.control_plane.iter_mut().chain(&mut current.workers) {
+        restore_current(pool);
         if is_replaced(&pool.id) {
             "present".clone_into(&mut pool.revision);
         }
     }
-    present
+    current
 }
 
 /// The observations from which a `World` is built.
@@ -58,7 +58,7 @@ impl EngineInput<'_> {
         world.observed.machines = self.machines.unwrap_or_default();
         world.observed.subnets = self.subnets;
         for gateway in self.gateways {
-            let seen = PcgObs {
+            let observed = PcgObs {
                 state: Some(gateway.status.state.clone()).filter(|state| !state.is_empty()),
                 healthy: gateway.is_running(),
                 size: 0,
@@ -67,7 +67,7 @@ impl EngineInput<'_> {
             world
                 .observed
                 .pcgs
-                .insert(gateway.metadata.name.clone(), seen);
+                .insert(gateway.metadata.name.clone(), observed);
         }
         if let Some(spec) = self.spec {
             world.desired = Desired {
@@ -138,9 +138,9 @@ fn to_engine_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
     look.nodes
         .iter()
         .filter(|node| !node.name.is_empty())
-        .map(|seen| {
-            let mut node = Node::new(&spec.id, &seen.pool, &seen.name);
-            let pool = spec.pool(&seen.pool);
+        .map(|observed| {
+            let mut node = Node::new(&spec.id, &observed.pool, &observed.name);
+            let pool = spec.pool(&observed.pool);
             // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.
             node.revision = pool.map(|pool| pool.revision.clone());
             node.k8s_version = pool.and_then(|pool| pool.k8s_version);
@@ -148,13 +148,13 @@ fn to_engine_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
             node.system_id = look
                 .machines
                 .iter()
-                .find(|machine| machine.hostname == seen.name)
+                .find(|machine| machine.hostname == observed.name)
                 .map(|machine| machine.system_id.clone());
-            node.created_ms = seen.created_ms.unwrap_or(look.at_ms);
-            node.zone = seen.zone.clone();
-            node.ready = Tri::from(seen.ready);
-            node.cordoned = seen.cordoned;
-            if seen.ready {
+            node.created_ms = observed.created_ms.unwrap_or(look.at_ms);
+            node.zone = observed.zone.clone();
+            node.ready = Tri::from(observed.ready);
+            node.cordoned = observed.cordoned;
+            if observed.ready {
                 node.joined_ms = Some(node.created_ms);
                 node.ready_since_ms = Some(node.created_ms);
             }

@@ -27,10 +27,10 @@ pub(crate) struct MachineFailures {
 }
 
 impl MachineFailures {
-    pub(crate) fn new(maas: &Client, what_follows: fn(&str) -> String) -> Self {
+    pub(crate) fn new(maas: &Client, describe_consequence: fn(&str) -> String) -> Self {
         Self {
             maas: maas.clone(),
-            describe_consequence: what_follows,
+            describe_consequence,
             failures: BTreeMap::new(),
         }
     }
@@ -39,13 +39,13 @@ impl MachineFailures {
     /// was released between the polls.
     pub(crate) async fn explain_changes(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
         let mut events = Vec::new();
-        for (was, machine, since_ms) in released_while_deploying(before, now) {
+        for (earlier, machine, since_ms) in released_while_deploying(before, now) {
             if let Some(reason) = self.latest_error(&machine.system_id, since_ms).await {
                 self.record(machine, &reason);
                 events.push(EventKind::Machine {
                     system_id: machine.system_id.clone(),
                     hostname: machine.hostname.clone(),
-                    from: Some(was.label.clone()),
+                    from: Some(earlier.label.clone()),
                     to: FAILED_DEPLOYMENT.to_owned(),
                     reason: Some(reason + &(self.describe_consequence)(&machine.hostname)),
                 });
@@ -70,17 +70,17 @@ impl MachineFailures {
 
     /// Lists the failed machines and their reasons as the end of a sentence. Empty if none failed.
     pub(crate) fn summary(&self) -> String {
-        let known = self.failures.iter();
-        let told = known.map(|(machine, (times, reason))| match times {
+        let previous = self.failures.iter();
+        let clauses = previous.map(|(machine, (times, reason))| match times {
             1 => format!("; {machine} failed: {reason}"),
             times => format!("; {machine} failed {times} times: {reason}"),
         });
-        told.collect()
+        clauses.collect()
     }
 
     fn record(&mut self, machine: &MachineSeen, reason: &str) {
-        let known = self.failures.entry(machine.hostname.clone()).or_default();
-        *known = (known.0 + 1, reason.to_owned());
+        let previous = self.failures.entry(machine.hostname.clone()).or_default();
+        *previous = (previous.0 + 1, reason.to_owned());
     }
 
     async fn diagnose(&mut self, machine: &MachineSeen, since_ms: Millis) -> String {
@@ -97,11 +97,11 @@ impl MachineFailures {
         };
         let reason = one_line(&reason).into_owned();
         self.record(machine, &reason);
-        let follows = match machine.status {
+        let consequence = match machine.status {
             MachineStatus::FailedDeployment => (self.describe_consequence)(&machine.hostname),
             _ => String::new(),
         };
-        reason + &follows + &output
+        reason + &consequence + &output
     }
 
     /// Returns the machine's latest MAAS error event since `since_ms`. Also returns `None` if the query fails.
@@ -134,9 +134,9 @@ fn is_being_deployed(status: MachineStatus) -> bool {
 fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
     let failed = now.machines.iter().filter(|it| has_failed(it.status));
     let is_new = |machine: &&MachineSeen| {
-        let mut known = before.machines.iter();
-        let known = known.find(|it| it.system_id == machine.system_id);
-        known.is_none_or(|it| it.status != machine.status)
+        let mut previous = before.machines.iter();
+        let previous = previous.find(|it| it.system_id == machine.system_id);
+        previous.is_none_or(|it| it.status != machine.status)
     };
     failed.filter(is_new).collect()
 }
@@ -152,12 +152,12 @@ fn released_while_deploying<'l>(
         !nodes.any(|it| (&it.uid, &it.name) == (&node.uid, &node.name))
     });
     let machines = lost.filter_map(|node| {
-        let of_node = |machine: &&MachineSeen| machine.hostname == node.name;
-        let was = before.machines.iter().find(of_node)?;
-        let machine = now.machines.iter().find(of_node)?;
-        let is_hidden = is_being_deployed(was.status) && !has_failed(machine.status);
+        let is_node_machine = |machine: &&MachineSeen| machine.hostname == node.name;
+        let earlier = before.machines.iter().find(is_node_machine)?;
+        let machine = now.machines.iter().find(is_node_machine)?;
+        let is_hidden = is_being_deployed(earlier.status) && !has_failed(machine.status);
         let since_ms = node.created_ms.unwrap_or(before.at_ms);
-        is_hidden.then_some((was, machine, since_ms))
+        is_hidden.then_some((earlier, machine, since_ms))
     });
     machines.collect()
 }
@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_deployment_is_explained_once() {
+    fn failed_deployment_is_reported_once() {
         let deploying = look(MachineStatus::Deploying, Vec::new());
         let failed = look(MachineStatus::FailedDeployment, Vec::new());
         assert_eq!(newly_failed(&deploying, &failed).len(), 1);
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn maas_is_asked_about_a_machine_that_its_node_lost_while_it_was_deployed() {
+    fn machine_released_during_deployment_is_detected() {
         let node = |name: &str| NodeSeen {
             uid: "bee058fa".to_owned(),
             name: name.to_owned(),

@@ -172,7 +172,7 @@ impl Look {
                 });
             }
         }
-        let told = |node: &NodeSeen, state: &str, ready| EventKind::Node {
+        let node_event = |node: &NodeSeen, state: &str, ready| EventKind::Node {
             node: node.name.clone(),
             pool: node.pool.clone(),
             state: state.to_owned(),
@@ -182,7 +182,7 @@ impl Look {
         // A machine can be reused between two snapshots, so report removed nodes first.
         for node in &before.nodes {
             if !self.nodes.iter().any(|n| n.uid == node.uid) {
-                events.push(told(node, "Gone", false));
+                events.push(node_event(node, "Gone", false));
             }
         }
         for node in &self.nodes {
@@ -190,7 +190,7 @@ impl Look {
             if known.is_none_or(|n| {
                 (&n.state, n.ready, &n.name) != (&node.state, node.ready, &node.name)
             }) {
-                events.push(told(node, &node.state, node.ready));
+                events.push(node_event(node, &node.state, node.ready));
             }
         }
         events
@@ -207,9 +207,9 @@ impl Look {
         match machine.status {
             MachineStatus::Deployed => 850,
             MachineStatus::Deploying => {
-                let passed = self.at_ms.saturating_sub(machine.since_ms).max(0);
+                let elapsed = self.at_ms.saturating_sub(machine.since_ms).max(0);
                 let usual = ms_of(timings.deploy.p90_s).max(1);
-                let share = passed.min(usual) * 700 / usual;
+                let share = elapsed.min(usual) * 700 / usual;
                 100 + u32::try_from(share).unwrap_or(0)
             }
             status if status.is_allocated() => 50,
@@ -276,14 +276,14 @@ pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
 /// Builds the timeout error of a cluster operation from its progress and last status. `reason` ends the sentence.
 pub(crate) fn cluster_timeout_error(
     cluster: &str,
-    passed_ms: Millis,
-    how_far: &str,
+    elapsed_ms: Millis,
+    progress: &str,
     last: &Look,
-    why: &str,
+    reason: &str,
 ) -> Error {
-    let (minutes, state) = (passed_ms / 60_000, last.describe());
+    let (minutes, state) = (elapsed_ms / 60_000, last.describe());
     let message = format!(
-        "cluster {cluster}: not there after {minutes} minutes: {how_far}, the last state seen is {state}{why}"
+        "cluster {cluster}: not there after {minutes} minutes: {progress}, the last state seen is {state}{reason}"
     );
     Error::new(ErrorKind::Timeout, message)
 }

@@ -117,11 +117,11 @@ impl Resource {
     /// For a machine, it never suggests a release command, because the machine's cluster may still be running.
     #[must_use]
     pub fn how_to_remove(&self) -> String {
-        let mark = self
+        let annotation = self
             .holder
             .as_ref()
             .and_then(|it| it.annotations.get(NODE_ANNOTATION));
-        if let Some(name) = mark.and_then(|mark| mark.split('/').next()) {
+        if let Some(name) = annotation.and_then(|annotation| annotation.split('/').next()) {
             return format!("it works for the pools of {name}, and goes back to MAAS with them");
         }
         if let Some(namespace) = &self.namespace {
@@ -311,9 +311,9 @@ impl Holder {
     }
 
     /// Adds newer information about the same owner.
-    pub(crate) fn merge(&mut self, more: Self) {
-        self.owner = self.owner.take().or(more.owner);
-        self.annotations.extend(more.annotations);
+    pub(crate) fn merge(&mut self, newer: Self) {
+        self.owner = self.owner.take().or(newer.owner);
+        self.annotations.extend(newer.annotations);
     }
 }
 
@@ -325,17 +325,18 @@ mod tests {
 
     /// A user who stops an upgrade sees this text for nodes that are in service.
     #[test]
-    fn no_command_takes_a_machine_from_what_it_works_for() {
+    fn removal_hint_suggests_release_only_for_leftover_machines() {
         let machine = || Resource::machine("node01", Some("p77gwg".to_owned()));
-        let note = BTreeMap::from([(NODE_ANNOTATION.to_owned(), "lab/storage/1".to_owned())]);
-        let of_pools = machine().with_holder(Holder {
+        let annotations =
+            BTreeMap::from([(NODE_ANNOTATION.to_owned(), "lab/storage/1".to_owned())]);
+        let pool_machine = machine().with_holder(Holder {
             owner: None,
-            annotations: note,
+            annotations,
         });
-        for machine in [machine(), of_pools, Resource::machine("node01", None)] {
-            let said = Created(vec![machine]).to_string();
-            assert!(said.contains("goes back to MAAS with"), "{said}");
-            assert!(!said.contains('`') && !said.contains("release"), "{said}");
+        for machine in [machine(), pool_machine, Resource::machine("node01", None)] {
+            let text = Created(vec![machine]).to_string();
+            assert!(text.contains("goes back to MAAS with"), "{text}");
+            assert!(!text.contains('`') && !text.contains("release"), "{text}");
         }
         // The cluster of a leftover is deleted, so releasing the machine is safe.
         let leftover = machine().how_to_remove_leftover();
