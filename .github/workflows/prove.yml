@@ -47,3 +47,8 @@ jobs:
           cargo semver-checks --baseline-rev 2eb9a4c --release-type minor
           --package lifecycle-core --package lifecycle-driver --package maas-client
           --package palette-client --package sdk-transport
+      # This commit added machine pools and Cluster API. `make test` checks its record in tests/fixtures/api-c788ab80.
+      - run: >
+          cargo semver-checks --baseline-rev c788ab80 --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

@@ -1,9 +1,9 @@
-// What release 0.1.0 offered still works: tests/fixtures/release-0.1.0 has its programs and its API.
+// Compatibility with release 0.1.0 (tests/fixtures/release-0.1.0) and the later API records (tests/fixtures/api-*).
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 
 const source = process.env.SOURCE ?? join(import.meta.dirname, '../..');
@@ -27,17 +27,34 @@ test('each of its names is there and takes what it took', () => {
   mkdirSync(released);
   execFileSync('tar', ['-xzf', join(fixtures, 'api.tar.gz'), '-C', released, 'bindings-node/ts']);
   const entries = ['.', './driver', './lifecycle', './maas', './palette', './testbed'];
-  const files = entries.map((name) => [join(released, 'bindings-node/ts', `${name === '.' ? 'index' : name}.ts`), require.resolve(join('palette-maas', name)).replace(/\.js$/, '.d.ts')]);
+  assertCompatible(entries.map((name) => [name, join(released, 'bindings-node/ts', `${name === '.' ? 'index' : name}.ts`)]));
+});
+
+for (const record of readdirSync(join(source, 'tests/fixtures')).filter((name) => name.startsWith('api-'))) {
+  test(`the names recorded in ${record} keep their signatures and types`, () => {
+    const recorded = join(folder, record);
+    cpSync(join(source, 'tests/fixtures', record, 'node'), recorded, { recursive: true });
+    const entries = Object.entries(require(join(recorded, 'entry-points.json')));
+    assertCompatible(entries.map(([name, file]) => [name, join(recorded, file)]), { compareResults: true });
+  });
+}
+
+/** Compares the installed package with earlier declarations, given as pairs of an entry point and a file. */
+function assertCompatible(entries, { compareResults = false } = {}) {
+  const files = entries.map(([name, file]) => [file, require.resolve(join('palette-maas', name)).replace(/\.js$/, '.d.ts')]);
   const program = ts.createProgram(files.flat(), {
     target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.Node16, strict: true, noEmit: true, skipLibCheck: true, lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts'], typeRoots: [join(modules, '@types')], types: ['node'],
   });
   assert.deepEqual(files.flat().filter((file) => program.getSourceFile(file) === undefined), []);
-  const lost = new Set(files.flatMap(([then, now]) => [...lostIn(program, then, now)]));
+  const lost = new Set(files.flatMap(([then, now]) => [...lostIn(program, then, now, compareResults)]));
   assert.equal([...lost].join('\n'), '');
-});
+}
 
-/** What programs can no longer write, as `NodeStatus: …`. */
-function* lostIn(program, then, now) {
+/**
+ * Yields each incompatible change between two modules, as `NodeStatus: …`. With `compareResults`, that includes the
+ * types of results and fields, constructors and static members.
+ */
+function* lostIn(program, then, now, compareResults) {
   const checker = program.getTypeChecker();
   const seen = new Set();
   const module = (file) => checker.getSymbolAtLocation(program.getSourceFile(file));
@@ -52,6 +69,23 @@ function* lostIn(program, then, now) {
   const isOptional = (type) => checker.getPropertiesOfType(type).every(({ flags }) => flags & ts.SymbolFlags.Optional);
   const takes = (one, part) => same(one, part) || (one.isIntersection() && all(one).every((need) => all(part).some((has) => same(need, has)) || isOptional(need)));
   const accepts = (type, given) => parts(given).every((part) => parts(type).some((one) => takes(one, part)));
+  // A result can become more specific, or gain variants other than `null` and `undefined`.
+  const isNullable = (type) => parts(type).some(({ flags }) => flags & (ts.TypeFlags.Null | ts.TypeFlags.Undefined));
+  const keepsResult = (old, here) => text(old) === text(here) || text(old) === 'void' || accepts(old, here) || (accepts(here, old) && (isNullable(old) || !isNullable(here)));
+  const isObjectLiteral = (type) => all(type).every((part) => (part.symbol?.flags ?? 0) & ts.SymbolFlags.TypeLiteral);
+
+  // A new required field breaks only the types that programs pass to calls, which are known after the comparison.
+  const inputs = new Set();
+  const newRequiredFields = [];
+  function addInput(type) {
+    if (inputs.has(type)) return;
+    inputs.add(type);
+    const isData = (type.symbol?.flags ?? 0) & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeLiteral);
+    const isOwn = type.symbol?.declarations?.some((node) => node.getSourceFile().fileName.startsWith(dirname(then)));
+    const fields = isData && isOwn ? checker.getPropertiesOfType(type).map((field) => checker.getTypeOfSymbol(field)) : [];
+    const elements = type.objectFlags & ts.ObjectFlags.Reference ? checker.getTypeArguments(type) : [];
+    [...(type.types ?? []), ...(type.aliasTypeArguments ?? []), ...elements, ...fields].forEach(addInput);
+  }
 
   function* exports(before, after, path) {
     const present = new Map(checker.getExportsOfModule(after).map((symbol) => [symbol.name, target(symbol)]));
@@ -62,22 +96,42 @@ function* lostIn(program, then, now) {
       if (here === undefined) yield `${path}${name}: is gone`;
       else if (seen.has(old)) continue;
       else if (seen.add(old) && old.flags & ts.SymbolFlags.ValueModule) yield* exports(old, here, `${path}${name}.`);
-      else if (old.flags & ts.SymbolFlags.Type) yield* members(checker.getDeclaredTypeOfSymbol(old), checker.getDeclaredTypeOfSymbol(here), `${path}${name}`);
-      else yield* value(checker.getTypeOfSymbol(old), checker.getTypeOfSymbol(here), `${path}${name}`);
+      else yield* declaration(old, here, `${path}${name}`);
     }
   }
 
-  function* members(old, here, path) {
-    if (old.isUnion() || !(old.flags & ts.TypeFlags.Object)) {
+  function* declaration(old, here, path) {
+    const isType = (old.flags & ts.SymbolFlags.Type) !== 0;
+    if (isType) yield* members(checker.getDeclaredTypeOfSymbol(old), checker.getDeclaredTypeOfSymbol(here), path);
+    if (!(old.flags & ts.SymbolFlags.Value) || (isType && !compareResults)) return;
+    const [before, after] = [old, here].map((symbol) => checker.getTypeOfSymbol(symbol));
+    if (!(here.flags & ts.SymbolFlags.Value)) yield `${path}: is only a type now`;
+    else if (!(old.flags & ts.SymbolFlags.Class)) yield* value(before, after, path);
+    else {
+      yield* members(before, after, path);
+      yield* calls(before.getConstructSignatures(), after.getConstructSignatures(), `new ${path}`);
+    }
+  }
+
+  function* members(old, here, path, isVariant = false) {
+    if (compareResults && old.isUnion()) {
+      // A variant can gain fields, so compare it field by field.
+      const keeps = (part) => (isObjectLiteral(part) ? parts(here).some((one) => members(part, one, path, true).next().done) : accepts(here, part));
+      for (const part of old.types.filter((part) => !keeps(part))) yield `${path}: no longer has ${text(part)}`;
+      return;
+    }
+    if (!isVariant && (old.isUnion() || !(old.flags & ts.TypeFlags.Object))) {
       if (!accepts(here, old)) yield `${path}: takes less than ${text(old)}`;
       return;
     }
-    const before = checker.getPropertiesOfType(old).filter(isPublic);
+    const before = checker.getPropertiesOfType(old).filter((property) => isPublic(property) && property.name !== 'prototype');
     const known = new Set(before.map(({ name }) => name));
     const optional = ({ flags }) => (flags & ts.SymbolFlags.Optional) !== 0;
     // Only what calls take has optional fields. Every object has `toString`.
-    const added = checker.getPropertiesOfType(here).filter((property) => !known.has(property.name) && !optional(property) && !(property.name in Object.prototype));
-    if (before.some(optional) && added.length > 0) yield `${path}: now needs ${added.map(({ name }) => name).join(', ')}`;
+    const added = checker.getPropertiesOfType(here).filter((property) => !known.has(property.name) && property.name !== 'prototype' && !optional(property) && !(property.name in Object.prototype));
+    const problem = `${path}: now needs ${added.map(({ name }) => name).join(', ')}`;
+    if (!compareResults && before.some(optional) && added.length > 0) yield problem;
+    if (compareResults && !isVariant && added.length > 0) newRequiredFields.push([old, problem]);
     for (const property of before) {
       const present = checker.getPropertyOfType(here, property.name);
       if (present === undefined) yield `${path}.${property.name}: is gone`;
@@ -87,14 +141,24 @@ function* lostIn(program, then, now) {
   }
 
   function* value(old, here, path, given = false) {
-    const signatures = here.getCallSignatures();
-    for (const signature of old.getCallSignatures()) {
-      const types = (one) => one.parameters.map((parameter) => checker.getTypeOfSymbol(parameter));
-      const fits = signatures.some((now) => now.minArgumentCount <= signature.minArgumentCount && types(signature).every((type, index) => types(now)[index] && accepts(types(now)[index], type)));
-      if (!fits) yield `${path}: does not take ${checker.signatureToString(signature)}`;
-    }
+    yield* calls(old.getCallSignatures(), here.getCallSignatures(), path);
     if (given && !accepts(here, old)) yield `${path}: takes less than ${text(old)}`;
+    else if (compareResults && !given && old.getCallSignatures().length === 0 && !keepsResult(old, here)) yield `${path}: was ${text(old)}, and is now ${text(here)}`;
+  }
+
+  function* calls(before, after, path) {
+    const types = (signature) => signature.parameters.map((parameter) => checker.getTypeOfSymbol(parameter));
+    for (const signature of before) {
+      if (compareResults) types(signature).forEach(addInput);
+      const fitting = after.filter((now) => now.minArgumentCount <= signature.minArgumentCount && types(signature).every((type, index) => types(now)[index] && accepts(types(now)[index], type)));
+      const result = signature.getReturnType();
+      if (fitting.length === 0) yield `${path}: does not take ${checker.signatureToString(signature)}`;
+      else if (compareResults && !path.startsWith('new ') && !fitting.some((now) => keepsResult(result, now.getReturnType()))) yield `${path}: no longer returns ${text(result)}`;
+    }
   }
 
   yield* exports(module(then), module(now), '');
+  // Calls accept objects that they returned, such as a `Machine`, but only types that programs write have optional fields.
+  const isWritten = (type) => inputs.has(type) && checker.getPropertiesOfType(type).some(({ flags }) => flags & ts.SymbolFlags.Optional);
+  yield* newRequiredFields.filter(([type]) => isWritten(type)).map(([, problem]) => problem);
 }

@@ -1,14 +1,16 @@
-"""What release 0.1.0 offered still works: tests/fixtures/release-0.1.0 has its programs and its API."""
+"""Compatibility with release 0.1.0 (tests/fixtures/release-0.1.0) and the later API records (tests/fixtures/api-*)."""
 
 from __future__ import annotations
 
 import ast
+import importlib
 import json
 import re
 import subprocess
 import sys
 import tarfile
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +20,7 @@ import palette_maas
 
 ROOT = Path(__file__).parents[2]
 RELEASE = ROOT / "tests/fixtures/release-0.1.0"
+RECORDS = sorted((ROOT / "tests/fixtures").glob("api-*"))
 
 # Arguments with a new name; the former one goes on working as a keyword.
 RENAMED = re.compile(r"ResourcePools\.(update|delete)$")
@@ -39,35 +42,147 @@ def test_its_program_passes_the_type_checker(tmp_path: Path) -> None:
 
 
 def test_each_of_its_names_is_there_and_takes_what_it_took(api: Path) -> None:
+    problems = find_breaking_changes(load_package(api / "bindings-python/python"), load_current_package(), RENAMED)
+    assert not problems, "\n".join(problems)
+
+
+@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
+def test_recorded_names_keep_their_signatures_and_types(record: Path) -> None:
+    recorded, current = load_package(record / "python"), load_current_package()
+    problems = [
+        *find_breaking_changes(recorded, current),
+        *find_missing_exports(recorded),
+        *TypeComparison(current).find_changes(recorded, current),
+    ]
+    assert not problems, "\n".join(problems)
+
+
+def load_current_package() -> Any:
+    return load_package(Path(palette_maas.__file__).parents[1])
+
+
+@cache
+def load_package(folder: Path) -> Any:
+    griffe = pytest.importorskip("griffe")
+    package = griffe.load("palette_maas", search_paths=[folder], allow_inspection=False)
+    # `Old = New` keeps the old name of a class or function, so compare it as that class or function.
+    for module in walk_modules(package):
+        for name, member in list(module.members.items()):
+            if not member.is_alias and member.is_attribute and isinstance(member.value, griffe.ExprName):
+                target = module.members.get(member.value.name)
+                if target is not None and not target.is_alias and not target.is_attribute:
+                    module.set_member(name, griffe.Alias(name, target))
+    return package
+
+
+def walk_modules(module: Any) -> Iterator[Any]:
+    yield module
+    for member in list(module.members.values()):
+        if not member.is_alias and member.is_module:
+            yield from walk_modules(member)
+
+
+def find_breaking_changes(old: Any, new: Any, renamed_arguments: re.Pattern[str] | None = None) -> list[str]:
+    """Returns removed names, and incompatible changes to parameters, defaults and values."""
     griffe = pytest.importorskip("griffe")
 
-    def load(folder: Path) -> Any:
-        return griffe.load("palette_maas", search_paths=[folder], allow_inspection=False)
-
-    def is_kept(breakage: Any) -> bool:
+    def is_compatible(breakage: Any) -> bool:
         # It lists private names.
         if breakage.obj.name == "__slots__":
             return True
-        if RENAMED.search(breakage.obj.path):
+        if renamed_arguments and renamed_arguments.search(breakage.obj.path):
             return breakage.kind in (griffe.BreakageKind.PARAMETER_REMOVED, griffe.BreakageKind.PARAMETER_ADDED_REQUIRED)
-        # A field that had to be written may have a default now.
-        if breakage.kind is griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE and breakage.old_value is None:
+        if breakage.kind is not griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE:
+            return False
+        # A required field can gain a default.
+        if breakage.old_value is None:
             return True
-        # More values may come.
-        then, now = (literals(str(value)) for value in (breakage.old_value, breakage.new_value))
-        return bool(then) and then <= now
+        # A type alias can gain values and variants.
+        is_union = str(breakage.old_value).startswith(("Literal[", "Union["))
+        return is_union and TypeComparison(new).includes(str(breakage.new_value), str(breakage.old_value))
 
-    now = load(Path(palette_maas.__file__).parents[1])
-    found = griffe.find_breaking_changes(load(api / "bindings-python/python"), now)
-    lost = [f"{one.obj.path}: {one.kind.value}: {one.old_value}" for one in found if not is_kept(one)]
-    assert not lost, "\n".join(lost)
+    breakages = griffe.find_breaking_changes(old, new)
+    return [f"{one.obj.path}: {one.kind.value}: {one.old_value}" for one in breakages if not is_compatible(one)]
 
 
-def literals(text: str) -> set[object]:
-    """The values of `Literal[…]`."""
-    if not text.startswith("Literal["):
-        return set()
-    return {node.value for node in ast.walk(ast.parse(text)) if isinstance(node, ast.Constant)}
+def find_missing_exports(recorded: Any) -> Iterator[str]:
+    """Imports each name that a package re-exports. griffe ignores these names, because they are loaded lazily."""
+    for package in filter(lambda module: module.is_init_module, walk_modules(recorded)):
+        module = importlib.import_module(package.path)
+        for name, target in package.imports.items():
+            if target.startswith("palette_maas.") and name[0].isupper() and not hasattr(module, name):
+                yield f"{package.path}.{name}: is no longer exported"
+
+
+class TypeComparison:
+    """Compares type annotations, which griffe does not do."""
+
+    def __init__(self, current: Any) -> None:
+        members = [member for module in walk_modules(current) for member in module.members.values()]
+        aliases = [member for member in members if member.is_alias and member.target_path.startswith("palette_maas.")]
+        names = [(alias.name, alias.target_path.rpartition(".")[2]) for alias in aliases]
+        self.current_names = {old: new for old, new in names if old != new}
+
+    def find_changes(self, old: Any, new: Any) -> Iterator[str]:
+        for name, before in old.members.items():
+            is_private = name.startswith("_") and not name.endswith("__")
+            if name not in new.all_members or before.is_alias:
+                continue
+            after = new.all_members[name]
+            if before.is_module or before.is_class:
+                # Private modules and classes define public classes and inherited methods.
+                yield from self.find_changes(before, after)
+            elif is_private or before.kind is not after.kind or (old.is_module and old.name.startswith("_")):
+                continue
+            elif before.is_function:
+                yield from self.find_signature_changes(before, after)
+            elif before.annotation and not self.is_compatible_result(str(before.annotation), str(after.annotation)):
+                yield f"{before.path}: the type was {before.annotation}, and is now {after.annotation}"
+
+    def find_signature_changes(self, old: Any, new: Any) -> Iterator[str]:
+        if ("async" in old.labels) != ("async" in new.labels):
+            yield f"{old.path}: changed between a coroutine and a blocking function"
+        if not self.is_compatible_result(str(old.returns), str(new.returns)):
+            yield f"{old.path}: returned {old.returns}, and now returns {new.returns}"
+        for parameter in old.parameters:
+            if parameter.name in new.parameters:
+                annotation = new.parameters[parameter.name].annotation
+                if not self.includes(str(annotation), str(parameter.annotation)):
+                    yield f"{old.path}({parameter.name}): accepted {parameter.annotation}, and now accepts {annotation}"
+
+    def is_compatible_result(self, old: str, new: str) -> bool:
+        """A result can gain variants other than `None`, or become more specific. An unused result can be anything."""
+        gains_none = self.includes(new, "None") and not self.includes(old, "None")
+        return old == "None" or self.includes(old, new) or (self.includes(new, old) and not gains_none)
+
+    def includes(self, wide: str, narrow: str) -> bool:
+        """Returns whether every value of the type `narrow` is a value of the type `wide`."""
+        if wide in (narrow, "Any"):
+            return True
+        return self.includes_node(*(ast.parse(text, mode="eval").body for text in (wide, narrow)))
+
+    def includes_node(self, wide: ast.expr, narrow: ast.expr) -> bool:
+        return all(any(self.covers(one, part) for one in split_union(wide)) for part in split_union(narrow))
+
+    def covers(self, wide: ast.expr, narrow: ast.expr) -> bool:
+        match wide, narrow:
+            case ast.Subscript(), ast.Subscript():
+                return self.covers(wide.value, narrow.value) and self.includes_node(wide.slice, narrow.slice)
+            case (ast.Tuple(), ast.Tuple()) | (ast.List(), ast.List()):
+                return len(wide.elts) == len(narrow.elts) and all(map(self.includes_node, wide.elts, narrow.elts))
+        names = [ast.unparse(node) for node in (wide, narrow)]
+        return len({self.current_names.get(name, name) for name in names}) == 1
+
+
+def split_union(node: ast.expr) -> list[ast.expr]:
+    """Returns the alternatives of `A | B`, `Union[A, B]` or `Literal[a, b]`."""
+    match node:
+        case ast.BinOp(op=ast.BitOr()):
+            return split_union(node.left) + split_union(node.right)
+        case ast.Subscript(value=ast.Name(id="Union" | "Literal")):
+            parts = node.slice.elts if isinstance(node.slice, ast.Tuple) else [node.slice]
+            return [alternative for part in parts for alternative in split_union(part)]
+    return [node]
 
 
 ANSWERED = {"admission", "capacity-report", "decision", "finding", "network-plan", "plan", "rebuild", "refusal"}

@@ -12,9 +12,11 @@ import os
 import re
 import subprocess
 import sys
+import tempfile
 from collections import defaultdict
 from pathlib import Path
 
+import python_api
 import rust_api
 
 HERE = Path(__file__).resolve().parent
@@ -70,7 +72,32 @@ def record_rust(folder: Path) -> None:
     subprocess.run([*CHECK_RUST, "--quiet"], cwd=ROOT, check=True)
 
 
-RECORDERS = {"rust": record_rust}
+def record_python(folder: Path) -> None:
+    sources = ROOT / "bindings-python/python"
+    for source in [*sources.rglob("*.py"), *sources.rglob("*.pyi")]:
+        stub = folder / source.relative_to(sources).with_suffix(".pyi")
+        write(stub, [f"# {GENERATED}", *python_api.format_stub(source.read_text())])
+
+
+def record_node(folder: Path) -> None:
+    package = ROOT / "bindings-node"
+    with tempfile.TemporaryDirectory() as output:
+        options = ["--emitDeclarationOnly", "--removeComments", "--noCheck", "--outDir", output]
+        subprocess.run(["node", "node_modules/typescript/bin/tsc", *options], cwd=package, check=True)
+        for declarations in Path(output).rglob("*.d.ts"):
+            lines = declarations.read_text().splitlines()
+            write(folder / declarations.relative_to(output), [f"// {GENERATED}", *lines])
+    exports = json.loads((package / "package.json").read_text())["exports"]
+    entries = {name: Path(files["types"]).name for name, files in exports.items() if isinstance(files, dict)}
+    write(folder / "entry-points.json", [json.dumps(entries, indent=2)])
+
+
+def record_cli(folder: Path) -> None:
+    command = ["cargo", "test", "--package=command-line", "--lib", "--", "--ignored", "write_cli_record"]
+    subprocess.run(command, cwd=ROOT, env={**os.environ, "CLI_RECORD": str(folder)}, check=True)
+
+
+RECORDERS = {"rust": record_rust, "python": record_python, "node": record_node, "cli": record_cli}
 
 
 def main(arguments: list[str]) -> None:

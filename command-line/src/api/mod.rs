@@ -2,6 +2,8 @@
 
 pub(crate) mod aliases;
 mod builder;
+#[cfg(test)]
+mod compatibility_tests;
 pub(crate) mod file_arguments;
 mod hardware_filter;
 mod maas_syntax;
