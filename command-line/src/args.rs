@@ -16,9 +16,9 @@ use crate::commands::service::ServiceArguments;
 use crate::commands::simulate::SimulateArguments;
 use crate::commands::status::StatusArguments;
 use crate::commands::twin::TwinCommand;
-use crate::context::backend::Through;
-use crate::output::format::Writing;
-use crate::output::progress::Telling;
+use crate::context::backend::BackendArgs;
+use crate::output::format::OutputArgs;
+use crate::output::progress::LogArgs;
 
 /// Kubernetes on bare metal: clusters of Spectro Cloud Palette on machines of Canonical MAAS.
 ///
@@ -36,13 +36,13 @@ use crate::output::progress::Telling;
 )]
 pub(crate) struct Arguments {
     #[command(flatten)]
-    pub(crate) common: Common,
+    pub(crate) global_args: GlobalArgs,
     #[command(subcommand)]
     pub(crate) command: Command,
 }
 
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct Common {
+pub(crate) struct GlobalArgs {
     /// Servers that `login` has stored under this name
     #[arg(
         long,
@@ -54,17 +54,17 @@ pub(crate) struct Common {
     )]
     pub(crate) profile: Option<String>,
     #[command(flatten)]
-    pub(crate) writing: Writing,
+    pub(crate) output_args: OutputArgs,
 }
 
-impl Common {
+impl GlobalArgs {
     /// Takes over what was said more closely at the call.
-    pub(crate) fn refine(&mut self, call: &Self) {
-        let (writing, closer) = (&mut self.writing, call.writing.clone());
-        writing.output = closer.output.or(writing.output.take());
-        writing.sort_by = closer.sort_by.or(writing.sort_by.take());
-        writing.no_headers |= closer.no_headers;
-        writing.show_secrets |= closer.show_secrets;
+    pub(crate) fn override_with(&mut self, call: &Self) {
+        let (output_args, overrides) = (&mut self.output_args, call.output_args.clone());
+        output_args.output = overrides.output.or(output_args.output.take());
+        output_args.sort_by = overrides.sort_by.or(output_args.sort_by.take());
+        output_args.no_headers |= overrides.no_headers;
+        output_args.show_secrets |= overrides.show_secrets;
         self.profile = call.profile.clone().or(self.profile.take());
     }
 }
@@ -97,7 +97,7 @@ pub(crate) enum Command {
         #[arg(value_parser = NonEmptyStringValueParser::new())]
         name: String,
         #[command(flatten)]
-        through: Through,
+        backend: BackendArgs,
     },
     /// Write a cluster as manifests for Cluster API, which needs no Palette
     #[command(
@@ -117,7 +117,7 @@ pub(crate) enum Command {
         #[arg(long, alias = "file", value_name = "FILE")]
         write: Option<PathBuf>,
         #[command(flatten)]
-        through: Through,
+        backend: BackendArgs,
     },
     /// Give a worker pool of a cluster another size
     #[command(after_help = "Example: palette-maas scale edge-lab workers 5")]
@@ -223,14 +223,14 @@ pub(crate) enum Command {
 
 impl Command {
     /// What is told of an operation, and how.
-    pub(crate) fn telling(&self) -> Telling {
+    pub(crate) fn log_args(&self) -> LogArgs {
         match self {
-            Self::Apply(arguments) => arguments.telling,
-            Self::Delete(arguments) => arguments.telling,
-            Self::Service(arguments) => arguments.telling,
-            Self::Repair(arguments) => arguments.telling,
-            Self::Scale(arguments) => arguments.telling,
-            _ => Telling::default(),
+            Self::Apply(arguments) => arguments.log_args,
+            Self::Delete(arguments) => arguments.log_args,
+            Self::Service(arguments) => arguments.log_args,
+            Self::Repair(arguments) => arguments.log_args,
+            Self::Scale(arguments) => arguments.log_args,
+            _ => LogArgs::default(),
         }
     }
 }
@@ -238,7 +238,7 @@ impl Command {
 #[derive(Args, Debug)]
 pub(crate) struct InitArguments {
     /// What the document describes
-    pub(crate) kind: Kind,
+    pub(crate) kind: DocumentKind,
     /// Its name [default: edge-lab, maas-gateway or lab]
     pub(crate) name: Option<String>,
     /// Where it is written; `-` for standard output [default: cluster.yaml, gateway.yaml or pools.yaml]
@@ -247,7 +247,7 @@ pub(crate) struct InitArguments {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum Kind {
+pub(crate) enum DocumentKind {
     Cluster,
     Gateway,
     #[value(alias = "pool")]
@@ -369,7 +369,7 @@ pub(crate) enum PoolsCommand {
 #[derive(Args, Debug)]
 pub(crate) struct MaintenanceArguments {
     #[command(flatten)]
-    pub(crate) machines: Machines,
+    pub(crate) machines: MachineSelector,
     /// End their maintenance
     #[arg(long)]
     pub(crate) end: bool,
@@ -377,7 +377,7 @@ pub(crate) struct MaintenanceArguments {
 
 #[derive(Args, Debug)]
 #[group(required = true, multiple = false)]
-pub(crate) struct Machines {
+pub(crate) struct MachineSelector {
     /// One machine, by its host name or system id
     pub(crate) machine: Option<String>,
     /// All machines of a zone

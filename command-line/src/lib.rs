@@ -3,13 +3,13 @@
 //! The Python and the Node package bring the same command, and both call [`run`].
 
 /// Writes one line to standard error. Line breaks and control characters are escaped, and secrets are masked.
-macro_rules! say {
-    ($($text:tt)*) => { $crate::output::say(&::sdk_transport::text::one_line(&format!($($text)*))) };
+macro_rules! log {
+    ($($text:tt)*) => { $crate::output::write_log(&::sdk_transport::text::one_line(&format!($($text)*))) };
 }
 
 /// Like `say!`, but keeps line breaks. Use it only for values that escape their own lines, such as errors and plans.
-macro_rules! say_lines {
-    ($($text:tt)*) => { $crate::output::say(&format!($($text)*)) };
+macro_rules! log_lines {
+    ($($text:tt)*) => { $crate::output::write_log(&format!($($text)*)) };
 }
 
 mod api;
@@ -27,7 +27,7 @@ use clap::Parser;
 use clap::error::ErrorKind;
 use sdk_transport::Error;
 
-use crate::api::{Call, aliases};
+use crate::api::{ApiCall, aliases};
 use crate::args::{Arguments, Command};
 use crate::commands::{
     apply, completion, delete, describe, doctor, gateway, init, inventory, login, manifests, plan,
@@ -35,10 +35,10 @@ use crate::commands::{
 };
 use crate::input::secret_arguments;
 use crate::output::Output;
-use crate::output::format::{Format, Writing};
+use crate::output::format::{Format, OutputArgs};
 use crate::output::progress::LogFormat;
 use crate::output::shell::Shell;
-use crate::session::{Session, Stop};
+use crate::session::{ExitReason, Session};
 
 /// Runs the command with these arguments, without the program's own name, and gives its exit code.
 ///
@@ -47,26 +47,26 @@ use crate::session::{Session, Stop};
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     secret_arguments::remember(&arguments);
     let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
-    let words = aliases::with_server(words.collect());
+    let words = aliases::expand_aliases(words.collect());
     let mut arguments = match Arguments::try_parse_from(&words) {
         Ok(arguments) => arguments,
         Err(error) => {
-            if simulate::is_meant(&words, &error) {
+            if simulate::was_start_intended(&words, &error) {
                 // Whoever reads it may go away.
-                let _ = simulate::forget_servers(
-                    &Output::new(Writing::default()),
-                    Shell::among(&words),
+                let _ = simulate::print_environment_reset(
+                    &Output::new(OutputArgs::default()),
+                    Shell::from_raw_args(&words),
                 );
             }
-            return refuse(&error);
+            return print_usage_error(&error);
         }
     };
-    let call = match Call::read(&arguments.command) {
+    let call = match ApiCall::from_command(&arguments.command) {
         Ok(call) => call,
-        Err(error) => return refuse(&error),
+        Err(error) => return print_usage_error(&error),
     };
     if let Some(call) = &call {
-        arguments.common.refine(&call.common);
+        arguments.global_args.override_with(&call.global_args);
     }
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
@@ -75,16 +75,16 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
-            say!("palette-maas: {error}");
+            log!("palette-maas: {error}");
             return 1;
         }
     };
-    let telling = arguments.command.telling();
-    if telling.log_format == LogFormat::Json {
-        output::say_json();
+    let log_args = arguments.command.log_args();
+    if log_args.log_format == LogFormat::Json {
+        output::enable_json_logs();
     }
-    let session = Session::new(program, arguments.common, telling.verbose);
-    let code = runtime.block_on(session.run(carry_out(arguments.command, call, &session)));
+    let session = Session::new(program, arguments.global_args, log_args.verbose);
+    let code = runtime.block_on(session.run(dispatch(arguments.command, call, &session)));
     // What was not answered on the terminal is not waited for.
     runtime.shutdown_background();
     code
@@ -94,11 +94,11 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
 #[doc(hidden)]
 #[must_use]
 pub fn definitions() -> clap::Command {
-    completion::whole()
+    completion::full_command()
 }
 
 /// Prints help, the version or, in a line, what is wrong with the arguments.
-pub(crate) fn refuse(error: &clap::Error) -> u8 {
+pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
     let is_help = matches!(
         error.kind(),
         ErrorKind::DisplayHelp
@@ -109,9 +109,9 @@ pub(crate) fn refuse(error: &clap::Error) -> u8 {
         // Whoever reads the help may go away.
         let _ = error.print();
     } else {
-        say!(
+        log!(
             "palette-maas: {}",
-            in_a_line(&secret_arguments::mask(&secret_arguments::usage_error(
+            to_single_line(&secret_arguments::mask(&secret_arguments::usage_error(
                 error
             )))
         );
@@ -120,7 +120,7 @@ pub(crate) fn refuse(error: &clap::Error) -> u8 {
 }
 
 /// What is wrong, what is like it, and what can be typed.
-fn in_a_line(error: &str) -> String {
+fn to_single_line(error: &str) -> String {
     let parts = error.split("\n\n").map(|part| {
         let words: Vec<&str> = part.split_whitespace().collect();
         // It is never a value that is meant.
@@ -135,14 +135,18 @@ fn in_a_line(error: &str) -> String {
     line.replace("; Usage: ", "; usage: ")
 }
 
-async fn carry_out(command: Command, call: Option<Call>, session: &Session) -> Result<(), Stop> {
+async fn dispatch(
+    command: Command,
+    call: Option<ApiCall>,
+    session: &Session,
+) -> Result<(), ExitReason> {
     if let Some(call) = call {
         return call.run(session).await;
     }
     if let Command::Simulate(arguments) = &command
         && !arguments.stop
     {
-        simulate::forget_servers(&session.output, arguments.shell)?;
+        simulate::print_environment_reset(&session.output, arguments.shell)?;
     }
     if session.output.format == Some(Format::Html) && !matches!(command, Command::Plan(_)) {
         let error = Error::invalid_input("only `palette-maas plan` writes HTML");
@@ -153,16 +157,16 @@ async fn carry_out(command: Command, call: Option<Call>, session: &Session) -> R
     match command {
         Command::Init(arguments) => init::run(session, arguments).await,
         Command::Check(arguments) => plan::check(session, arguments).await,
-        Command::Plan(arguments) => plan::plan(session, arguments).await,
-        Command::Apply(arguments) => apply::apply(session, arguments).await,
+        Command::Plan(arguments) => plan::run(session, arguments).await,
+        Command::Apply(arguments) => apply::run(session, arguments).await,
         Command::Status(arguments) => status::run(session, arguments).await,
-        Command::Describe { name, through } => describe::describe(session, &name, &through).await,
+        Command::Describe { name, backend } => describe::describe(session, &name, &backend).await,
         Command::Manifests(arguments) => manifests::run(session, arguments).await,
         Command::Kubeconfig {
             name,
             write,
-            through,
-        } => describe::kubeconfig(session, &name, write.as_deref(), &through).await,
+            backend,
+        } => describe::kubeconfig(session, &name, write.as_deref(), &backend).await,
         Command::Scale(arguments) => scale::run(session, arguments).await,
         Command::Delete(arguments) => delete::run(session, arguments).await,
         Command::Gateway(command) => gateway::run(session, command).await,
@@ -174,7 +178,7 @@ async fn carry_out(command: Command, call: Option<Call>, session: &Session) -> R
         Command::Inventory(arguments) => inventory::run(session, arguments).await,
         Command::Simulate(arguments) => simulate::run(session, arguments).await,
         Command::Twin(command) => twin::run(session, command).await,
-        Command::Profiles { .. } => login::profiles(session),
+        Command::Profiles { .. } => login::list_profiles(session),
         Command::Doctor => doctor::run(session).await,
         Command::Login => login::login(session).await,
         Command::Logout => login::logout(session),

@@ -28,13 +28,13 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 
 /// The loop stands still if no call has ended for so long: its longest pause is five minutes, and a call that fails takes a few more.
-const STANDSTILL: Duration = Duration::from_secs(900);
+const STALL_TIMEOUT: Duration = Duration::from_secs(900);
 
 /// Machines are counted again after so long, although nothing has happened: somebody else may have changed them.
-const REST: Duration = Duration::from_secs(600);
+const RECOUNT_INTERVAL: Duration = Duration::from_secs(600);
 
 /// So long an answer waits for machines to be counted. Prometheus gives up after ten seconds, and wants to hear most when MAAS is slow or away.
-const PATIENCE: Duration = Duration::from_secs(2);
+const RECOUNT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Maximum number of open connections. The watch needs the remaining file descriptors.
 const MAX_CONNECTIONS: usize = 32;
@@ -49,22 +49,22 @@ const MAX_REQUEST_BYTES: usize = 64 << 10;
 const MACHINE_FAILED: &str = "MACHINE_FAILED";
 
 /// Shows machines as they are now.
-type Looking = dyn Fn() -> BoxFuture<'static, Result<Look, Error>> + Send + Sync;
+type StatusFn = dyn Fn() -> BoxFuture<'static, Result<Look, Error>> + Send + Sync;
 
 /// Machines that are alike. No label holds the name of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Place {
+struct MachineLabels {
     pool: String,
     state: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Failure {
+struct FailureLabels {
     code: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Call {
+struct CallLabels {
     operation: String,
     outcome: String,
 }
@@ -72,17 +72,17 @@ struct Call {
 /// What is counted.
 pub(crate) struct Metrics {
     registry: Registry,
-    machines: Family<Place, Gauge<i64, AtomicI64>>,
-    failures: Family<Failure, Counter>,
-    calls: Family<Call, Counter>,
+    machines: Family<MachineLabels, Gauge<i64, AtomicI64>>,
+    failures: Family<FailureLabels, Counter>,
+    calls: Family<CallLabels, Counter>,
     durations: Histogram,
     age: Gauge<f64, AtomicU64>,
     /// Shows the machines that are counted, once there are any.
-    look: OnceLock<Box<Looking>>,
+    fetch_status: OnceLock<Box<StatusFn>>,
     /// When they were counted, unless something has happened since.
-    counted: Mutex<Option<Instant>>,
+    counted_at: Mutex<Option<Instant>>,
     /// When a call has ended, and when one has ended well.
-    ended: Mutex<(Instant, Instant)>,
+    last_call_at: Mutex<(Instant, Instant)>,
 }
 
 impl Metrics {
@@ -94,18 +94,18 @@ impl Metrics {
             calls: Family::default(),
             durations: Histogram::new(exponential_buckets(0.01, 4.0, 8)),
             age: Gauge::default(),
-            look: OnceLock::new(),
-            counted: Mutex::default(),
-            ended: Mutex::new((Instant::now(), Instant::now())),
+            fetch_status: OnceLock::new(),
+            counted_at: Mutex::default(),
+            last_call_at: Mutex::new((Instant::now(), Instant::now())),
         };
         // Prometheus takes the first value of a counter for no increase.
-        drop(new.failures.get_or_create(&Failure {
+        drop(new.failures.get_or_create(&FailureLabels {
             code: MACHINE_FAILED.to_owned(),
         }));
-        new.registered()
+        new.register_metrics()
     }
 
-    fn registered(mut self) -> Self {
+    fn register_metrics(mut self) -> Self {
         let registry = &mut self.registry;
         let machines = "Machines by pool and state";
         registry.register("machines", machines, self.machines.clone());
@@ -121,63 +121,71 @@ impl Metrics {
     }
 
     /// Counts the machines that `look` shows.
-    pub(crate) fn count(&self, driver: &AnyDriver, name: &str) {
+    pub(crate) fn track_machines(&self, driver: &AnyDriver, name: &str) {
         let (driver, name) = (driver.clone(), name.to_owned());
-        let look = move || -> BoxFuture<'static, Result<Look, Error>> {
+        let fetch_status = move || -> BoxFuture<'static, Result<Look, Error>> {
             let (driver, name) = (driver.clone(), name.clone());
             Box::pin(async move { driver.status(&name).await })
         };
-        let _ = self.look.set(Box::new(look));
+        let _ = self.fetch_status.set(Box::new(fetch_status));
     }
 
     /// Looks at the machines again if something has happened since the last time.
-    async fn refresh(self: Arc<Self>) {
-        let counted = *self.counted.lock().unwrap_or_else(PoisonError::into_inner);
-        let Some(look) = self.look.get() else { return };
-        if counted.is_some_and(|at| at.elapsed() < REST) {
+    async fn recount_machines(self: Arc<Self>) {
+        let counted_at = *self
+            .counted_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        let Some(fetch_status) = self.fetch_status.get() else {
+            return;
+        };
+        if counted_at.is_some_and(|at| at.elapsed() < RECOUNT_INTERVAL) {
             return;
         }
         // What happens meanwhile is looked at the next time.
-        self.set_counted(Some(Instant::now()));
-        let Ok(seen) = look().await else {
-            return self.set_counted(None);
+        self.set_counted_at(Some(Instant::now()));
+        let Ok(status) = fetch_status().await else {
+            return self.set_counted_at(None);
         };
         self.machines.clear();
-        for node in seen.nodes {
-            let place = Place {
+        for node in status.nodes {
+            let labels = MachineLabels {
                 pool: node.pool,
                 state: node.state,
             };
-            self.machines.get_or_create(&place).inc();
+            self.machines.get_or_create(&labels).inc();
         }
     }
 
-    fn set_counted(&self, at: Option<Instant>) {
-        *self.counted.lock().unwrap_or_else(PoisonError::into_inner) = at;
+    fn set_counted_at(&self, at: Option<Instant>) {
+        *self
+            .counted_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner) = at;
     }
 
     /// Counts what an operation tells.
-    pub(crate) fn hear(&self, event: &Event) {
-        self.set_counted(None);
+    pub(crate) fn record_event(&self, event: &Event) {
+        self.set_counted_at(None);
         match &event.kind {
-            EventKind::LookFailed { code, .. } => self.failed(code),
-            EventKind::Warning { problem } => self.failed(problem.code.as_str()),
+            EventKind::LookFailed { code, .. } => self.record_failure(code),
+            EventKind::Warning { problem } => self.record_failure(problem.code.as_str()),
             EventKind::Machine {
                 reason: Some(_), ..
-            } => self.failed(MACHINE_FAILED),
+            } => self.record_failure(MACHINE_FAILED),
             _ => {}
         }
     }
 
-    fn failed(&self, code: &str) {
+    fn record_failure(&self, code: &str) {
         let code = code.to_owned();
-        self.failures.get_or_create(&Failure { code }).inc();
+        self.failures.get_or_create(&FailureLabels { code }).inc();
     }
 
     /// Counts a call that has ended.
-    pub(crate) fn trace(&self, record: &Record) {
+    pub(crate) fn record_call(&self, record: &Record) {
         let text = |name: &str| record.fields.get(name).and_then(serde_json::Value::as_str);
-        let (Some(operation), Some(took)) = (
+        let (Some(operation), Some(duration_ms)) = (
             text("operation"),
             record
                 .fields
@@ -187,35 +195,41 @@ impl Metrics {
             return;
         };
         let code = text("code");
-        let call = Call {
+        let call = CallLabels {
             operation: operation.to_owned(),
             outcome: code.unwrap_or("ok").to_owned(),
         };
         self.calls.get_or_create(&call).inc();
-        self.durations.observe(took / 1000.0);
-        let mut ended = self.ended.lock().unwrap_or_else(PoisonError::into_inner);
-        ended.0 = Instant::now();
+        self.durations.observe(duration_ms / 1000.0);
+        let mut last_call_at = self
+            .last_call_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        last_call_at.0 = Instant::now();
         if code.is_none() {
-            ended.1 = ended.0;
+            last_call_at.1 = last_call_at.0;
         }
     }
 
-    async fn answer(self: Arc<Self>, path: &str) -> Response<Full<Bytes>> {
+    async fn handle_request(self: Arc<Self>, path: &str) -> Response<Full<Bytes>> {
         if path == "/metrics" {
-            let counting = tokio::spawn(Arc::clone(&self).refresh());
-            drop(tokio::time::timeout(PATIENCE, counting).await);
+            let counting = tokio::spawn(Arc::clone(&self).recount_machines());
+            drop(tokio::time::timeout(RECOUNT_TIMEOUT, counting).await);
         }
-        let (ended, ended_well) = *self.ended.lock().unwrap_or_else(PoisonError::into_inner);
+        let (last_call_at, succeeded_at) = *self
+            .last_call_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
         let (status, kind, text) = match path {
-            "/healthz" if ended.elapsed() < STANDSTILL => {
-                (StatusCode::OK, PLAIN, "ok\n".to_owned())
+            "/healthz" if last_call_at.elapsed() < STALL_TIMEOUT => {
+                (StatusCode::OK, TEXT_CONTENT_TYPE, "ok\n".to_owned())
             }
             "/healthz" => {
-                let text = format!("no call for {} s\n", ended.elapsed().as_secs());
-                (StatusCode::SERVICE_UNAVAILABLE, PLAIN, text)
+                let text = format!("no call for {} s\n", last_call_at.elapsed().as_secs());
+                (StatusCode::SERVICE_UNAVAILABLE, TEXT_CONTENT_TYPE, text)
             }
             "/metrics" => {
-                self.age.set(ended_well.elapsed().as_secs_f64());
+                self.age.set(succeeded_at.elapsed().as_secs_f64());
                 let mut text = String::new();
                 let is_written = encode(&mut text, &self.registry).is_ok();
                 let status = match is_written {
@@ -226,7 +240,7 @@ impl Metrics {
             }
             _ => (
                 StatusCode::NOT_FOUND,
-                PLAIN,
+                TEXT_CONTENT_TYPE,
                 "there are /metrics and /healthz\n".to_owned(),
             ),
         };
@@ -238,10 +252,10 @@ impl Metrics {
     }
 }
 
-const PLAIN: &str = "text/plain; charset=utf-8";
+const TEXT_CONTENT_TYPE: &str = "text/plain; charset=utf-8";
 
 /// An address such as `127.0.0.1:9090`; `:9090` means all of this host.
-pub(crate) fn address(text: &str) -> Result<SocketAddr, String> {
+pub(crate) fn parse_address(text: &str) -> Result<SocketAddr, String> {
     let text = match text.strip_prefix(':') {
         Some(port) => format!("0.0.0.0:{port}"),
         None => text.replace("localhost:", "127.0.0.1:"),
@@ -257,7 +271,7 @@ pub(crate) async fn serve(address: SocketAddr) -> Result<Arc<Metrics>, Error> {
         Error::invalid_input(message).with_hint("choose another port; nothing was changed")
     })?;
     let metrics = Arc::new(Metrics::new());
-    say!("Serving /metrics and /healthz at http://{address}");
+    log!("Serving /metrics and /healthz at http://{address}");
     tokio::spawn(accept(listener, Arc::clone(&metrics)));
     Ok(metrics)
 }
@@ -278,15 +292,15 @@ async fn accept(listener: TcpListener, metrics: Arc<Metrics>) {
             oldest.abort();
             drop(oldest.await);
         }
-        connections.push_back(tokio::spawn(respond(stream, Arc::clone(&metrics))));
+        connections.push_back(tokio::spawn(serve_connection(stream, Arc::clone(&metrics))));
     }
 }
 
 /// Serves one request and closes the connection.
-async fn respond(stream: TcpStream, metrics: Arc<Metrics>) {
+async fn serve_connection(stream: TcpStream, metrics: Arc<Metrics>) {
     let service = service_fn(move |request: Request<Incoming>| {
         let metrics = Arc::clone(&metrics);
-        async move { Ok::<_, Infallible>(metrics.answer(request.uri().path()).await) }
+        async move { Ok::<_, Infallible>(metrics.handle_request(request.uri().path()).await) }
     });
     let mut http = hyper::server::conn::http1::Builder::new();
     http.keep_alive(false).max_buf_size(MAX_REQUEST_BYTES);

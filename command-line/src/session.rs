@@ -9,50 +9,54 @@ use lifecycle_driver::Problem;
 use sdk_transport::Error;
 use tokio::sync::watch;
 
-use crate::args::Common;
-use crate::context::servers::Servers;
+use crate::args::GlobalArgs;
+use crate::context::servers::ApiServers;
 use crate::metrics::{self, Metrics};
 use crate::output::Output;
 
 /// Why the command ends before its end.
 #[derive(Debug)]
-pub(crate) enum Stop {
+pub(crate) enum ExitReason {
     /// It failed.
     Failed(Error),
     /// All is said; with this exit code.
     Exit(u8),
 }
 
-impl From<Error> for Stop {
+impl From<Error> for ExitReason {
     fn from(error: Error) -> Self {
         Self::Failed(error)
     }
 }
 
 /// Says what is left if the command stops now; nothing if nothing is.
-type Left = Box<dyn Fn() -> Option<String> + Send>;
+type InterruptReport = Box<dyn Fn() -> Option<String> + Send>;
 
 pub(crate) struct Session {
     pub(crate) output: Output,
-    pub(crate) common: Common,
+    pub(crate) global_args: GlobalArgs,
     /// What starts this program again.
-    pub(crate) program: Vec<OsString>,
+    pub(crate) self_command: Vec<OsString>,
     /// Whether every change is told.
     pub(crate) is_verbose: bool,
-    left: Mutex<Option<Left>>,
+    interrupt_report: Mutex<Option<InterruptReport>>,
     metrics: OnceLock<Arc<Metrics>>,
     /// The messages of the warnings that a plan has printed and that its run has not reported yet.
     printed_warnings: Mutex<BTreeSet<String>>,
 }
 
 impl Session {
-    pub(crate) fn new(program: Vec<OsString>, common: Common, is_verbose: bool) -> Self {
+    pub(crate) fn new(
+        self_command: Vec<OsString>,
+        global_args: GlobalArgs,
+        is_verbose: bool,
+    ) -> Self {
         Self {
-            output: Output::new(common.writing.clone()),
-            common,
-            program,
+            output: Output::new(global_args.output_args.clone()),
+            global_args,
+            self_command,
             is_verbose,
-            left: Mutex::new(None),
+            interrupt_report: Mutex::new(None),
             metrics: OnceLock::new(),
             printed_warnings: Mutex::default(),
         }
@@ -77,7 +81,7 @@ impl Session {
     }
 
     /// Serves from now on what the command does.
-    pub(crate) async fn listen(&self, address: SocketAddr) -> Result<(), Error> {
+    pub(crate) async fn serve_metrics(&self, address: SocketAddr) -> Result<(), Error> {
         let _ = self.metrics.set(metrics::serve(address).await?);
         Ok(())
     }
@@ -88,34 +92,40 @@ impl Session {
     }
 
     /// Notes how to find out what a call leaves that is stopped from here on.
-    pub(crate) fn leaves(&self, left: impl Fn() -> Option<String> + Send + 'static) {
-        *self.left.lock().unwrap_or_else(PoisonError::into_inner) = Some(Box::new(left));
+    pub(crate) fn set_interrupt_report(
+        &self,
+        interrupt_report: impl Fn() -> Option<String> + Send + 'static,
+    ) {
+        *self
+            .interrupt_report
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner) = Some(Box::new(interrupt_report));
     }
 
-    pub(crate) fn servers(&self) -> Result<Servers, Error> {
-        Servers::find(self.common.profile.as_deref())
+    pub(crate) fn servers(&self) -> Result<ApiServers, Error> {
+        ApiServers::resolve(self.global_args.profile.as_deref())
     }
 
     /// Works until the end or until Ctrl-C, and gives the exit code.
-    pub(crate) async fn run(&self, work: impl Future<Output = Result<(), Stop>>) -> u8 {
+    pub(crate) async fn run(&self, work: impl Future<Output = Result<(), ExitReason>>) -> u8 {
         let mut interrupt = Interrupt::listen();
-        let warned = sdk_transport::warning::heard(|warning| say!("Warning: {warning}"), work);
-        let ended = tokio::select! {
-            ended = warned => ended,
+        let warned = sdk_transport::warning::heard(|warning| log!("Warning: {warning}"), work);
+        let result = tokio::select! {
+            result = warned => result,
             () = interrupt.wait() => {
-                let left = self.left.lock().unwrap_or_else(PoisonError::into_inner);
-                match left.as_ref().and_then(|left| left()) {
-                    Some(left) => say_lines!("\nStopped. What there is now:\n{left}"),
-                    None => say_lines!("\nStopped. Nothing was changed."),
+                let interrupt_report = self.interrupt_report.lock().unwrap_or_else(PoisonError::into_inner);
+                match interrupt_report.as_ref().and_then(|interrupt_report| interrupt_report()) {
+                    Some(interrupt_report) => log_lines!("\nStopped. What there is now:\n{interrupt_report}"),
+                    None => log_lines!("\nStopped. Nothing was changed."),
                 }
                 return 130;
             }
         };
-        match ended {
+        match result {
             Ok(()) => 0,
-            Err(Stop::Exit(code)) => code,
-            Err(Stop::Failed(error)) => {
-                say_lines!("palette-maas: {error}");
+            Err(ExitReason::Exit(code)) => code,
+            Err(ExitReason::Failed(error)) => {
+                log_lines!("palette-maas: {error}");
                 1
             }
         }
@@ -129,12 +139,12 @@ impl Interrupt {
     /// Listens from this call on.
     pub(crate) fn listen() -> Self {
         let (sender, receiver) = watch::channel(false);
-        let mut asked = Box::pin(asked_to_stop());
+        let mut signalled = Box::pin(shutdown_signal());
         // The first poll installs the handlers, before anything else runs.
-        let ended = futures_util::FutureExt::now_or_never(&mut asked);
+        let ended = futures_util::FutureExt::now_or_never(&mut signalled);
         tokio::spawn(async move {
             if ended.is_none() {
-                asked.await;
+                signalled.await;
             }
             let _ = sender.send(true);
         });
@@ -143,14 +153,14 @@ impl Interrupt {
 
     /// Ends when the program is to stop.
     pub(crate) async fn wait(&mut self) {
-        if self.0.wait_for(|asked| *asked).await.is_err() {
+        if self.0.wait_for(|signalled| *signalled).await.is_err() {
             std::future::pending::<()>().await;
         }
     }
 }
 
 #[cfg(unix)]
-async fn asked_to_stop() {
+async fn shutdown_signal() {
     use tokio::signal::unix::{SignalKind, signal};
 
     let next = async |kind: Option<SignalKind>| match kind.map(signal) {
@@ -160,14 +170,14 @@ async fn asked_to_stop() {
     tokio::select! {
         _ = tokio::signal::ctrl_c() => {}
         () = next(Some(SignalKind::terminate())) => {}
-        () = next(hears_hangup().then(SignalKind::hangup)) => {}
+        () = next(should_handle_hangup().then(SignalKind::hangup)) => {}
     }
 }
 
 /// Whether a closed terminal is to end this program. `nohup` has it ignored, which a handler would undo. Where that cannot be read, the system ends the
 /// program by itself.
 #[cfg(unix)]
-fn hears_hangup() -> bool {
+fn should_handle_hangup() -> bool {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
     let ignored = ignored.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
@@ -176,7 +186,7 @@ fn hears_hangup() -> bool {
 
 /// Programs cancel another one with Ctrl-Break, since they cannot aim a Ctrl-C.
 #[cfg(windows)]
-async fn asked_to_stop() {
+async fn shutdown_signal() {
     use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close};
 
     let (Ok(mut pressed), Ok(mut cancelled), Ok(mut closed)) =

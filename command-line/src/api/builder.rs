@@ -6,31 +6,31 @@ use clap::{Arg, ArgAction, Args, Command, ValueHint};
 use sdk_transport::definition::{Api, Definition, Field, Type};
 
 use super::hardware_filter;
-use super::summary::about;
-use crate::api::partial_failure::deletes;
+use super::summary::summarize_call;
+use crate::api::partial_failure::is_deletion;
 use crate::api::values;
-use crate::args::Common;
+use crate::args::GlobalArgs;
 use crate::output::hints;
 
 /// A document with options.
-pub(super) const OPTIONS: &str = "filename";
+pub(super) const OPTIONS_FILE: &str = "filename";
 
 /// That a deletion may find nothing.
 pub(super) const IGNORE_NOT_FOUND: &str = "ignore-not-found";
 
 /// Something that can be called, and the resource under which people find it.
-pub(crate) struct Known {
+pub(crate) struct ApiCommand {
     pub(super) class: &'static str,
     pub(super) noun: &'static str,
     pub(crate) keys: &'static [Field],
     pub(crate) call: &'static Definition,
 }
 
-pub(crate) type Calls = BTreeMap<&'static str, BTreeMap<&'static str, Known>>;
+pub(crate) type ApiCommands = BTreeMap<&'static str, BTreeMap<&'static str, ApiCommand>>;
 
 /// All calls by resource and name; those of the client itself have no resource.
-pub(crate) fn known<A: Api>() -> Calls {
-    let mut resources = Calls::new();
+pub(crate) fn api_commands<A: Api>() -> ApiCommands {
+    let mut resources = ApiCommands::new();
     for block in A::BLOCKS {
         let of_class = || A::BLOCKS.iter().filter(|other| other.class == block.class);
         let accessor = of_class().find_map(|block| block.accessor).unwrap_or("");
@@ -38,7 +38,7 @@ pub(crate) fn known<A: Api>() -> Calls {
         let keys = keys.max_by_key(|keys| keys.len()).unwrap_or(&[]);
         let calls = block.calls.iter().map(|entry| &entry.definition);
         for call in calls.filter(|call| call.public) {
-            let known = Known {
+            let known = ApiCommand {
                 class: block.class,
                 noun: block.noun,
                 keys,
@@ -54,12 +54,15 @@ pub(crate) fn known<A: Api>() -> Calls {
 }
 
 /// The command that takes every call of this client.
-pub(crate) fn command<A: Api>(name: &'static str) -> Command {
-    command_with::<A>(name, &|_| true)
+pub(crate) fn build_command<A: Api>(name: &'static str) -> Command {
+    build_partial_command::<A>(name, &|_| true)
 }
 
 /// The same with the calls of some resources only: writing the help of all takes longer than most calls.
-pub(super) fn command_with<A: Api>(name: &'static str, is_meant: &dyn Fn(&str) -> bool) -> Command {
+pub(super) fn build_partial_command<A: Api>(
+    name: &'static str,
+    is_selected: &dyn Fn(&str) -> bool,
+) -> Command {
     let mut command = Command::new(name)
         .about(format!(
             "Any call of {}",
@@ -68,45 +71,46 @@ pub(super) fn command_with<A: Api>(name: &'static str, is_meant: &dyn Fn(&str) -
         .subcommand_required(true)
         .arg_required_else_help(true)
         .disable_help_subcommand(true);
-    let all = known::<A>();
+    let all = api_commands::<A>();
     for (resource, calls) in &all {
         // `subnet get` is `subnets get`, unless there are calls of both.
         let mut nouns = calls.values().map(|known| known.noun.replace(' ', "_"));
-        let is_one = |noun: &str| {
+        let is_singular = |noun: &str| {
             let stem = noun.get(..noun.len().saturating_sub(1));
             !all.contains_key(noun) && stem.is_some_and(|stem| resource.starts_with(stem))
         };
-        let one = nouns.find(|noun| is_one(noun));
-        let is_meant =
-            resource.is_empty() || is_meant(resource) || one.as_deref().is_some_and(is_meant);
+        let singular = nouns.find(|noun| is_singular(noun));
+        let is_selected = resource.is_empty()
+            || is_selected(resource)
+            || singular.as_deref().is_some_and(is_selected);
         let calls = calls
             .values()
-            .filter(|_| is_meant)
-            .map(|known| call_command::<A>(name, resource, known));
+            .filter(|_| is_selected)
+            .map(|known| build_call_command::<A>(name, resource, known));
         command = if resource.is_empty() {
             command.subcommands(calls)
         } else {
             let mut blocks = A::BLOCKS.iter();
             let block = blocks.find(|block| block.accessor == Some(resource));
             let about = first_sentence(block.map_or("", |block| block.doc));
-            let about = hints::help::<A>(name, &about, &[]);
-            let group = group(resource.replace('_', "-"), about).subcommands(calls);
-            command.subcommand(group.aliases(one.map(|noun| noun.replace('_', "-"))))
+            let about = hints::render_help::<A>(name, &about, &[]);
+            let group = resource_command(resource.replace('_', "-"), about).subcommands(calls);
+            command.subcommand(group.aliases(singular.map(|noun| noun.replace('_', "-"))))
         };
     }
     command
 }
 
 /// A command that only holds others.
-fn group(name: String, about: String) -> Command {
-    with_help(Command::new(name).about(about))
+fn resource_command(name: String, about: String) -> Command {
+    with_help_flag(Command::new(name).about(about))
         .subcommand_required(true)
         .arg_required_else_help(true)
         .disable_help_subcommand(true)
 }
 
 /// `-h` and `--help` show the same, one line for each argument.
-fn with_help(command: Command) -> Command {
+fn with_help_flag(command: Command) -> Command {
     let help = Arg::new("@help")
         .short('h')
         .long("help")
@@ -115,63 +119,65 @@ fn with_help(command: Command) -> Command {
     command.disable_help_flag(true).arg(help)
 }
 
-fn call_command<A: Api>(client: &str, resource: &str, known: &Known) -> Command {
-    let arguments = arguments(known);
-    let options = options(&arguments);
+fn build_call_command<A: Api>(client: &str, resource: &str, known: &ApiCommand) -> Command {
+    let arguments = call_arguments(known);
+    let options = option_names(&arguments);
     let help = |text: &str, own: &str| {
         let others = options.iter().filter(|option| **option != own);
-        hints::help::<A>(client, text, &others.copied().collect::<Vec<_>>())
+        hints::render_help::<A>(client, text, &others.copied().collect::<Vec<_>>())
     };
     let command = Command::new(known.call.function.replace('_', "-"));
     let sentence = help(&first_sentence(known.call.doc), "");
-    let mut command = with_help(command.about(about(known, resource, &sentence)));
+    let mut command = with_help_flag(command.about(summarize_call(known, resource, &sentence)));
     let takes_file = takes_options_file(known);
-    for (place, (field, is_position)) in arguments.into_iter().enumerate() {
-        let mut argument = argument(field, is_position);
+    for (place, (field, is_positional)) in arguments.into_iter().enumerate() {
+        let mut argument = build_argument(field, is_positional);
         // The VLANs of all fabrics can be listed, too.
         if known.class == "Vlans" && known.call.function == "list" {
             argument = argument.required(false);
         }
-        if takes_file && is_position && place >= known.keys.len() {
-            argument = argument.required(false).required_unless_present(OPTIONS);
+        if takes_file && is_positional && place >= known.keys.len() {
+            argument = argument
+                .required(false)
+                .required_unless_present(OPTIONS_FILE);
         }
         let text = argument.get_help().map(ToString::to_string);
         command = command.arg(argument.help(help(&text.unwrap_or_default(), field.name)));
     }
-    command = command.args(hardware_filter::arguments(known.class, known.call));
+    command = command.args(hardware_filter::filter_options(known.class, known.call));
     if takes_file {
-        let file = Arg::new(OPTIONS)
+        let file = Arg::new(OPTIONS_FILE)
             .short('f')
-            .long(OPTIONS)
+            .long(OPTIONS_FILE)
             .alias("file")
             .value_name("FILE")
             .value_hint(ValueHint::AnyPath)
             .help("Take what is not given here from a document, JSON or YAML, with these names");
         command = command.arg(file);
     }
-    if deletes(known.call) {
+    if is_deletion(known.call) {
         let ignore = Arg::new(IGNORE_NOT_FOUND)
             .long(IGNORE_NOT_FOUND)
             .action(ArgAction::SetTrue)
             .help("End well if it is not there");
         command = command.arg(ignore);
     }
-    with_common(command)
+    with_global_args(command)
 }
 
 /// Whether a document can say what the call is to do: of many options, not of a filter.
-pub(crate) fn takes_options_file(known: &Known) -> bool {
+pub(crate) fn takes_options_file(known: &ApiCommand) -> bool {
     let is_options = |argument: &Field| match argument.kind {
         Type::Record(record) => record().input.as_ref().is_some_and(|input| !input.filter),
         _ => false,
     };
-    let is_taken = |(field, _): &(&Field, bool)| ["file", OPTIONS].contains(&field.name);
-    known.call.arguments.iter().any(is_options) && !arguments(known).iter().any(is_taken)
+    let is_taken = |(field, _): &(&Field, bool)| ["file", OPTIONS_FILE].contains(&field.name);
+    known.call.arguments.iter().any(is_options) && !call_arguments(known).iter().any(is_taken)
 }
 
 /// Adds the options that every command has, unless the call has an argument of that name.
-fn with_common(mut command: Command) -> Command {
-    let common = Common::augment_args(Command::new("common"));
+fn with_global_args(mut command: Command) -> Command {
+    let common = GlobalArgs::augment_args(Command::new("common"));
     for option in common.get_arguments() {
         let is_taken = |other: &Arg| {
             other.get_id() == option.get_id()
@@ -180,25 +186,25 @@ fn with_common(mut command: Command) -> Command {
         };
         if !command.get_arguments().any(is_taken) {
             let option = option.clone().global(false);
-            command = command.arg(option.help_heading(FOR_ALL));
+            command = command.arg(option.help_heading(GLOBAL_OPTIONS_HEADING));
         }
     }
     let show = Arg::new(SHOW_SECRETS)
         .long(SHOW_SECRETS)
         .action(ArgAction::SetTrue)
         .help("Show passwords and keys within the answer")
-        .help_heading(FOR_ALL);
+        .help_heading(GLOBAL_OPTIONS_HEADING);
     command.arg(show)
 }
 
 /// The heading of those options in the help.
-const FOR_ALL: &str = "For all calls";
+const GLOBAL_OPTIONS_HEADING: &str = "For all calls";
 
 /// Whether secrets within an answer are shown.
 pub(super) const SHOW_SECRETS: &str = "show-secrets";
 
 fn first_sentence(doc: &str) -> String {
-    let doc = plain(doc).replace('\n', " ");
+    let doc = strip_markdown_links(doc).replace('\n', " ");
     // `e.g. ` ends no sentence.
     let ends = doc.match_indices(". ").map(|(end, _)| end);
     let mut ends =
@@ -208,7 +214,7 @@ fn first_sentence(doc: &str) -> String {
 }
 
 /// What a call takes, in the order of its positions: first what names the object, then what it cannot do without.
-pub(crate) fn arguments(known: &Known) -> Vec<(&'static Field, bool)> {
+pub(crate) fn call_arguments(known: &ApiCommand) -> Vec<(&'static Field, bool)> {
     let keys = known.keys.iter().map(|key| (key, true));
     let others = known.call.arguments.iter().flat_map(|argument| {
         let is_options = matches!(argument.kind, Type::Record(record) if record().input.is_some());
@@ -223,39 +229,39 @@ pub(crate) fn arguments(known: &Known) -> Vec<(&'static Field, bool)> {
     let mut all: Vec<_> = keys.chain(others).collect();
     // Several values can only stand at the end.
     let lists = |kind: &Type| matches!(kind, Type::List(_) | Type::CommaList | Type::Map(_));
-    let last = all.iter().rposition(|(_, is_position)| *is_position);
-    for (place, (field, is_position)) in all.iter_mut().enumerate() {
-        *is_position &= !matches!(field.kind, Type::Boolean | Type::Wait);
-        *is_position &= !lists(&field.kind) || Some(place) == last;
+    let last = all.iter().rposition(|(_, is_positional)| *is_positional);
+    for (place, (field, is_positional)) in all.iter_mut().enumerate() {
+        *is_positional &= !matches!(field.kind, Type::Boolean | Type::Wait);
+        *is_positional &= !lists(&field.kind) || Some(place) == last;
     }
     all
 }
 
-pub(super) fn options(arguments: &[(&'static Field, bool)]) -> Vec<&'static str> {
-    let options = arguments.iter().filter(|(_, is_position)| !is_position);
+pub(super) fn option_names(arguments: &[(&'static Field, bool)]) -> Vec<&'static str> {
+    let options = arguments.iter().filter(|(_, is_positional)| !is_positional);
     options.map(|(field, _)| field.name).collect()
 }
 
-fn argument(field: &'static Field, is_position: bool) -> Arg {
+fn build_argument(field: &'static Field, is_positional: bool) -> Arg {
     let (kind, _) = field.kind.required();
     let help = match field.doc {
         "" if field.name == "system_id" => "Its id or host name".to_owned(),
         "" if field.name == "uid" => "Its uid or name".to_owned(),
         "" if matches!(kind, Type::Wait) => "How long to wait at most, such as `30m`".to_owned(),
-        "" if values::is_many(kind) => "Several, or `@FILE` with one in each line".to_owned(),
+        "" if values::is_repeatable(kind) => "Several, or `@FILE` with one in each line".to_owned(),
         "" if !field.of.is_empty() => "Its name or id".to_owned(),
-        doc => plain(doc).replace('\n', " "),
+        doc => strip_markdown_links(doc).replace('\n', " "),
     };
     let mut argument = Arg::new(field.name)
         .help(help.trim_end_matches('.').to_owned())
         .value_name(values::placeholder(field));
-    if values::is_many(kind) {
+    if values::is_repeatable(kind) {
         argument = argument.action(ArgAction::Append);
-        if is_position {
+        if is_positional {
             argument = argument.num_args(1..);
         }
     }
-    if is_position {
+    if is_positional {
         return argument.required(true);
     }
     if matches!(kind, Type::Boolean) {
@@ -275,7 +281,7 @@ fn argument(field: &'static Field, is_position: bool) -> Arg {
 }
 
 /// Markdown as people read it in a terminal: links by their words.
-fn plain(text: &str) -> String {
+fn strip_markdown_links(text: &str) -> String {
     let mut plain = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('[') {
@@ -297,10 +303,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_call_can_be_typed() {
+    fn generated_commands_pass_clap_validation() {
         for command in [
-            command::<maas_client::Client>("maas"),
-            command::<palette_client::Client>("palette"),
+            build_command::<maas_client::Client>("maas"),
+            build_command::<palette_client::Client>("palette"),
         ] {
             assert!(command.get_subcommands().count() > 30);
             // What cannot be parsed ends the program here, with the reason.
@@ -309,8 +315,8 @@ mod tests {
     }
 
     #[test]
-    fn links_are_their_words() {
+    fn markdown_links_are_replaced_by_their_text() {
         let text = "See [`Key`](crate::Key), [Error] and [here](x).";
-        assert_eq!(plain(text), "See `Key`, Error and here.");
+        assert_eq!(strip_markdown_links(text), "See `Key`, Error and here.");
     }
 }

@@ -6,7 +6,7 @@ use sdk_transport::Error;
 use sdk_transport::definition::{Field, Type};
 
 /// The arguments of this type text that have them.
-const NAMES: [&str; 11] = [
+const TEXT_FIELDS: [&str; 11] = [
     "ca",
     "ca_cert",
     "cert",
@@ -21,29 +21,30 @@ const NAMES: [&str; 11] = [
 ];
 
 /// The names of lists of them.
-const LISTS: [&str; 1] = ["ssh_keys"];
+const LIST_FIELDS: [&str; 1] = ["ssh_keys"];
 
 /// Endings by which a name is known as that of a file, also of one that is not there.
-const ENDINGS: [&str; 20] = [
+const FILE_EXTENSIONS: [&str; 20] = [
     "cer", "cfg", "cloud", "conf", "crt", "gz", "img", "ini", "json", "key", "pem", "ps1", "pub",
     "py", "sh", "tgz", "txt", "xz", "yaml", "yml",
 ];
 
 /// Whether people have files for this argument.
-pub(crate) fn has_files(field: &Field) -> bool {
+pub(crate) fn accepts_file(field: &Field) -> bool {
     match field.kind.required().0 {
         Type::Bytes => true,
-        Type::Text => field.of.is_empty() && NAMES.contains(&field.name),
-        Type::List(_) => LISTS.contains(&field.name),
+        Type::Text => field.of.is_empty() && TEXT_FIELDS.contains(&field.name),
+        Type::List(_) => LIST_FIELDS.contains(&field.name),
         _ => false,
     }
 }
 
 /// Refuses the name of a file where its text is wanted.
-pub(crate) fn check(text: &str) -> Result<(), Error> {
+pub(crate) fn reject_file_name(text: &str) -> Result<(), Error> {
     let path = Path::new(text);
-    let ending = path.extension().and_then(|ending| ending.to_str());
-    let is_known = ending.is_some_and(|it| ENDINGS.contains(&&*it.to_ascii_lowercase()));
+    let extension = path.extension().and_then(|extension| extension.to_str());
+    let is_known = extension
+        .is_some_and(|extension| FILE_EXTENSIONS.contains(&&*extension.to_ascii_lowercase()));
     let is_name = is_known && !text.contains(char::is_whitespace);
     if text.starts_with('@') || !is_name && !path.is_file() {
         return Ok(());
@@ -57,14 +58,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_name_of_a_file_is_not_its_text() {
+    fn file_name_without_at_sign_is_rejected() {
         for name in [
             "ci.yaml",
             "../Burn-In.SH",
             "~/.ssh/id_ed25519.pub",
             "src/lib.rs",
         ] {
-            let error = check(name).unwrap_err().to_string();
+            let error = reject_file_name(name).unwrap_err().to_string();
             assert!(error.contains(&format!("`@{name}`")), "{error}");
         }
         for text in [
@@ -76,7 +77,7 @@ mod tests {
             "I2Nsb3VkLWNvbmZpZw==",
             "",
         ] {
-            check(text).unwrap();
+            reject_file_name(text).unwrap();
         }
     }
 }

@@ -17,18 +17,18 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use url::Url;
 
-use crate::api::values::duration;
+use crate::api::values::parse_duration;
 
 /// So many questions about single machines are asked at once.
-const AT_ONCE: usize = 8;
+const MAX_CONCURRENT_REQUESTS: usize = 8;
 
 /// What lists of these calls take beside the filters of MAAS.
-const MACHINES: &str = "Machines.list";
-const IMAGES: &str = "BootResources.list";
+const LIST_MACHINES: &str = "Machines.list";
+const LIST_IMAGES: &str = "BootResources.list";
 
 /// What was asked for.
 #[derive(Debug, Default)]
-pub(super) struct Hardware {
+pub(super) struct HardwareFilter {
     serial: Option<String>,
     ip: Option<String>,
     bmc: Option<String>,
@@ -36,23 +36,23 @@ pub(super) struct Hardware {
 }
 
 /// The rows that are meant, by their key, with what is shown of each; and the name of that.
-pub(crate) struct Only {
+pub(crate) struct RowFilter {
     pub(crate) key: &'static str,
-    pub(crate) shown: &'static str,
+    pub(crate) column: &'static str,
     pub(crate) rows: BTreeMap<String, Value>,
 }
 
 /// The options of this call that MAAS does not have.
-pub(super) fn arguments(class: &str, call: &Definition) -> Vec<Arg> {
+pub(super) fn filter_options(class: &str, call: &Definition) -> Vec<Arg> {
     let option = |name: &'static str, value: &'static str, help: &'static str| {
         Arg::new(name).long(name).value_name(value).help(help)
     };
     let age = |help| {
-        let parse = |text: &str| duration(text).ok_or("write it like `12h`, `30d` or `6w`");
+        let parse = |text: &str| parse_duration(text).ok_or("write it like `12h`, `30d` or `6w`");
         option("older-than", "TIME", help).value_parser(parse)
     };
     match &*format!("{class}.{}", call.function) {
-        MACHINES => vec![
+        LIST_MACHINES => vec![
             option(
                 "serial",
                 "NUMBER",
@@ -69,26 +69,26 @@ pub(super) fn arguments(class: &str, call: &Definition) -> Vec<Arg> {
             age("Only deployed machines that were installed so long ago, such as `30d`")
                 .aliases(["deployed-before", "installed-before"]),
         ],
-        IMAGES => vec![age(
+        LIST_IMAGES => vec![age(
             "Only images whose newest version is so old, such as `30d`",
         )],
         _ => Vec::new(),
     }
 }
 
-impl Hardware {
+impl HardwareFilter {
     /// The column that shows the age of what is listed.
-    pub(super) fn column(&self, call: &str) -> Option<&'static str> {
+    pub(super) fn age_column(&self, call: &str) -> Option<&'static str> {
         self.older_than?;
         Some(match call {
-            IMAGES => "VERSION:['version']",
+            LIST_IMAGES => "VERSION:['version']",
             _ => "INSTALLED:['installed']",
         })
     }
 
     /// What stands in these options; other calls have some of the same name.
-    pub(super) fn read(call: &str, matches: &ArgMatches) -> Self {
-        if ![MACHINES, IMAGES].contains(&call) {
+    pub(super) fn from_matches(call: &str, matches: &ArgMatches) -> Self {
+        if ![LIST_MACHINES, LIST_IMAGES].contains(&call) {
             return Self::default();
         }
         let text = |name| matches.try_get_one::<String>(name).ok().flatten().cloned();
@@ -101,80 +101,96 @@ impl Hardware {
     }
 
     /// The rows that are meant; nothing if all are. `given` then has the system ids, for MAAS to send no others.
-    pub(super) async fn only(
+    pub(super) async fn row_filter(
         &self,
         maas: &Client,
         call: &str,
         given: &mut Map<String, Value>,
-    ) -> Result<Option<Only>, Error> {
-        if call == IMAGES {
+    ) -> Result<Option<RowFilter>, Error> {
+        if call == LIST_IMAGES {
             let Some(age) = self.older_than else {
                 return Ok(None);
             };
-            return images(maas, age).await.map(Some);
+            return images_older_than(maas, age).await.map(Some);
         }
         let mut found: Option<BTreeMap<String, Value>> = None;
-        let mut keep = |these: BTreeMap<String, Value>| {
+        let mut intersect = |matches: BTreeMap<String, Value>| {
             let before = found.take();
-            let is_left = |id: &String| before.as_ref().is_none_or(|it| it.contains_key(id));
-            found = Some(these.into_iter().filter(|(id, _)| is_left(id)).collect());
+            let matched_before = |id: &String| {
+                before
+                    .as_ref()
+                    .is_none_or(|matches| matches.contains_key(id))
+            };
+            found = Some(
+                matches
+                    .into_iter()
+                    .filter(|(id, _)| matched_before(id))
+                    .collect(),
+            );
         };
         if let Some(serial) = &self.serial {
-            keep(servers(maas, |it| it.has_serial(serial)).await?);
+            intersect(find_machines(maas, |machine| machine.has_serial(serial)).await?);
         }
         if let Some(address) = &self.ip {
-            keep(servers(maas, |it| it.ip_addresses.contains(address)).await?);
+            intersect(find_machines(maas, |machine| machine.ip_addresses.contains(address)).await?);
         }
         if let Some(address) = &self.bmc {
-            keep(switched_by(maas, address).await?);
+            intersect(find_by_bmc_address(maas, address).await?);
         }
         if let Some(age) = self.older_than {
-            keep(installed(maas, age).await?);
+            intersect(machines_older_than(maas, age).await?);
         }
         // A longer address is refused on the way.
         if let Some(found) = found.as_ref().filter(|found| found.len() <= 200) {
             given.insert("system_id".to_owned(), found.keys().cloned().collect());
         }
-        Ok(found.map(|rows| Only {
+        Ok(found.map(|rows| RowFilter {
             key: "system_id",
-            shown: "installed",
+            column: "installed",
             rows,
         }))
     }
 }
 
 /// The machine that somebody means by a number or an address, where no host is called so. Nothing if it looks like a name.
-pub(super) async fn meant(maas: &Client, text: &str) -> Result<Option<String>, Error> {
+pub(super) async fn find_machine_id(maas: &Client, text: &str) -> Result<Option<String>, Error> {
     let is_ip = text.parse::<IpAddr>().is_ok();
     let is_mac = text.len() == 17 && text.split([':', '-']).count() == 6;
-    let is_serial =
-        text.chars().any(char::is_uppercase) && text.chars().any(|it| it.is_ascii_digit());
+    let is_serial = text.chars().any(char::is_uppercase)
+        && text.chars().any(|character| character.is_ascii_digit());
     if !is_ip && !is_mac && !is_serial {
         return Ok(None);
     }
     let hosts = MachineFilter::new().hostname(text);
-    if !is_ip && !is_mac && !maas.machines().list_as::<Server>(&hosts).await?.is_empty() {
+    if !is_ip
+        && !is_mac
+        && !maas
+            .machines()
+            .list_as::<MachineIdentity>(&hosts)
+            .await?
+            .is_empty()
+    {
         return Ok(None);
     }
     let found = if is_mac {
         let machines = maas.machines();
         let found = machines
-            .list_as::<Server>(&MachineFilter::new().mac_address(text))
+            .list_as::<MachineIdentity>(&MachineFilter::new().mac_address(text))
             .await?;
         found
             .complete()?
             .into_iter()
-            .map(|it| (it.system_id, Value::Null))
+            .map(|machine| (machine.system_id, Value::Null))
             .collect()
     } else {
-        servers(maas, |it| {
-            it.has_serial(text) || it.ip_addresses.iter().any(|ip| ip == text)
+        find_machines(maas, |machine| {
+            machine.has_serial(text) || machine.ip_addresses.iter().any(|ip| ip == text)
         })
         .await?
     };
     // Who switches machines is known to administrators alone.
     let found = match found.is_empty() && is_ip {
-        true => switched_by(maas, text).await.unwrap_or_default(),
+        true => find_by_bmc_address(maas, text).await.unwrap_or_default(),
         false => found,
     };
     let mut ids = found.into_keys();
@@ -190,7 +206,7 @@ pub(super) async fn meant(maas: &Client, text: &str) -> Result<Option<String>, E
 
 /// What is read of each machine.
 #[derive(Deserialize)]
-struct Server {
+struct MachineIdentity {
     system_id: String,
     #[serde(default)]
     ip_addresses: Vec<String>,
@@ -198,7 +214,7 @@ struct Server {
     hardware_info: Value,
 }
 
-impl Server {
+impl MachineIdentity {
     fn has_serial(&self, serial: &str) -> bool {
         let info = HardwareInfo::deserialize(&self.hardware_info).unwrap_or_default();
         let serials = [
@@ -208,40 +224,45 @@ impl Server {
         ];
         serials
             .iter()
-            .any(|it| it.eq_ignore_ascii_case(serial.trim()))
+            .any(|candidate| candidate.eq_ignore_ascii_case(serial.trim()))
     }
 }
 
-async fn servers(
+async fn find_machines(
     maas: &Client,
-    is_it: impl Fn(&Server) -> bool,
+    is_match: impl Fn(&MachineIdentity) -> bool,
 ) -> Result<BTreeMap<String, Value>, Error> {
     let all = maas
         .machines()
-        .list_as::<Server>(&MachineFilter::new())
+        .list_as::<MachineIdentity>(&MachineFilter::new())
         .await?;
-    let found = all.complete()?.into_iter().filter(is_it);
-    Ok(found.map(|it| (it.system_id, Value::Null)).collect())
+    let found = all.complete()?.into_iter().filter(is_match);
+    Ok(found
+        .map(|machine| (machine.system_id, Value::Null))
+        .collect())
 }
 
 /// The machines whose power goes through this address.
-async fn switched_by(maas: &Client, address: &str) -> Result<BTreeMap<String, Value>, Error> {
+async fn find_by_bmc_address(
+    maas: &Client,
+    address: &str,
+) -> Result<BTreeMap<String, Value>, Error> {
     let all = maas.machines().power_parameters(None).await?;
-    let wanted = host(address);
-    let is_it = |parameters: &Value| {
+    let wanted = bmc_host(address);
+    let is_match = |parameters: &Value| {
         parameters["power_address"]
             .as_str()
-            .is_some_and(|it| host(it) == wanted)
+            .is_some_and(|address| bmc_host(address) == wanted)
     };
     let found = all
         .expose_all()
         .iter()
-        .filter(|(_, parameters)| is_it(parameters));
+        .filter(|(_, parameters)| is_match(parameters));
     Ok(found.map(|(id, _)| (id.clone(), Value::Null)).collect())
 }
 
 /// `10.0.0.9` of `qemu+ssh://ubuntu@10.0.0.9/system` and of `10.0.0.9:623`.
-fn host(address: &str) -> String {
+fn bmc_host(address: &str) -> String {
     let address = address.trim();
     let whole = match address.contains("://") {
         true => address.to_owned(),
@@ -254,18 +275,21 @@ fn host(address: &str) -> String {
     host.unwrap_or_else(|| address.to_lowercase())
 }
 
-fn before(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {
+fn cutoff_time(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {
     let before = maas.clock().now().checked_sub(age);
     before.map_err(|error| Error::invalid_input(error.to_string()))
 }
 
 /// Deployed machines that were installed before, with the time.
-async fn installed(maas: &Client, age: SignedDuration) -> Result<BTreeMap<String, Value>, Error> {
-    let before = before(maas, age)?;
+async fn machines_older_than(
+    maas: &Client,
+    age: SignedDuration,
+) -> Result<BTreeMap<String, Value>, Error> {
+    let before = cutoff_time(maas, age)?;
     let deployed = MachineFilter::new().status(NodeStatus::Deployed);
     let machines = maas
         .machines()
-        .list_as::<Server>(&deployed)
+        .list_as::<MachineIdentity>(&deployed)
         .await?
         .complete()?;
     let installations = ScriptResultFilter::new().kind(ResultType::Installation);
@@ -281,7 +305,10 @@ async fn installed(maas: &Client, age: SignedDuration) -> Result<BTreeMap<String
             Ok::<_, Error>((machine.system_id, ended))
         }
     });
-    let times: Vec<_> = times.buffer_unordered(AT_ONCE).try_collect().await?;
+    let times: Vec<_> = times
+        .buffer_unordered(MAX_CONCURRENT_REQUESTS)
+        .try_collect()
+        .await?;
     let old = times.into_iter().filter_map(|(id, ended)| {
         let ended = ended.filter(|ended| *ended < before)?;
         Some((id, json!(ended)))
@@ -290,8 +317,8 @@ async fn installed(maas: &Client, age: SignedDuration) -> Result<BTreeMap<String
 }
 
 /// Images whose newest version came before, with that version.
-async fn images(maas: &Client, age: SignedDuration) -> Result<Only, Error> {
-    let before = before(maas, age)?.to_string();
+async fn images_older_than(maas: &Client, age: SignedDuration) -> Result<RowFilter, Error> {
+    let before = cutoff_time(maas, age)?.to_string();
     let images = maas
         .boot_resources()
         .list(&BootResourceFilter::new())
@@ -301,7 +328,10 @@ async fn images(maas: &Client, age: SignedDuration) -> Result<Only, Error> {
         let sets = image.sets.into_values().filter(|set| set.complete);
         Ok::<_, Error>((image.id, sets.map(|set| set.version).max()))
     });
-    let versions: Vec<_> = versions.buffer_unordered(AT_ONCE).try_collect().await?;
+    let versions: Vec<_> = versions
+        .buffer_unordered(MAX_CONCURRENT_REQUESTS)
+        .try_collect()
+        .await?;
     // A version begins with its day: `20260801` or `20260801.1`.
     let day: String = before
         .chars()
@@ -309,12 +339,13 @@ async fn images(maas: &Client, age: SignedDuration) -> Result<Only, Error> {
         .take(8)
         .collect();
     let old = versions.into_iter().filter_map(|(id, version)| {
-        let version = version.filter(|version| version.get(..8).is_some_and(|it| it < &*day))?;
+        let version =
+            version.filter(|version| version.get(..8).is_some_and(|date| date < &*day))?;
         Some((id.to_string(), json!(version)))
     });
-    Ok(Only {
+    Ok(RowFilter {
         key: "id",
-        shown: "version",
+        column: "version",
         rows: old.collect(),
     })
 }

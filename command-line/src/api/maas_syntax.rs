@@ -6,11 +6,11 @@ use std::net::IpAddr;
 use base64::{Engine, engine::general_purpose::STANDARD};
 use sdk_transport::definition::{Field, Type};
 
-use crate::api::normalize::takes_next;
-use crate::api::{Known, takes_options_file, values};
+use crate::api::normalize::consumes_next_word;
+use crate::api::{ApiCommand, takes_options_file, values};
 
 /// Other names of options, by those that they have here.
-const OTHER_OPTIONS: [(&[&str], &[&str]); 13] = [
+const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
     (
         &["distro", "image", "os", "release", "series"],
         &["distro_series"],
@@ -33,7 +33,7 @@ const OTHER_OPTIONS: [(&[&str], &[&str]); 13] = [
 ];
 
 /// Options that every call has: they are no part of another name.
-const OF_ALL: [&str; 11] = [
+const GLOBAL_OPTIONS: [&str; 11] = [
     "",
     "file",
     "filename",
@@ -48,21 +48,21 @@ const OF_ALL: [&str; 11] = [
 ];
 
 /// The same words with options as they are written here. A word that may be somebody's text stays as it is.
-pub(crate) fn as_options(
+pub(crate) fn convert_to_options(
     words: Vec<OsString>,
-    call: &Known,
+    call: &ApiCommand,
     arguments: &[(&'static Field, bool)],
 ) -> Result<Vec<OsString>, String> {
     let (words, values) = match words.iter().position(|word| word == "--") {
         Some(end) => (words[..end].to_vec(), words[end..].to_vec()),
         None => (words, Vec::new()),
     };
-    let first = first_pair(&words, call, arguments)?;
-    let mut written = Vec::with_capacity(words.len() + values.len());
+    let first = first_key_value_index(&words, call, arguments)?;
+    let mut converted = Vec::with_capacity(words.len() + values.len());
     let mut rest = words.into_iter().enumerate().peekable();
-    while let Some((place, word)) = rest.next() {
+    while let Some((index, word)) = rest.next() {
         let text = word.to_str().unwrap_or_default();
-        let is_pair = first.is_some_and(|first| place >= first) && !text.starts_with('-');
+        let is_pair = first.is_some_and(|first| index >= first) && !text.starts_with('-');
         let option = text.strip_prefix("--").or(is_pair.then_some(text));
         let (typed, value) = match option.map(|option| option.split_once('=').ok_or(option)) {
             Some(Ok((typed, value))) => (typed, Some(value)),
@@ -74,34 +74,53 @@ pub(crate) fn as_options(
             _ => (typed, false),
         };
         let typed = typed.replace('-', "_");
-        let found = named(&typed, arguments);
-        let is_option = text.starts_with("--") && !OF_ALL.contains(&&*typed);
-        let found = found.or_else(|| Some((meant(&typed, arguments).filter(|_| is_option)?, None)));
+        let found = find_argument(&typed, arguments);
+        let is_option = text.starts_with("--") && !GLOBAL_OPTIONS.contains(&&*typed);
+        let found = found.or_else(|| {
+            Some((
+                guess_argument(&typed, arguments).filter(|_| is_option)?,
+                None,
+            ))
+        });
         let Some((field, part)) = found else {
             let has_next = value.is_none() && !["json", "yaml"].contains(&&*typed);
             let next = rest.peek().filter(|_| has_next);
             let next = next.and_then(|(_, next)| Some(next.to_str()?.to_owned()));
             let given = value.map(str::to_owned).or(next);
-            if let Some(option) = writing(&typed, given.as_deref()).filter(|_| is_option) {
-                written.push(option.into());
+            if let Some(option) =
+                output_option_alias(&typed, given.as_deref()).filter(|_| is_option)
+            {
+                converted.push(option.into());
                 has_next.then(|| rest.next());
                 continue;
             }
-            let has_value = takes_next(text, arguments);
-            written.push(word);
-            written.extend(has_value.then(|| rest.next()).flatten().map(|(_, it)| it));
+            let has_value = consumes_next_word(text, arguments);
+            converted.push(word);
+            converted.extend(
+                has_value
+                    .then(|| rest.next())
+                    .flatten()
+                    .map(|(_, value)| value),
+            );
             continue;
         };
         let is_flag = matches!(field.kind.required().0, Type::Boolean);
-        let is_said = |word: &OsString| {
-            let said = ["true", "false"];
-            said.iter().any(|said| word.eq_ignore_ascii_case(said))
+        let is_boolean_literal = |word: &OsString| {
+            let literal = ["true", "false"];
+            literal
+                .iter()
+                .any(|literal| word.eq_ignore_ascii_case(literal))
         };
         let mut value = value.map(|value| match is_pair && takes_base64(field, arguments) {
-            true => OsString::from(decoded(value)),
+            true => OsString::from(decode_base64_text(value)),
             false => value.into(),
         });
-        if value.is_none() && (!is_flag || rest.peek().is_some_and(|(_, next)| is_said(next))) {
+        if value.is_none()
+            && (!is_flag
+                || rest
+                    .peek()
+                    .is_some_and(|(_, next)| is_boolean_literal(next)))
+        {
             value = rest.next().map(|(_, next)| next);
         }
         let mut option = OsString::from(format!("--{}", field.name.replace('_', "-")));
@@ -109,27 +128,29 @@ pub(crate) fn as_options(
             option.push("=");
             option.push(part.map(|part| format!("{part}=")).unwrap_or_default());
             option.push(match value.to_str().filter(|_| is_file) {
-                Some(file) => values::of_file(field, file).map_err(|error| error.to_string())?,
+                Some(file) => {
+                    values::file_argument(field, file).map_err(|error| error.to_string())?
+                }
                 None => value,
             });
         }
-        written.push(option);
+        converted.push(option);
     }
-    written.extend(values);
-    Ok(written)
+    converted.extend(values);
+    Ok(converted)
 }
 
 /// Where words like `dhcp_on=True` begin, if nothing else follows them, and only what names the object stands before them.
-fn first_pair(
+fn first_key_value_index(
     words: &[OsString],
-    call: &Known,
+    call: &ApiCommand,
     arguments: &[(&'static Field, bool)],
 ) -> Result<Option<usize>, String> {
     let own = &arguments[call.keys.len()..];
     // Such words are its values.
     if own
         .iter()
-        .any(|(field, is_position)| *is_position && is_map(field))
+        .any(|(field, is_positional)| *is_positional && is_map(field))
     {
         return Ok(None);
     }
@@ -137,26 +158,29 @@ fn first_pair(
     let of_path = path.matches('{').count();
     let of_others = own.iter().take_while(|(field, _)| !field.of.is_empty());
     let names = of_path.max(call.keys.len() + of_others.count());
-    let positions = arguments.iter().filter(|(_, is_position)| *is_position);
+    let positions = arguments.iter().filter(|(_, is_positional)| *is_positional);
     let positions = positions.count();
-    let plain = plain(words, arguments);
+    let positionals = positional_words(words, arguments);
     let is_pair = |text: &str| {
         let name = text.split_once('=').map(|(name, _)| name);
-        name.is_some_and(|name| named(name.trim_end_matches('@'), own).is_some())
+        name.is_some_and(|name| find_argument(name.trim_end_matches('@'), own).is_some())
     };
-    let Some(first) = plain.iter().position(|(_, text)| is_pair(text)) else {
+    let Some(first) = positionals.iter().position(|(_, text)| is_pair(text)) else {
         return Ok(None);
     };
     // What has no place any more is nobody's text.
     if first > names && first < positions {
         return Ok(None);
     }
-    let strange = plain[first..].iter().find(|(_, text)| !is_pair(text));
-    let Some((_, strange)) = strange else {
-        return Ok(Some(plain[first].0));
+    let unknown = positionals[first..].iter().find(|(_, text)| !is_pair(text));
+    let Some((_, unknown)) = unknown else {
+        return Ok(Some(positionals[first].0));
     };
-    let is_name = |name: &str| name.chars().all(|it| it.is_ascii_lowercase() || it == '_');
-    match strange.split_once('=') {
+    let is_name = |name: &str| {
+        name.chars()
+            .all(|character| character.is_ascii_lowercase() || character == '_')
+    };
+    match unknown.split_once('=') {
         Some((name, _)) if is_name(name) => {
             let known: Vec<&str> = own.iter().map(|(field, _)| field.name).collect();
             let known = known.join(", ");
@@ -170,28 +194,28 @@ fn first_pair(
 
 /// A word behind everything that the call takes is the option that people mean by it: `partitions create node09 sda 10G`. `@FILE` is a document with
 /// all options, if the call takes one.
-pub(crate) fn with_last(
+pub(crate) fn name_trailing_argument(
     mut words: Vec<OsString>,
     arguments: &[(&'static Field, bool)],
-    call: &Known,
+    call: &ApiCommand,
 ) -> Vec<OsString> {
-    let positions = arguments.iter().filter(|(_, is_position)| *is_position);
+    let positions = arguments.iter().filter(|(_, is_positional)| *is_positional);
     let mut kinds = positions.clone().map(|(field, _)| field.kind.required().0);
-    let has_list = kinds.any(values::is_many);
-    let plain = plain(&words, arguments);
-    let Some((place, text)) = plain.last().copied().filter(|_| !has_list) else {
+    let has_list = kinds.any(values::is_repeatable);
+    let positionals = positional_words(&words, arguments);
+    let Some((index, text)) = positionals.last().copied().filter(|_| !has_list) else {
         return words;
     };
     // `name=value` is an option by itself.
-    let has_pair = plain.iter().any(|(_, text)| text.contains('='));
-    if plain.len() != positions.count() + 1 || has_pair {
+    let has_pair = positionals.iter().any(|(_, text)| text.contains('='));
+    if positionals.len() != positions.count() + 1 || has_pair {
         return words;
     }
-    let is_size =
-        text.starts_with(|it: char| it.is_ascii_digit()) && text.ends_with(['K', 'M', 'G', 'T']);
+    let is_size = text.starts_with(|character: char| character.is_ascii_digit())
+        && text.ends_with(['K', 'M', 'G', 'T']);
     let is_text = text.contains(char::is_whitespace);
     let is_ip = text.parse::<IpAddr>().is_ok();
-    let meant = [
+    let candidates = [
         ("size", is_size),
         ("ip_address", is_ip),
         ("ip", is_ip),
@@ -202,16 +226,18 @@ pub(crate) fn with_last(
     let has = |name: &str| {
         arguments
             .iter()
-            .any(|(field, is_position)| field.name == name && !is_position)
+            .any(|(field, is_positional)| field.name == name && !is_positional)
     };
-    let name = meant.iter().find(|(name, is_it)| *is_it && has(name));
+    let name = candidates
+        .iter()
+        .find(|(name, is_match)| *is_match && has(name));
     let option = match name {
         _ if text.starts_with('@') => takes_options_file(call).then_some("filename"),
         Some((name, _)) => Some(*name),
         None => None,
     };
     if let Some(option) = option {
-        words[place] = format!("--{}={text}", option.replace('_', "-")).into();
+        words[index] = format!("--{}={text}", option.replace('_', "-")).into();
     }
     words
 }
@@ -222,7 +248,7 @@ fn takes_base64(field: &Field, arguments: &[(&'static Field, bool)]) -> bool {
     arguments.iter().any(|(other, _)| other.name == encoded)
 }
 
-fn decoded(value: &str) -> String {
+fn decode_base64_text(value: &str) -> String {
     // `base64` breaks its lines.
     let whole: String = value.split_whitespace().collect();
     let bytes = STANDARD.decode(whole).ok();
@@ -231,18 +257,21 @@ fn decoded(value: &str) -> String {
 }
 
 /// The words that belong to no option, with their places.
-fn plain<'a>(words: &'a [OsString], arguments: &[(&'static Field, bool)]) -> Vec<(usize, &'a str)> {
-    let mut plain = Vec::new();
+fn positional_words<'a>(
+    words: &'a [OsString],
+    arguments: &[(&'static Field, bool)],
+) -> Vec<(usize, &'a str)> {
+    let mut positionals = Vec::new();
     let mut rest = words.iter().enumerate();
-    while let Some((place, word)) = rest.next() {
+    while let Some((index, word)) = rest.next() {
         let text = word.to_str().unwrap_or_default();
-        if takes_next(text, arguments) {
+        if consumes_next_word(text, arguments) {
             rest.next();
         } else if !text.starts_with('-') {
-            plain.push((place, text));
+            positionals.push((index, text));
         }
     }
-    plain
+    positionals
 }
 
 fn is_map(field: &Field) -> bool {
@@ -250,7 +279,7 @@ fn is_map(field: &Field) -> bool {
 }
 
 /// The argument that has this name here or in MAAS. `power_parameters_power_id` is the part `power_id` of another one.
-pub(crate) fn named<'a>(
+pub(crate) fn find_argument<'a>(
     name: &'a str,
     arguments: &[(&'static Field, bool)],
 ) -> Option<(&'static Field, Option<&'a str>)> {
@@ -268,23 +297,24 @@ pub(crate) fn named<'a>(
 }
 
 /// The argument that somebody means by another name, or by a part of its name that no other has: `--gateway` is `--gateway-ip`.
-fn meant(name: &str, arguments: &[(&'static Field, bool)]) -> Option<&'static Field> {
+fn guess_argument(name: &str, arguments: &[(&'static Field, bool)]) -> Option<&'static Field> {
     let fields = || arguments.iter().map(|(field, _)| *field);
-    let called = |wanted: &str| fields().find(|field| field.name == wanted);
+    let with_name = |wanted: &str| fields().find(|field| field.name == wanted);
     let one = name.strip_suffix('s').unwrap_or(name);
     let several = format!("{one}s");
-    let mut others = OTHER_OPTIONS
+    let mut others = OPTION_ALIASES
         .iter()
-        .filter(|(theirs, _)| theirs.contains(&name));
-    let other = others.find_map(|(_, ours)| ours.iter().find_map(|ours| called(ours)));
-    let only = |is_it: &dyn Fn(&str) -> bool| {
+        .filter(|(aliases, _)| aliases.contains(&name));
+    let other = others
+        .find_map(|(_, canonical)| canonical.iter().find_map(|canonical| with_name(canonical)));
+    let only = |is_match: &dyn Fn(&str) -> bool| {
         let mut found =
-            fields().filter(|field| !field.name.starts_with("not_") && is_it(field.name));
+            fields().filter(|field| !field.name.starts_with("not_") && is_match(field.name));
         found.next().filter(|_| found.next().is_none())
     };
     let names = [one, &several];
-    called(&several)
-        .or_else(|| called(one))
+    with_name(&several)
+        .or_else(|| with_name(one))
         .or(other)
         .or_else(|| {
             only(&|field| {
@@ -303,7 +333,7 @@ fn meant(name: &str, arguments: &[(&'static Field, bool)]) -> Option<&'static Fi
 }
 
 /// What other programs call the options that all calls have here.
-fn writing(typed: &str, value: Option<&str>) -> Option<String> {
+fn output_option_alias(typed: &str, value: Option<&str>) -> Option<String> {
     match (typed, value) {
         ("json" | "yaml", None) => Some(format!("--output={typed}")),
         ("columns" | "fields", Some(columns)) => Some(format!("--output=custom-columns={columns}")),
@@ -320,14 +350,14 @@ mod tests {
     use crate::api;
     use crate::api::normalize;
 
-    fn meant(typed: &[&str]) -> Vec<OsString> {
-        let known = api::known::<maas_client::Client>();
+    fn normalize(typed: &[&str]) -> Vec<OsString> {
+        let known = api::api_commands::<maas_client::Client>();
         let typed = typed.iter().map(OsString::from).collect();
-        normalize::meant(typed, &known).ok().unwrap()
+        normalize::normalize(typed, &known).ok().unwrap()
     }
 
     #[test]
-    fn only_what_can_be_no_text_is_an_option() {
+    fn only_unambiguous_arguments_are_converted_to_options() {
         for (typed, expected) in [
             (
                 &["machine", "deploy", "a", "distro_series=jammy"][..],
@@ -382,7 +412,7 @@ mod tests {
                 &["machine", "set-workload-annotations", "a", "system_id=x"],
             ),
         ] {
-            assert_eq!(meant(typed), expected, "{typed:?}");
+            assert_eq!(normalize(typed), expected, "{typed:?}");
         }
     }
 }

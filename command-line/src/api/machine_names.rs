@@ -7,15 +7,17 @@ use serde_json::{Map, Value};
 
 /// What people typed, by the keys that it stands for.
 #[derive(Clone, Default)]
-pub(crate) struct Typed(BTreeMap<String, String>);
+pub(crate) struct MachineNames(BTreeMap<String, String>);
 
-impl Typed {
+impl MachineNames {
     /// `typed` are the arguments of a call, `resolved` the same with keys in the place of names.
     pub(crate) fn new(typed: &Map<String, Value>, resolved: &Map<String, Value>) -> Self {
         let mut names = BTreeMap::new();
         for (argument, typed) in typed {
             if let Some(resolved) = resolved.get(argument) {
-                let pairs = words(typed).into_iter().zip(words(resolved));
+                let pairs = string_values(typed)
+                    .into_iter()
+                    .zip(string_values(resolved));
                 let changed = pairs.filter(|(name, key)| name != key);
                 names.extend(changed.map(|(name, key)| (key.to_owned(), name.to_owned())));
             }
@@ -30,12 +32,12 @@ impl Typed {
 }
 
 /// Whether a machine, a device or a controller is named there.
-pub(crate) fn names_nodes(field: &Field) -> bool {
+pub(crate) fn refers_to_nodes(field: &Field) -> bool {
     let mut records = field.of.iter().map(|record| record());
     records.any(|record| record.key == Some("system_id"))
 }
 
-fn words(value: &Value) -> Vec<&str> {
+fn string_values(value: &Value) -> Vec<&str> {
     match value {
         Value::Array(values) => values.iter().filter_map(Value::as_str).collect(),
         one => one.as_str().into_iter().collect(),

@@ -8,10 +8,10 @@ use std::ffi::OsString;
 
 use sdk_transport::definition::{Field, Type};
 
-use crate::api::{Calls, Known, aliases, arguments, maas_syntax};
+use crate::api::{ApiCommand, ApiCommands, aliases, call_arguments, maas_syntax};
 
 /// Calls that MAAS's own command has elsewhere.
-const OTHER_CALLS: [(&str, &str, &str, &str); 10] = [
+const MAAS_CLI_CALLS: [(&str, &str, &str, &str); 10] = [
     (
         "account",
         "create_authorisation_token",
@@ -40,7 +40,7 @@ const OTHER_CALLS: [(&str, &str, &str, &str); 10] = [
 ];
 
 /// Resources that it calls something else, by their letters.
-const OTHER_RESOURCES: [(&str, &str); 21] = [
+const RESOURCE_ALIASES: [(&str, &str); 21] = [
     ("account", "cloudaccount"),
     ("bcachecacheset", "cacheset"),
     ("config", "configuration"),
@@ -65,45 +65,49 @@ const OTHER_RESOURCES: [(&str, &str); 21] = [
 ];
 
 /// Why a call cannot be made of what was typed.
-pub(crate) struct Refusal {
+pub(crate) struct UsageError {
     /// What names the call.
     pub(crate) call: Vec<OsString>,
     pub(crate) message: String,
 }
 
 /// The words of the call that was meant.
-pub(crate) fn meant(words: Vec<OsString>, known: &Calls) -> Result<Vec<OsString>, Refusal> {
+pub(crate) fn normalize(
+    words: Vec<OsString>,
+    known: &ApiCommands,
+) -> Result<Vec<OsString>, UsageError> {
     if let Some(word) = words.first()
         && (word == "login" || word == "logout")
     {
-        return Err(Refusal {
+        return Err(UsageError {
             call: Vec::new(),
             message: "servers are those that `palette-maas login` has stored, or that variables name, such as MAAS_URL and MAAS_API_KEY".to_owned(),
         });
     }
-    let (mut meant, call) = renamed(aliases::usual(words, known), known);
+    let (mut normalized, call) =
+        canonicalize_command(aliases::expand_api_aliases(words, known), known);
     let Some((call, names)) = call else {
-        return Ok(meant);
+        return Ok(normalized);
     };
-    let values = meant.split_off(names);
-    let arguments = arguments(call);
+    let values = normalized.split_off(names);
+    let arguments = call_arguments(call);
     // Nothing else is looked at then.
     if asks_for_help(&values, &arguments) {
-        meant.push("--help".into());
-        return Ok(meant);
+        normalized.push("--help".into());
+        return Ok(normalized);
     }
-    let values = maas_syntax::with_last(values, &arguments, call);
-    let values = maas_syntax::as_options(values, call, &arguments);
-    match values.and_then(|values| in_order(values, &arguments)) {
-        Ok(values) => meant.extend(values),
+    let values = maas_syntax::name_trailing_argument(values, &arguments, call);
+    let values = maas_syntax::convert_to_options(values, call, &arguments);
+    match values.and_then(|values| move_named_positionals(values, &arguments)) {
+        Ok(values) => normalized.extend(values),
         Err(message) => {
-            return Err(Refusal {
-                call: meant,
+            return Err(UsageError {
+                call: normalized,
                 message,
             });
         }
     }
-    Ok(meant)
+    Ok(normalized)
 }
 
 /// Whether `--help` ends the line, and is no value.
@@ -112,19 +116,19 @@ fn asks_for_help(words: &[OsString], arguments: &[(&'static Field, bool)]) -> bo
         return false;
     };
     let before = before.last().and_then(|word| word.to_str());
-    let has_value = before.is_some_and(|word| takes_next(word, arguments));
+    let has_value = before.is_some_and(|word| consumes_next_word(word, arguments));
     last == "--help" && !has_value
 }
 
 /// The words with the names that the call has here; the call, if there is such a one, and how many words name it.
-pub(crate) fn renamed(
+pub(crate) fn canonicalize_command(
     mut words: Vec<OsString>,
-    known: &Calls,
-) -> (Vec<OsString>, Option<(&Known, usize)>) {
+    known: &ApiCommands,
+) -> (Vec<OsString>, Option<(&ApiCommand, usize)>) {
     let mut texts = words.iter().map_while(|word| word.to_str());
     let mut next = || texts.next().unwrap_or_default().replace('-', "_");
     let (first, second) = (next(), next());
-    let named = Named::find(known, &first, &second);
+    let named = CallName::find(known, &first, &second);
     let (resource, call) = (named.resource, named.call);
     let found = known.get(&*resource).and_then(|calls| calls.get(&*call));
     let Some(found) = found else {
@@ -143,50 +147,50 @@ pub(crate) fn renamed(
 }
 
 /// A call by the names that it has here; those of the client itself have no resource.
-struct Named {
+struct CallName {
     resource: String,
     call: String,
     /// How many words have named it.
     words: usize,
 }
 
-impl Named {
-    fn find(known: &Calls, resource: &str, call: &str) -> Self {
+impl CallName {
+    fn find(known: &ApiCommands, resource: &str, call: &str) -> Self {
         let named = |resource: &str, call: &str, words| Self {
             resource: resource.to_owned(),
             call: call.to_owned(),
             words,
         };
-        let mut others = OTHER_CALLS.iter();
-        let is_it = |(theirs, its, ..): &&(&str, &str, _, _)| (*theirs, *its) == (resource, call);
-        if let Some((_, _, resource, call)) = others.find(is_it) {
+        let mut others = MAAS_CLI_CALLS.iter();
+        let is_match = |(alias, its, ..): &&(&str, &str, _, _)| (*alias, *its) == (resource, call);
+        if let Some((_, _, resource, call)) = others.find(is_match) {
             return named(resource, call, 2);
         }
         let of_client = known.get("");
         if of_client.is_some_and(|calls| calls.contains_key(resource)) {
             return named("", resource, 1);
         }
-        let is_one = !resource.ends_with('s');
-        let like = resources(known, resource);
+        let is_singular = !resource.ends_with('s');
+        let similar = matching_resources(known, resource);
         let typed = match call {
-            "read" if is_one => "get",
+            "read" if is_singular => "get",
             "read" => "list",
             call => call,
         };
-        let exact: Vec<_> = like.iter().filter(|name| **name == resource).collect();
-        for typed in [Some(typed), aliases::other_call(typed)]
+        let exact: Vec<_> = similar.iter().filter(|name| **name == resource).collect();
+        for typed in [Some(typed), aliases::resolve_call_alias(typed)]
             .into_iter()
             .flatten()
         {
-            for name in exact.iter().copied().chain(&like) {
-                if let Some(call) = call_of(&known[*name], typed) {
+            for name in exact.iter().copied().chain(&similar) {
+                if let Some(call) = find_call(&known[*name], typed) {
                     return named(name, call, 2);
                 }
             }
             // Users are asked who they are, and devices are nodes.
             for name in ["", "nodes"] {
-                if let Some(call) = known.get(name).and_then(|calls| call_of(calls, typed))
-                    && !like.is_empty()
+                if let Some(call) = known.get(name).and_then(|calls| find_call(calls, typed))
+                    && !similar.is_empty()
                 {
                     return named(name, call, 2);
                 }
@@ -194,7 +198,7 @@ impl Named {
         }
         // `rescue` is the only call that begins so: `rescue-mode`.
         let begin = format!("{typed}_");
-        let mut longer = like.iter().flat_map(|name| {
+        let mut longer = similar.iter().flat_map(|name| {
             let calls = known[*name].keys().filter(|call| call.starts_with(&begin));
             calls.map(move |call| (*name, *call))
         });
@@ -202,56 +206,56 @@ impl Named {
         {
             return named(name, call, 2);
         }
-        let is_there = like.contains(&resource);
-        let nearest = like.first().copied().filter(|_| !is_there);
+        let exists = similar.contains(&resource);
+        let nearest = similar.first().copied().filter(|_| !exists);
         named(nearest.unwrap_or(resource), typed, 2)
     }
 }
 
 /// The resources that somebody may mean with `sshkeys`, `node-scripts` or `pod`.
-pub(crate) fn resources<'a>(known: &'a Calls, typed: &str) -> Vec<&'a str> {
-    let typed = letters(typed);
-    let mut others = OTHER_RESOURCES.iter();
-    let other = others.find(|(theirs, _)| *theirs == typed);
+pub(crate) fn matching_resources<'a>(known: &'a ApiCommands, typed: &str) -> Vec<&'a str> {
+    let typed = resource_stem(typed);
+    let mut others = RESOURCE_ALIASES.iter();
+    let other = others.find(|(alias, _)| *alias == typed);
     let short = typed.strip_prefix("node").filter(|short| !short.is_empty());
-    let names = [Some(&*typed), other.map(|(_, ours)| *ours), short];
-    let called = |name: &str| -> Vec<&'a str> {
+    let names = [Some(&*typed), other.map(|(_, canonical)| *canonical), short];
+    let with_stem = |name: &str| -> Vec<&'a str> {
         let found = known
             .keys()
-            .filter(|it| !it.is_empty() && letters(it) == name);
+            .filter(|resource| !resource.is_empty() && resource_stem(resource) == name);
         found.copied().collect()
     };
-    let mut found = names.into_iter().flatten().map(called);
+    let mut found = names.into_iter().flatten().map(with_stem);
     found.find(|found| !found.is_empty()).unwrap_or_default()
 }
 
 /// A name without what people spell in several ways: `ssh_keys` and `sshkey` are the same.
-pub(crate) fn letters(name: &str) -> String {
+pub(crate) fn resource_stem(name: &str) -> String {
     let name = name.replace('_', "");
     let one = name.strip_suffix("ies").map(|stem| format!("{stem}y"));
     one.unwrap_or_else(|| name.trim_end_matches('s').to_owned())
 }
 
 /// The call of this name, or that MAAS knows by it.
-fn call_of(calls: &BTreeMap<&'static str, Known>, typed: &str) -> Option<&'static str> {
-    let is_there = |name: &str| calls.get_key_value(name).map(|(name, _)| *name);
-    let sends = |known: &&Known| {
+fn find_call(calls: &BTreeMap<&'static str, ApiCommand>, typed: &str) -> Option<&'static str> {
+    let exists = |name: &str| calls.get_key_value(name).map(|(name, _)| *name);
+    let sends = |known: &&ApiCommand| {
         let operation = known.call.operation.as_ref();
         operation.is_some_and(|operation| operation.op == Some(typed))
     };
-    is_there(typed)
+    exists(typed)
         .or_else(|| Some(calls.values().find(sends)?.call.function))
-        .or_else(|| is_there(typed.strip_prefix("get_")?))
+        .or_else(|| exists(typed.strip_prefix("get_")?))
 }
 
 /// Puts values that were named into the positions that they have. Without such values everything stays as it is.
-fn in_order(
+fn move_named_positionals(
     words: Vec<OsString>,
     arguments: &[(&'static Field, bool)],
 ) -> Result<Vec<OsString>, String> {
     let positions: Vec<&Field> = arguments
         .iter()
-        .filter(|(_, is_position)| *is_position)
+        .filter(|(_, is_positional)| *is_positional)
         .map(|(field, _)| *field)
         .collect();
     let mut named: BTreeMap<usize, Vec<OsString>> = BTreeMap::new();
@@ -315,8 +319,10 @@ fn in_order(
 }
 
 /// Whether this word is an option whose value is the next word.
-pub(crate) fn takes_next(word: &str, arguments: &[(&'static Field, bool)]) -> bool {
-    let option = word.strip_prefix('-').filter(|it| !it.contains('='));
+pub(crate) fn consumes_next_word(word: &str, arguments: &[(&'static Field, bool)]) -> bool {
+    let option = word
+        .strip_prefix('-')
+        .filter(|option| !option.contains('='));
     option.is_some_and(|option| {
         let name = option.trim_start_matches('-').replace('-', "_");
         takes_value(&name, arguments)
@@ -355,19 +361,19 @@ mod tests {
     }
 
     /// `BlockDevicesHandler` as MAAS's own command has it: `block-devices`.
-    fn dashed(handler: &str) -> String {
+    fn to_kebab_case(handler: &str) -> String {
         let name = handler.trim_end_matches("Handler");
-        let letters = name.char_indices().flat_map(|(place, letter)| {
-            let is_word = letter.is_uppercase() && name[..place].ends_with(char::is_lowercase);
+        let letters = name.char_indices().flat_map(|(place, character)| {
+            let is_word = character.is_uppercase() && name[..place].ends_with(char::is_lowercase);
             let dash = is_word.then_some('-');
-            dash.into_iter().chain(letter.to_lowercase())
+            dash.into_iter().chain(character.to_lowercase())
         });
         letters.collect()
     }
 
     #[test]
-    fn commands_of_maas_are_understood() {
-        let but = [
+    fn maas_cli_commands_and_parameters_are_recognized() {
+        let known_differences = [
             // What was removed long ago.
             "network connect-macs: none",
             "network delete: none",
@@ -395,42 +401,47 @@ mod tests {
             "subnet statistics: include_ranges",
             "subnet statistics: include_suggestions",
         ];
-        let known = api::known::<maas_client::Client>();
+        let known = api::api_commands::<maas_client::Client>();
         let parameters = recording("parameters-3.7.3.json");
         let parameters = parameters["calls"].as_array().unwrap();
-        let mut strange = Vec::new();
+        let mut mismatches = Vec::new();
         for described in recording("endpoints-3.7.3.json").as_array().unwrap() {
             let text = |name: &str| described[name].as_str().unwrap_or_default();
-            let (resource, action) = (dashed(text("resource")), text("action").replace('_', "-"));
+            let (resource, action) = (
+                to_kebab_case(text("resource")),
+                text("action").replace('_', "-"),
+            );
             let path = text("path").trim_start_matches("/MAAS/api/2.0/");
             let typed = format!("{resource} {action}");
             let words = vec![resource.into(), action.into()];
-            let Some((found, _)) = renamed(words, &known).1 else {
-                strange.push(format!("{typed}: none"));
+            let Some((found, _)) = canonicalize_command(words, &known).1 else {
+                mismatches.push(format!("{typed}: none"));
                 continue;
             };
             if let Some(operation) = &found.call.operation
                 && (operation.op.unwrap_or_default() != text("op")
                     || operation.method != text("method"))
             {
-                strange.push(format!("{typed}: {}", found.call.name));
+                mismatches.push(format!("{typed}: {}", found.call.name));
             }
-            let arguments = arguments(found);
-            let is_it = |call: &&Value| {
+            let arguments = call_arguments(found);
+            let is_match = |call: &&Value| {
                 call["path"] == path
                     && call["method"] == described["method"]
                     && call["op"].as_str().unwrap_or_default() == text("op")
             };
-            let call = parameters.iter().find(is_it);
+            let call = parameters.iter().find(is_match);
             let names = call.and_then(|call| call["parameters"].as_array());
             for parameter in names.into_iter().flatten() {
                 let name = parameter["name"].as_str().unwrap();
-                if parameter["in"] != "path" && maas_syntax::named(name, &arguments).is_none() {
-                    strange.push(format!("{typed}: {name}"));
+                if parameter["in"] != "path"
+                    && maas_syntax::find_argument(name, &arguments).is_none()
+                {
+                    mismatches.push(format!("{typed}: {name}"));
                 }
             }
         }
-        strange.retain(|it| !but.contains(&&**it));
-        assert_eq!(strange, Vec::<String>::new());
+        mismatches.retain(|mismatch| !known_differences.contains(&&**mismatch));
+        assert_eq!(mismatches, Vec::<String>::new());
     }
 }

@@ -7,13 +7,13 @@ use clap::ArgMatches;
 use sdk_transport::definition::{Api, Field, Type};
 use serde_json::{Map, Value};
 
-use super::{arguments, chosen, command, common, known};
-use crate::api::normalize::renamed;
+use super::{api_commands, build_command, call_arguments, parse_global_args, selected_command};
+use crate::api::normalize::canonicalize_command;
 
 /// A call of which only the beginning is typed.
-pub(crate) struct Begun {
+pub(crate) struct PartialCommand {
     /// Its name below that of the client: `machine`, `deploy`.
-    pub(crate) place: Vec<String>,
+    pub(crate) path: Vec<String>,
     /// What each of its arguments takes.
     pub(crate) fields: BTreeMap<&'static str, &'static Field>,
     pub(crate) answer: &'static Type,
@@ -22,20 +22,20 @@ pub(crate) struct Begun {
     pub(crate) profile: Option<String>,
 }
 
-impl Begun {
+impl PartialCommand {
     /// The call that these words begin with; also answers the words with the names that it has here.
-    pub(crate) fn read<A: Api>(
+    pub(crate) fn parse<A: Api>(
         name: &'static str,
         words: Vec<OsString>,
     ) -> (Option<Self>, Vec<OsString>) {
-        let known = known::<A>();
-        let (words, _) = renamed(words, &known);
+        let known = api_commands::<A>();
+        let (words, _) = canonicalize_command(words, &known);
         let typed = std::iter::once(OsString::from(name)).chain(words.iter().cloned());
-        let matches = command::<A>(name)
+        let matches = build_command::<A>(name)
             .ignore_errors(true)
             .try_get_matches_from(typed);
         let matches = matches.unwrap_or_default();
-        let place = |matches: &ArgMatches| {
+        let path = |matches: &ArgMatches| {
             let (first, inner) = matches.subcommand()?;
             let second = inner.subcommand_name();
             Some(
@@ -46,21 +46,21 @@ impl Begun {
                     .collect(),
             )
         };
-        let place = place(&matches).unwrap_or_default();
-        let begun = chosen(&known, &matches).map(|(known, matches)| {
+        let path = path(&matches).unwrap_or_default();
+        let partial = selected_command(&known, &matches).map(|(known, matches)| {
             let text = |name: &str| matches.try_get_one::<String>(name).ok().flatten();
-            let fields = arguments(known).into_iter();
+            let fields = call_arguments(known).into_iter();
             let keys = known.keys.iter();
             Self {
-                place,
+                path,
                 fields: fields.map(|(field, _)| (field.name, field)).collect(),
                 answer: &known.call.answer,
                 keys: keys
                     .filter_map(|key| Some((key.name.to_owned(), text(key.name)?.clone().into())))
                     .collect(),
-                profile: common(known, matches).profile,
+                profile: parse_global_args(known, matches).profile,
             }
         });
-        (begun, words)
+        (partial, words)
     }
 }

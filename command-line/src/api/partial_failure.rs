@@ -8,52 +8,52 @@ use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Field, Record, Type};
 use serde_json::{Map, Value};
 
-use crate::api::machine_names::{Typed, names_nodes};
+use crate::api::machine_names::{MachineNames, refers_to_nodes};
 
 /// A call with what it was given.
-pub(crate) struct Asked<'a> {
+pub(crate) struct CallRequest<'a> {
     pub(crate) keys: &'static [Field],
     pub(crate) call: &'static Definition,
     pub(crate) given: &'a Map<String, Value>,
-    pub(crate) typed: &'a Typed,
+    pub(crate) machine_names: &'a MachineNames,
     /// Whether a deletion may find nothing.
     pub(crate) ignores_not_found: bool,
 }
 
-impl Asked<'_> {
+impl CallRequest<'_> {
     /// A sentence for each thing that was not done.
-    pub(crate) fn not_done(&self, answer: &Value) -> Vec<String> {
-        match (&self.call.answer, answer) {
-            (_, Value::Array(rows)) => self.rows_not_done(rows),
-            (_, Value::Bool(false)) if deletes(self.call) && !self.ignores_not_found => {
-                vec![format!("{}: not found", self.name())]
+    pub(crate) fn partial_failures(&self, response: &Value) -> Vec<String> {
+        match (&self.call.answer, response) {
+            (_, Value::Array(rows)) => self.row_failures(rows),
+            (_, Value::Bool(false)) if is_deletion(self.call) && !self.ignores_not_found => {
+                vec![format!("{}: not found", self.target_name())]
             }
-            (Type::Optional(_), Value::Null) if changes(self.call) => {
-                vec![format!("{}: nothing was done", self.name())]
+            (Type::Optional(_), Value::Null) if is_mutation(self.call) => {
+                vec![format!("{}: nothing was done", self.target_name())]
             }
             (_, Value::Object(fields)) => {
-                let missing = self.missing(|id| fields.contains_key(id));
-                failures(fields).chain(missing).collect()
+                let missing = self.unmentioned_machines(|id| fields.contains_key(id));
+                batch_failures(fields).chain(missing).collect()
             }
             _ => Vec::new(),
         }
     }
 
     /// The same for a list.
-    pub(crate) fn rows_not_done(&self, rows: &[Value]) -> Vec<String> {
+    pub(crate) fn row_failures(&self, rows: &[Value]) -> Vec<String> {
         let ids = rows.iter().filter_map(|row| match row {
             Value::Object(row) => row.get("system_id")?.as_str(),
             id => id.as_str(),
         });
         let ids: BTreeSet<&str> = ids.collect();
-        let missing = self.missing(|id| ids.contains(id));
-        if !tells_outcomes(&self.call.answer) {
+        let missing = self.unmentioned_machines(|id| ids.contains(id));
+        if !reports_outcomes(&self.call.answer) {
             return missing.collect();
         }
         let failed = rows.iter().filter_map(|row| {
             let id = row["system_id"].as_str().unwrap_or_default();
             let name = row["hostname"].as_str();
-            let name = name.unwrap_or_else(|| self.typed.name(id));
+            let name = name.unwrap_or_else(|| self.machine_names.name(id));
             match (row["code"].as_str(), row["message"].as_str()) {
                 (Some(code), message) => Some(format!("{name}: {}", message.unwrap_or(code))),
                 (None, _) if row["unchanged"] == true && !self.ignores_not_found => {
@@ -66,40 +66,44 @@ impl Asked<'_> {
     }
 
     /// The machines that the call is about and its answer does not mention.
-    fn missing<'a>(
+    fn unmentioned_machines<'a>(
         &'a self,
         is_mentioned: impl Fn(&str) -> bool + 'a,
     ) -> impl Iterator<Item = String> + 'a {
         let arguments = self.call.arguments.iter();
         let lists = arguments.filter(|argument| {
-            names_nodes(argument) && matches!(argument.kind.required().0, Type::List(_))
+            refers_to_nodes(argument) && matches!(argument.kind.required().0, Type::List(_))
         });
         let ids = lists.filter_map(|argument| self.given.get(argument.name)?.as_array());
         let ids = ids.flatten().filter_map(Value::as_str);
-        ids.filter(move |id| !is_mentioned(id))
-            .map(|id| format!("{}: not found, or nothing was done", self.typed.name(id)))
+        ids.filter(move |id| !is_mentioned(id)).map(|id| {
+            format!(
+                "{}: not found, or nothing was done",
+                self.machine_names.name(id)
+            )
+        })
     }
 
     /// What the call is about, as it was typed, and never a secret: the last of the things that stand in its address, not what is made there.
-    pub(crate) fn name(&self) -> String {
-        self.typed_name(self.named().next_back())
+    pub(crate) fn target_name(&self) -> String {
+        self.display_value(self.identifying_fields().next_back())
     }
 
     /// What the server has not found: the thing whose kind it names, such as `No Fabric matches the given query`.
-    pub(crate) fn missing_name(&self, error: &Error) -> String {
+    pub(crate) fn missing_resource_name(&self, error: &Error) -> String {
         let kind = error.message().strip_prefix("No ").unwrap_or_default();
         let kind = kind.split_whitespace().next().unwrap_or_default();
-        let is_it = |field: &&Field| {
+        let is_match = |field: &&Field| {
             let mut records = field.of.iter().map(|record| record());
-            let is_node = kind == "Node" && names_nodes(field);
+            let is_node = kind == "Node" && refers_to_nodes(field);
             is_node || records.any(|record| record.name == kind)
         };
-        let meant = self.named().find(is_it);
-        self.typed_name(meant.or_else(|| self.named().next_back()))
+        let matching = self.identifying_fields().find(is_match);
+        self.display_value(matching.or_else(|| self.identifying_fields().next_back()))
     }
 
     /// What the call names: its keys, and what is there already.
-    fn named(&self) -> impl DoubleEndedIterator<Item = &'static Field> {
+    fn identifying_fields(&self) -> impl DoubleEndedIterator<Item = &'static Field> {
         let path = self.call.operation.as_ref().map_or("", |call| call.path);
         let fields = self.keys.iter().chain(self.call.arguments);
         let fields = fields.filter(|field| {
@@ -115,20 +119,20 @@ impl Asked<'_> {
             );
             path.contains(&plain) || path.contains(&long)
         };
-        let is_there = |field: &&&Field| {
+        let is_reference = |field: &&&Field| {
             !field.of.is_empty() || self.keys.iter().any(|key| std::ptr::eq(key, **field))
         };
         let mut named: Vec<&Field> = all.iter().filter(is_in_path).copied().collect();
         if named.is_empty() {
-            named = all.iter().filter(is_there).copied().collect();
+            named = all.iter().filter(is_reference).copied().collect();
         }
         let named = if named.is_empty() { all } else { named };
         named.into_iter()
     }
 
-    fn typed_name(&self, field: Option<&Field>) -> String {
+    fn display_value(&self, field: Option<&Field>) -> String {
         match field.and_then(|field| self.given.get(field.name)) {
-            Some(Value::String(name)) => self.typed.name(name).to_owned(),
+            Some(Value::String(name)) => self.machine_names.name(name).to_owned(),
             Some(other) => other.to_string(),
             None => self.call.name.to_owned(),
         }
@@ -136,32 +140,32 @@ impl Asked<'_> {
 }
 
 /// Whether the call removes what it names.
-pub(crate) fn deletes(call: &Definition) -> bool {
+pub(crate) fn is_deletion(call: &Definition) -> bool {
     call.function == "delete" || call.function.starts_with("delete_")
 }
 
-fn changes(call: &Definition) -> bool {
+fn is_mutation(call: &Definition) -> bool {
     let operation = call.operation.as_ref();
     operation.is_some_and(|operation| operation.method != "GET" && !operation.reads)
 }
 
 /// Whether each element of the answer says what became of one machine.
-fn tells_outcomes(answer: &Type) -> bool {
-    let Type::List(Type::Record(record)) = answer.required().0 else {
+fn reports_outcomes(response: &Type) -> bool {
+    let Type::List(Type::Record(record)) = response.required().0 else {
         return false;
     };
-    let has = |name| has_optional(record(), name);
+    let has = |name| has_optional_field(record(), name);
     has("code") && has("message")
 }
 
-fn has_optional(record: &Record, name: &str) -> bool {
+fn has_optional_field(record: &Record, name: &str) -> bool {
     let mut fields = record.fields.iter();
     fields.any(|field| field.name == name && field.kind.required().1)
 }
 
 /// What Palette says of a deletion of several things.
-fn failures(answer: &Map<String, Value>) -> impl Iterator<Item = String> + '_ {
-    let failures = answer.get("failures").and_then(Value::as_array);
+fn batch_failures(response: &Map<String, Value>) -> impl Iterator<Item = String> + '_ {
+    let failures = response.get("failures").and_then(Value::as_array);
     failures.into_iter().flatten().map(|failure| {
         let text = |name: &str| failure[name].as_str().unwrap_or_default();
         format!("{}: {}", text("name"), text("message"))
@@ -174,10 +178,10 @@ mod tests {
 
     use super::*;
 
-    fn calls<A: Api>(is_it: fn(&Definition) -> bool) -> Vec<String> {
+    fn matching_calls<A: Api>(is_match: fn(&Definition) -> bool) -> Vec<String> {
         let blocks = A::BLOCKS.iter();
         let calls = blocks.flat_map(|block| block.calls.iter().map(move |call| (block, call)));
-        let calls = calls.filter(|(_, call)| call.definition.public && is_it(&call.definition));
+        let calls = calls.filter(|(_, call)| call.definition.public && is_match(&call.definition));
         let name = |block: &str, call: &str| format!("{block}.{call}");
         calls
             .map(|(block, call)| name(block.class, call.definition.function))
@@ -185,10 +189,11 @@ mod tests {
     }
 
     #[test]
-    fn these_calls_tell_what_became_of_each_machine() {
-        let told = calls::<maas_client::Client>(|call| tells_outcomes(&call.answer));
+    fn only_batch_calls_report_per_machine_outcomes() {
+        let reporting =
+            matching_calls::<maas_client::Client>(|call| reports_outcomes(&call.answer));
         assert_eq!(
-            told,
+            reporting,
             [
                 "Machines.plan_each",
                 "Machines.apply_each",
@@ -199,17 +204,19 @@ mod tests {
                 "Machines.delete_each",
             ]
         );
-        let told = calls::<palette_client::Client>(|call| tells_outcomes(&call.answer));
-        assert!(told.is_empty(), "{told:?}");
+        let reporting =
+            matching_calls::<palette_client::Client>(|call| reports_outcomes(&call.answer));
+        assert!(reporting.is_empty(), "{reporting:?}");
     }
 
     #[test]
-    fn only_what_cannot_be_switched_answers_nothing() {
-        let is_it = |call: &Definition| matches!(call.answer, Type::Optional(_)) && changes(call);
+    fn only_power_off_mutations_can_return_null() {
+        let is_match =
+            |call: &Definition| matches!(call.answer, Type::Optional(_)) && is_mutation(call);
         assert_eq!(
-            calls::<maas_client::Client>(is_it),
+            matching_calls::<maas_client::Client>(is_match),
             ["MachineHandle.power_off", "RackControllers.power_off"]
         );
-        assert!(calls::<palette_client::Client>(is_it).is_empty());
+        assert!(matching_calls::<palette_client::Client>(is_match).is_empty());
     }
 }

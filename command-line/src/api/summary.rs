@@ -1,18 +1,18 @@
 //! What a call does, in the words of a list of commands: `List machines`, `Switch the machine off`.
 
-use super::Known;
+use super::ApiCommand;
 
 /// Verbs that form no `s` as others do.
-const OTHER_VERBS: [(&str, &str); 3] = [("Has", "Have"), ("Goes", "Go"), ("Does", "Do")];
+const IRREGULAR_VERBS: [(&str, &str); 3] = [("Has", "Have"), ("Goes", "Go"), ("Does", "Do")];
 
 /// Words that end like a verb and are none.
 const NOUNS: [&str; 5] = ["Its", "Neighbours", "Profiles", "This", "Users"];
 
 /// Questions, which are answered.
-const QUESTIONS: [&str; 7] = ["How", "What", "Where", "Whether", "Which", "Who", "Why"];
+const QUESTION_WORDS: [&str; 7] = ["How", "What", "Where", "Whether", "Which", "Who", "Why"];
 
 /// The sentence of the documentation, which says what the call does or what it answers, as a command. `resource` is its name in the shell.
-pub(super) fn about(known: &Known, resource: &str, sentence: &str) -> String {
+pub(super) fn summarize_call(known: &ApiCommand, resource: &str, sentence: &str) -> String {
     match known.call.function {
         "list" if !resource.is_empty() => format!("List {}", resource.replace('_', " ")),
         "get" if sentence.starts_with(['T', 'O']) => {
@@ -23,30 +23,32 @@ pub(super) fn about(known: &Known, resource: &str, sentence: &str) -> String {
             };
             format!("Show {article} {noun}")
         }
-        _ => command(sentence),
+        _ => to_imperative_sentence(sentence),
     }
 }
 
-fn command(sentence: &str) -> String {
+fn to_imperative_sentence(sentence: &str) -> String {
     let (first, rest) = sentence.split_once(' ').unwrap_or((sentence, ""));
     let verb = match first {
         "" => return String::new(),
         "All" => Some("List all".to_owned()),
         "Any" => Some("Make any".to_owned()),
-        _ if QUESTIONS.contains(&first) => Some(format!("Say {}", first.to_lowercase())),
+        _ if QUESTION_WORDS.contains(&first) => Some(format!("Say {}", first.to_lowercase())),
         _ if NOUNS.contains(&first) => None,
-        _ => imperative(first),
+        _ => to_imperative_verb(first),
     };
     match verb {
-        Some(verb) => format!("{verb} {}", further(rest)).trim_end().to_owned(),
+        Some(verb) => format!("{verb} {}", convert_coordinated_verbs(rest))
+            .trim_end()
+            .to_owned(),
         None => {
             let mut letters = first.chars();
-            let small: String = letters
+            let lowercase: String = letters
                 .next()
                 .into_iter()
                 .flat_map(char::to_lowercase)
                 .collect();
-            format!("Show {small}{} {rest}", letters.as_str())
+            format!("Show {lowercase}{} {rest}", letters.as_str())
                 .trim_end()
                 .to_owned()
         }
@@ -54,16 +56,16 @@ fn command(sentence: &str) -> String {
 }
 
 /// Verbs that follow another one: `Switches it off, waits, and switches it on`.
-const FURTHER: [&str; 6] = [
+const COORDINATED_VERBS: [&str; 6] = [
     "answers", "releases", "returns", "switches", "tests", "waits",
 ];
 
 /// The rest of a sentence, in which more verbs may stand after `and` or a comma.
-fn further(rest: &str) -> String {
+fn convert_coordinated_verbs(rest: &str) -> String {
     let mut is_next = false;
     let words = rest.split(' ').map(|word| {
         let is_verb = std::mem::replace(&mut is_next, word == "and" || word.ends_with(','));
-        match imperative(word).filter(|_| is_verb && FURTHER.contains(&word)) {
+        match to_imperative_verb(word).filter(|_| is_verb && COORDINATED_VERBS.contains(&word)) {
             Some(verb) => verb,
             None => word.to_owned(),
         }
@@ -72,20 +74,20 @@ fn further(rest: &str) -> String {
 }
 
 /// `Switches` is `Switch`; nothing if the word is no verb.
-fn imperative(word: &str) -> Option<String> {
-    if let Some((_, other)) = OTHER_VERBS.iter().find(|(verb, _)| *verb == word) {
+fn to_imperative_verb(word: &str) -> Option<String> {
+    if let Some((_, other)) = IRREGULAR_VERBS.iter().find(|(verb, _)| *verb == word) {
         return Some((*other).to_owned());
     }
     if let Some(stem) = word.strip_suffix("ies") {
         return Some(format!("{stem}y"));
     }
     let stem = word.strip_suffix('s')?;
-    let is_long = ["che", "she", "sse", "xe"]
+    let ends_in_es = ["che", "she", "sse", "xe"]
         .iter()
         .any(|end| stem.ends_with(end));
     Some(
         stem.strip_suffix('e')
-            .filter(|_| is_long)
+            .filter(|_| ends_in_es)
             .unwrap_or(stem)
             .to_owned(),
     )
@@ -96,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sentences_become_commands() {
+    fn doc_sentences_become_imperative_summaries() {
         for (sentence, expected) in [
             ("Switches the machine off", "Switch the machine off"),
             ("Releases machines", "Release machines"),
@@ -111,7 +113,7 @@ mod tests {
                 "Mark it as broken, and release it with its tests",
             ),
         ] {
-            assert_eq!(command(sentence), expected);
+            assert_eq!(to_imperative_sentence(sentence), expected);
         }
     }
 }

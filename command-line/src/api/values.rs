@@ -14,13 +14,13 @@ use sdk_transport::{Error, input};
 use serde_json::{Map, Value, json};
 
 use crate::api::file_arguments;
-use crate::input::secret_arguments::rejected;
+use crate::input::secret_arguments::mask_rejected;
 
 /// Maximum size of a file whose bytes are sent unchanged. Images are streamed and have no limit.
 const MAX_CONTENT_BYTES: usize = 256 << 20;
 
 /// Whether an argument can be given several times.
-pub(crate) fn is_many(kind: &Type) -> bool {
+pub(crate) fn is_repeatable(kind: &Type) -> bool {
     matches!(
         kind,
         Type::List(_) | Type::CommaList | Type::Map(_) | Type::Secrets
@@ -39,28 +39,28 @@ pub(crate) fn placeholder(field: &Field) -> String {
         Type::Map(_) | Type::Secrets => "NAME=VALUE".to_owned(),
         Type::Json if field.written.is_some() => "TEXT|@FILE".to_owned(),
         Type::Json | Type::Record(_) | Type::OneOf(_) => "JSON|@FILE".to_owned(),
-        Type::Text if file_arguments::has_files(field) => "TEXT|@FILE".to_owned(),
+        Type::Text if file_arguments::accepts_file(field) => "TEXT|@FILE".to_owned(),
         _ => field.name.to_uppercase(),
     }
 }
 
 /// The value that a call gets.
-pub(crate) fn read(field: &Field, texts: &[&str]) -> Result<Value, Error> {
+pub(crate) fn parse(field: &Field, texts: &[&str]) -> Result<Value, Error> {
     let kind = field.kind.required().0;
-    let named = |error: Error| {
+    let with_option_name = |error: Error| {
         let message = format!("--{}: {}", field.name.replace('_', "-"), error.message());
-        let named = Error::invalid_input("").with_lines(message.lines());
+        let with_option_name = Error::invalid_input("").with_lines(message.lines());
         match error.hint() {
-            Some(hint) => named.with_hint(hint),
-            None => named,
+            Some(hint) => with_option_name.with_hint(hint),
+            None => with_option_name,
         }
     };
-    let has_files = file_arguments::has_files(field);
-    if has_files {
+    let accepts_file = file_arguments::accepts_file(field);
+    if accepts_file {
         texts
             .iter()
-            .try_for_each(|text| file_arguments::check(text))
-            .map_err(named)?;
+            .try_for_each(|text| file_arguments::reject_file_name(text))
+            .map_err(with_option_name)?;
     }
     // Objects may be named where MAAS wants their numbers.
     let kind = match kind {
@@ -71,55 +71,61 @@ pub(crate) fn read(field: &Field, texts: &[&str]) -> Result<Value, Error> {
     match kind {
         // Neither names nor choices have commas.
         Type::List(element)
-            if is_name(element) && texts.iter().any(|text| is_several(field, text)) =>
+            if is_name_type(element)
+                && texts.iter().any(|text| is_comma_separated(field, text)) =>
         {
             let names = texts.iter().flat_map(|text| text.split(',')).map(str::trim);
             names
                 .filter(|name| !name.is_empty())
-                .map(|name| one(element, name))
+                .map(|name| parse_single(element, name))
                 .collect()
         }
-        Type::List(element) if is_name(element) => {
-            let names = texts.iter().map(|text| lines(text));
+        Type::List(element) if is_name_type(element) => {
+            let names = texts.iter().map(|text| read_names(text));
             let names = names
                 .collect::<Result<Vec<_>, _>>()
                 .map(|names| names.concat());
-            names.and_then(|names| names.iter().map(|name| one(element, name)).collect())
+            names.and_then(|names| {
+                names
+                    .iter()
+                    .map(|name| parse_single(element, name))
+                    .collect()
+            })
         }
-        Type::List(element) => several(element, texts),
+        Type::List(element) => parse_list(element, texts),
         Type::CommaList => Ok(json!(texts)),
-        Type::Map(element) => pairs(element, texts),
-        Type::Secrets => pairs(&Type::Secrets, texts),
+        Type::Map(element) => parse_pairs(element, texts),
+        Type::Secrets => parse_pairs(&Type::Secrets, texts),
         // What the server takes as text in a grammar of its own: `007` is no 7.
-        Type::Json if field.written.is_some() => {
-            texts.last().map_or(Ok(Value::Null), |text| written(text))
-        }
+        Type::Json if field.written.is_some() => texts
+            .last()
+            .map_or(Ok(Value::Null), |text| parse_text_or_list(text)),
         // MAAS writes those of its events in capitals.
         Type::Text if field.name == "level" => Ok(json!(
             texts.last().copied().unwrap_or_default().to_uppercase()
         )),
-        Type::Text if has_files => text_of(texts.last().copied().unwrap_or_default()),
+        Type::Text if accepts_file => read_text_value(texts.last().copied().unwrap_or_default()),
         Type::Integer | Type::Count if field.name.ends_with("size") => {
             let text = texts.last().copied().unwrap_or_default();
-            in_bytes(text).map_or_else(|| one(kind, text), |size| Ok(json!(size)))
+            parse_byte_size(text).map_or_else(|| parse_single(kind, text), |size| Ok(json!(size)))
         }
         Type::Integer | Type::Count if field.name.ends_with("_mib") => {
             let text = texts.last().copied().unwrap_or_default();
-            in_mebibytes(text).map_or_else(|| one(kind, text), |size| Ok(json!(size)))
+            parse_mebibytes(text).map_or_else(|| parse_single(kind, text), |size| Ok(json!(size)))
         }
-        kind => one(kind, texts.last().copied().unwrap_or_default()),
+        kind => parse_single(kind, texts.last().copied().unwrap_or_default()),
     }
-    .map_err(named)
+    .map_err(with_option_name)
 }
 
 /// Whether `ready,deployed` are several values of this argument.
-fn is_several(field: &Field, text: &str) -> bool {
+fn is_comma_separated(field: &Field, text: &str) -> bool {
     let is_choice = matches!(field.kind.required().0, Type::List(Type::Choice(_)));
     (is_choice || !field.of.is_empty()) && text.contains(',') && !text.starts_with('@')
 }
 
 /// `8G` where MiB are counted.
-fn in_mebibytes(text: &str) -> Option<u64> {
+fn parse_mebibytes(text: &str) -> Option<u64> {
     let text = text.trim_end_matches(['B', 'b']).trim_end_matches('i');
     let unit = text.chars().last()?.to_ascii_uppercase();
     let power = "MGT".find(unit)?;
@@ -128,33 +134,33 @@ fn in_mebibytes(text: &str) -> Option<u64> {
 }
 
 /// `20G` as MAAS reads it: 20·10⁹ bytes.
-fn in_bytes(text: &str) -> Option<u64> {
+fn parse_byte_size(text: &str) -> Option<u64> {
     let unit = text.chars().last()?.to_ascii_uppercase();
     let power = "KMGTPE".find(unit)? + 1;
     let number: u64 = text[..text.len() - 1].parse().ok()?;
     number.checked_mul(1000_u64.checked_pow(u32::try_from(power).ok()?)?)
 }
 
-fn is_name(kind: &Type) -> bool {
+fn is_name_type(kind: &Type) -> bool {
     matches!(kind.required().0, Type::Text | Type::Key | Type::Choice(_))
 }
 
 /// A name, or those that stand in the lines of `@FILE`; `@-` is standard input.
-fn lines(text: &str) -> Result<Vec<String>, Error> {
+fn read_names(text: &str) -> Result<Vec<String>, Error> {
     let Some(file) = text.strip_prefix('@') else {
         return Ok(vec![text.to_owned()]);
     };
-    let text = decode(&bytes(file, MAX_FILE_BYTES)?, file)?;
+    let text = decode(&read_file(file, MAX_FILE_BYTES)?, file)?;
     let lines = text.lines().map(str::trim);
     let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
     Ok(lines.map(str::to_owned).collect())
 }
 
 /// Objects, each by itself or several as one list, as `describe -o json` writes them.
-fn several(element: &Type, texts: &[&str]) -> Result<Value, Error> {
+fn parse_list(element: &Type, texts: &[&str]) -> Result<Value, Error> {
     let mut values = Vec::new();
     for text in texts {
-        match one(element, text)? {
+        match parse_single(element, text)? {
             Value::Array(several) => values.extend(several),
             value => values.push(value),
         }
@@ -163,11 +169,11 @@ fn several(element: &Type, texts: &[&str]) -> Result<Value, Error> {
 }
 
 /// `NAME=VALUE` as often as it takes, or all at once as JSON.
-fn pairs(element: &Type, texts: &[&str]) -> Result<Value, Error> {
+fn parse_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error> {
     if let [text] = texts
         && text.starts_with(['{', '@'])
     {
-        return structured(text);
+        return parse_json_or_yaml(text);
     }
     let pairs = texts.iter().map(|text| {
         let holds_secrets = matches!(element, Type::Secrets);
@@ -176,23 +182,25 @@ fn pairs(element: &Type, texts: &[&str]) -> Result<Value, Error> {
             .split_once('=')
             .filter(|(name, _)| !holds_secrets || !name.contains([':', ' ']));
         let (name, value) = pair.ok_or_else(|| {
-            let shown = match rejected(text) {
+            let shown = match mask_rejected(text) {
                 shown if holds_secrets && shown == *text => MASK.to_owned(),
                 shown => shown,
             };
             Error::invalid_input(format!("`{shown}` is no NAME=VALUE"))
         })?;
         let value = match element {
-            Type::Secrets if value.starts_with("env:") || value.starts_with('@') => secret(value)?,
+            Type::Secrets if value.starts_with("env:") || value.starts_with('@') => {
+                read_secret_reference(value)?
+            }
             Type::Secrets => json!(value),
-            element => one(element, value)?,
+            element => parse_single(element, value)?,
         };
         Ok((name.to_owned(), value))
     });
     pairs.collect::<Result<Map<_, _>, _>>().map(Value::Object)
 }
 
-fn one(kind: &Type, text: &str) -> Result<Value, Error> {
+fn parse_single(kind: &Type, text: &str) -> Result<Value, Error> {
     let number = || {
         serde_json::from_str::<Value>(text)
             .ok()
@@ -209,13 +217,13 @@ fn one(kind: &Type, text: &str) -> Result<Value, Error> {
         },
         Type::Integer | Type::Count | Type::Number => number(),
         Type::Key => Ok(number().unwrap_or_else(|_| json!(text))),
-        Type::Duration => seconds(text),
-        Type::Wait if text.starts_with('{') => structured(text),
-        Type::Wait => Ok(json!({ "timeout": seconds(text)? })),
-        Type::Secret => secret(text),
+        Type::Duration => parse_seconds(text),
+        Type::Wait if text.starts_with('{') => parse_json_or_yaml(text),
+        Type::Wait => Ok(json!({ "timeout": parse_seconds(text)? })),
+        Type::Secret => read_secret_reference(text),
         Type::Bytes => match text.strip_prefix('@') {
             Some(file) => {
-                let bytes = bytes(file, MAX_CONTENT_BYTES)?;
+                let bytes = read_file(file, MAX_CONTENT_BYTES)?;
                 // Neither a kernel nor cloud-init know a script that begins with a byte order mark.
                 let text = bytes.strip_prefix(b"\xef\xbb\xbf");
                 let text = text
@@ -227,48 +235,50 @@ fn one(kind: &Type, text: &str) -> Result<Value, Error> {
             }
             None => Ok(json!(text)),
         },
-        Type::Json | Type::Record(_) | Type::OneOf(_) | Type::Map(_) => structured(text),
+        Type::Json | Type::Record(_) | Type::OneOf(_) | Type::Map(_) => parse_json_or_yaml(text),
         _ => Ok(json!(text)),
     }
 }
 
 /// Text as it was typed, or that of a file.
-fn text_of(text: &str) -> Result<Value, Error> {
+fn read_text_value(text: &str) -> Result<Value, Error> {
     Ok(match text.strip_prefix('@') {
-        Some(file) => json!(decode(&bytes(file, MAX_FILE_BYTES)?, file)?.trim_end_matches('\n')),
+        Some(file) => {
+            json!(decode(&read_file(file, MAX_FILE_BYTES)?, file)?.trim_end_matches('\n'))
+        }
         None => json!(text),
     })
 }
 
 /// The same; `[a, b]` has several values.
-fn written(text: &str) -> Result<Value, Error> {
+fn parse_text_or_list(text: &str) -> Result<Value, Error> {
     let list = Some(text).filter(|text| text.starts_with('[') && text.ends_with(']'));
     let list = list.and_then(|text| read_tree(text).ok()?.to_json().as_array().cloned());
     Ok(match list {
         Some(values) if values.len() > 1 => json!(values),
-        _ => text_of(text)?,
+        _ => read_text_value(text)?,
     })
 }
 
 /// `90`, `30s`, `2h 15m`, `3d`.
-fn seconds(text: &str) -> Result<Value, Error> {
+fn parse_seconds(text: &str) -> Result<Value, Error> {
     if let Ok(seconds) = text.parse::<f64>() {
         return Ok(json!(seconds));
     }
-    let duration = duration(text).ok_or_else(|| {
+    let duration = parse_duration(text).ok_or_else(|| {
         Error::invalid_input(format!("`{text}` is no time")).with_hint("write `90s`, `30m` or `2h`")
     })?;
     Ok(json!(duration.as_secs_f64()))
 }
 
 /// `30s`, `2h 15m`, `3d`. A day has 24 hours.
-pub(crate) fn duration(text: &str) -> Option<SignedDuration> {
+pub(crate) fn parse_duration(text: &str) -> Option<SignedDuration> {
     let span: Span = text.parse().ok()?;
     span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()
 }
 
 /// A secret by its place: arguments are seen by everybody who can list processes.
-fn secret(text: &str) -> Result<Value, Error> {
+fn read_secret_reference(text: &str) -> Result<Value, Error> {
     let source = if let Some(name) = text.strip_prefix("env:") {
         SecretSource::Env(name.to_owned())
     } else if let Some(file) = text.strip_prefix('@') {
@@ -282,7 +292,7 @@ fn secret(text: &str) -> Result<Value, Error> {
     Ok(json!(read_secret("the secret", &source)?.expose()))
 }
 
-fn bytes(file: &str, limit: usize) -> Result<Vec<u8>, Error> {
+fn read_file(file: &str, limit: usize) -> Result<Vec<u8>, Error> {
     let read = match file {
         "-" => read_stream(std::io::stdin(), limit),
         file => read_at_most(file, limit),
@@ -291,11 +301,11 @@ fn bytes(file: &str, limit: usize) -> Result<Vec<u8>, Error> {
 }
 
 /// What stands for the content of a file, also where text is wanted.
-pub(crate) fn of_file(field: &Field, file: &str) -> Result<OsString, Error> {
+pub(crate) fn file_argument(field: &Field, file: &str) -> Result<OsString, Error> {
     let kind = field.kind.required().0;
-    let is_text = is_name(kind) && !is_many(kind);
+    let is_text = is_name_type(kind) && !is_repeatable(kind);
     Ok(if is_text {
-        let text = decode(&bytes(file, MAX_FILE_BYTES)?, file)?;
+        let text = decode(&read_file(file, MAX_FILE_BYTES)?, file)?;
         text.trim_end_matches('\n').into()
     } else {
         format!("@{file}").into()
@@ -303,21 +313,21 @@ pub(crate) fn of_file(field: &Field, file: &str) -> Result<OsString, Error> {
 }
 
 /// The options in a document. What is not said there, or is nothing, is left out.
-pub(crate) fn options_in(
+pub(crate) fn read_options_file(
     file: &str,
     arguments: &[(&'static Field, bool)],
 ) -> Result<Map<String, Value>, Error> {
     let file = file.strip_prefix('@').unwrap_or(file);
-    let Value::Object(options) = structured(&format!("@{file}"))? else {
+    let Value::Object(options) = parse_json_or_yaml(&format!("@{file}"))? else {
         return Err(Error::invalid_input(format!("{file} has no options")));
     };
     let mut given = Map::new();
     // What this version has no name for stands in `extra`.
-    let is_said =
+    let is_set =
         |name: &str, value: &Value| !value.is_null() && (name != "extra" || *value != json!({}));
     for (name, value) in options
         .into_iter()
-        .filter(|(name, value)| is_said(name, value))
+        .filter(|(name, value)| is_set(name, value))
     {
         let mut fields = arguments.iter().map(|(field, _)| field);
         let Some(field) = fields.find(|field| field.name == name || field.wire == name) else {
@@ -332,9 +342,9 @@ pub(crate) fn options_in(
 }
 
 /// JSON or YAML, written here or in a file.
-fn structured(text: &str) -> Result<Value, Error> {
+fn parse_json_or_yaml(text: &str) -> Result<Value, Error> {
     let text = match text.strip_prefix('@') {
-        Some(file) => decode(&bytes(file, MAX_FILE_BYTES)?, file)?,
+        Some(file) => decode(&read_file(file, MAX_FILE_BYTES)?, file)?,
         None => text.to_owned(),
     };
     Ok(read_tree(&text)?.to_json())

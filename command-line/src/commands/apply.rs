@@ -9,34 +9,34 @@ use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
 use lifecycle_driver::{Agreement, ApplyOptions};
 use sdk_transport::Error;
 
-use crate::commands::plan::{self, PlanArguments, before, preview, words};
-use crate::commands::pools::{self, Hooks};
-use crate::context::backend::Through;
-use crate::context::targets::Site;
-use crate::input::documents::Files;
-use crate::input::option_scope::{self, For};
-use crate::input::plan_file::PlanFile;
-use crate::input::planned_gateways::GatewaysFirst;
+use crate::commands::plan::{self, PlanArguments, current_status, format_preview, preview};
+use crate::commands::pools::{self, HookArgs};
+use crate::context::backend::BackendArgs;
+use crate::context::targets::Targets;
+use crate::input::documents::DocumentArgs;
+use crate::input::option_scope::{self, OptionScope};
+use crate::input::plan_file::PlanFileArgs;
+use crate::input::planned_gateways::PlannedGateways;
 use crate::metrics;
 use crate::output::format::Format;
-use crate::output::progress::{Telling, follow_into};
-use crate::output::results::{self, Answer, heading};
-use crate::output::run_report::Report;
-use crate::output::{as_commands, confirm_now};
-use crate::session::{Session, Stop};
+use crate::output::progress::{LogArgs, run_with_listener};
+use crate::output::results::{self, DocumentResult, document_heading};
+use crate::output::run_report::RunReport;
+use crate::output::{confirm_plan, render_hints};
+use crate::session::{ExitReason, Session};
 
 /// Where the manifest of a gateway is written, unless another file is named.
-const MANIFEST: &str = "gateway-manifest.yaml";
+const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct ApplyArguments {
     #[command(flatten)]
-    files: Files,
+    files: DocumentArgs,
     /// Do not ask first
     #[arg(short, long)]
     yes: bool,
     #[command(flatten)]
-    plan: PlanFile,
+    plan: PlanFileArgs,
     /// Only show what would be done, as `plan` does
     #[arg(long, conflicts_with_all = ["plan", "watch"])]
     dry_run: bool,
@@ -50,10 +50,10 @@ pub(crate) struct ApplyArguments {
     #[arg(long)]
     watch: bool,
     /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
-    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::address)]
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_address)]
     listen: Option<SocketAddr>,
     #[command(flatten)]
-    hooks: Hooks,
+    hooks: HookArgs,
     /// Begin although something is missing, such as machines, and let Palette wait for it
     #[arg(long)]
     despite_blockers: bool,
@@ -64,24 +64,24 @@ pub(crate) struct ApplyArguments {
     #[arg(long, value_name = "FILE")]
     manifest: Option<PathBuf>,
     #[command(flatten)]
-    pub(crate) telling: Telling,
+    pub(crate) log_args: LogArgs,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
 /// A document and who carries it out.
-struct Work {
+struct ApplyJob {
     document: AnyDocument,
     driver: AnyDriver,
 }
 
-pub(crate) async fn apply(session: &Session, arguments: ApplyArguments) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, arguments: ApplyArguments) -> Result<(), ExitReason> {
     if arguments.dry_run {
-        let ApplyArguments { files, through, .. } = arguments;
-        return plan::plan(session, PlanArguments::new(files, through)).await;
+        let ApplyArguments { files, backend, .. } = arguments;
+        return plan::run(session, PlanArguments::new(files, backend)).await;
     }
     let documents = arguments.files.read()?;
-    arguments.check(&documents)?;
+    arguments.check_options(&documents)?;
     apply_documents(session, arguments, documents).await
 }
 
@@ -89,80 +89,84 @@ pub(crate) async fn apply_documents(
     session: &Session,
     arguments: ApplyArguments,
     documents: Vec<AnyDocument>,
-) -> Result<(), Stop> {
+) -> Result<(), ExitReason> {
     if let Some(address) = arguments.listen {
-        session.listen(address).await?;
+        session.serve_metrics(address).await?;
     }
-    let gateways = GatewaysFirst::of(&documents);
-    let mut works = Vec::new();
+    let gateways = PlannedGateways::new(&documents);
+    let mut jobs = Vec::new();
     for document in documents {
-        let driver = session.driver_of(&arguments.through, &document).await?;
-        let driver = pools::hooked(driver, &arguments.hooks);
+        let driver = session
+            .driver_for_apply(&arguments.backend, &document)
+            .await?;
+        let driver = pools::with_hooks(driver, &arguments.hooks);
         let driver = driver.bounded(None, arguments.max_lost);
-        works.push(Work { document, driver });
+        jobs.push(ApplyJob { document, driver });
     }
-    let mut agreed = agree(session, &works, &gateways, &arguments, false).await?;
-    let mut report = Report::begin(arguments.report.clone())?;
-    if let (true, [work]) = (arguments.watch, &*works) {
-        report.next(work.document.name(), None);
-        return pools::watch(session, &work.driver, &work.document, report).await;
+    let mut approval_state =
+        review_and_approve(session, &jobs, &gateways, &arguments, false).await?;
+    let mut report = RunReport::create(arguments.report.clone())?;
+    if let (true, [job]) = (arguments.watch, &*jobs) {
+        report.start_document(job.document.name(), None);
+        return pools::reconcile_continuously(session, &job.driver, &job.document, report).await;
     }
     loop {
-        let applied = apply_all(session, &works, &agreed, &arguments, &mut report).await;
-        if !agreed.was_asked || !results::say_changed(&applied) {
+        let applied = apply_all(session, &jobs, &approval_state, &arguments, &mut report).await;
+        if !approval_state.was_prompted || !results::report_changed_plans(&applied) {
             drop(report);
-            return results::write(session, applied, 0);
+            return results::print_results(session, applied, 0);
         }
-        agreed = agree(session, &works, &gateways, &arguments, true).await?;
+        approval_state = review_and_approve(session, &jobs, &gateways, &arguments, true).await?;
     }
 }
 
 async fn apply_all(
     session: &Session,
-    works: &[Work],
-    agreed: &Agreed,
+    jobs: &[ApplyJob],
+    approval_state: &Approval,
     arguments: &ApplyArguments,
-    report: &mut Report,
-) -> Vec<Answer<AnyOutcome>> {
+    report: &mut RunReport,
+) -> Vec<DocumentResult<AnyOutcome>> {
     let options = ApplyOptions::new()
-        .approve_repave(arguments.approve_repave || agreed.approves)
+        .approve_repave(arguments.approve_repave || approval_state.approves_repave)
         .despite_blockers(arguments.despite_blockers);
     let manifest = arguments.manifest.as_deref();
-    let manifest = manifest.unwrap_or(Path::new(MANIFEST));
+    let manifest = manifest.unwrap_or(Path::new(DEFAULT_GATEWAY_MANIFEST));
     let mut applied = Vec::new();
-    for (index, work) in works.iter().enumerate() {
-        if works.len() > 1 {
-            say_lines!("\n{}", heading(&work.document));
+    for (index, job) in jobs.iter().enumerate() {
+        if jobs.len() > 1 {
+            log_lines!("\n{}", document_heading(&job.document));
         }
-        let plan = agreed.plans.get(index).and_then(Option::as_ref);
-        let outcome = work.apply(session, plan, &options, manifest, report).await;
-        if let (Err(error), true) = (&outcome, works.len() > 1) {
-            say_lines!("palette-maas: {}", as_commands(&error.to_string()));
+        let plan = approval_state.plans.get(index).and_then(Option::as_ref);
+        let outcome = job.apply(session, plan, &options, manifest, report).await;
+        if let (Err(error), true) = (&outcome, jobs.len() > 1) {
+            log_lines!("palette-maas: {}", render_hints(&error.to_string()));
         }
-        applied.push(Answer::of(&work.document, outcome));
+        applied.push(DocumentResult::new(&job.document, outcome));
     }
     applied
 }
 
-impl Work {
+impl ApplyJob {
     async fn apply(
         &self,
         session: &Session,
         plan: Option<&Agreement>,
         options: &ApplyOptions,
         manifest: &Path,
-        report: &mut Report,
+        report: &mut RunReport,
     ) -> Result<AnyOutcome, Error> {
         let Self { document, driver } = self;
-        let before = match report.is_wanted() {
-            true => before(driver, document).await?,
+        let before = match report.is_enabled() {
+            true => current_status(driver, document).await?,
             false => None,
         };
-        report.next(document.name(), before);
+        report.start_document(document.name(), before);
         let driver = driver.clone().bounded(plan, None);
         let applying = driver.apply(document, options, manifest)?;
-        let applied = follow_into(session, applying, |event| report.heard(event)).await;
-        report.ended(match &applied {
+        let applied =
+            run_with_listener(session, applying, |event| report.record_event(event)).await;
+        report.finish_document(match &applied {
             Ok(applied) => applied.to_string(),
             Err(error) => error.to_string(),
         });
@@ -172,35 +176,35 @@ impl Work {
 
 impl ApplyArguments {
     /// For a document that was made of what runs.
-    pub(crate) fn of_running(yes: bool, through: Through) -> Self {
+    pub(crate) fn for_generated_document(yes: bool, backend: BackendArgs) -> Self {
         Self {
             yes,
-            through,
+            backend,
             ..Self::default()
         }
     }
 
     /// Refuses options that would do nothing.
-    fn check(&self, documents: &[AnyDocument]) -> Result<(), Error> {
+    fn check_options(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [
-            ("--watch", self.watch, For::Pools),
+            ("--watch", self.watch, OptionScope::Pools),
             (
                 "--before-release",
                 self.hooks.before_release.is_some(),
-                For::Pools,
+                OptionScope::Pools,
             ),
             (
                 "--after-deploy",
                 self.hooks.after_deploy.is_some(),
-                For::Pools,
+                OptionScope::Pools,
             ),
             (
                 "--despite-blockers",
                 self.despite_blockers,
-                For::ClustersAndGateways,
+                OptionScope::ClustersAndGateways,
             ),
-            ("--manifest", self.manifest.is_some(), For::Gateways),
-            self.through.given(),
+            ("--manifest", self.manifest.is_some(), OptionScope::Gateways),
+            self.backend.scoped_option(),
         ];
         option_scope::check(&given, documents.iter().map(Some))?;
         if self.watch && self.plan.is_given() {
@@ -219,88 +223,92 @@ impl ApplyArguments {
 
 /// What may be done.
 #[derive(Default)]
-struct Agreed {
+struct Approval {
     /// Whether nodes may be replaced.
-    approves: bool,
+    approves_repave: bool,
     /// Whether somebody was asked, and can be asked again.
-    was_asked: bool,
+    was_prompted: bool,
     /// For each document; none without a limit.
     plans: Vec<Option<Agreement>>,
 }
 
 /// Shows what would happen and asks whether it shall, unless a plan says what was agreed to.
-async fn agree(
+async fn review_and_approve(
     session: &Session,
-    works: &[Work],
-    gateways: &GatewaysFirst,
+    jobs: &[ApplyJob],
+    gateways: &PlannedGateways,
     arguments: &ApplyArguments,
-    is_again: bool,
-) -> Result<Agreed, Stop> {
-    let mut site = Site::default();
-    let names: Vec<&str> = works.iter().map(|it| it.document.name()).collect();
+    is_repeat: bool,
+) -> Result<Approval, ExitReason> {
+    let mut targets = Targets::default();
+    let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
     if let Some(plans) = arguments.plan.read(&names)? {
-        for Work { document, driver } in works {
-            site.add(session, &arguments.through, driver, Some(document))?;
+        for ApplyJob { document, driver } in jobs {
+            targets.add(session, &arguments.backend, driver, Some(document))?;
         }
-        say!("{}", site.heading());
-        return Ok(Agreed {
+        log!("{}", targets.heading());
+        return Ok(Approval {
             plans: plans.into_iter().map(Some).collect(),
-            ..Agreed::default()
+            ..Approval::default()
         });
     }
     let mut previews = Vec::new();
-    for Work { document, driver } in works {
-        site.add(session, &arguments.through, driver, Some(document))?;
+    for ApplyJob { document, driver } in jobs {
+        targets.add(session, &arguments.backend, driver, Some(document))?;
         let preview = match preview(driver, document, gateways).await {
-            Err(error) if works.len() == 1 => return Err(error.into()),
+            Err(error) if jobs.len() == 1 => return Err(error.into()),
             preview => preview,
         };
-        preview.iter().for_each(|it| site.add_project_of(it));
+        preview
+            .iter()
+            .for_each(|preview| targets.add_preview_project(preview));
         previews.push(preview);
     }
-    say!("{}", site.heading());
-    for (work, preview) in works.iter().zip(&mut previews) {
-        if works.len() > 1 {
-            say!("{}", heading(&work.document));
+    log!("{}", targets.heading());
+    for (job, preview) in jobs.iter().zip(&mut previews) {
+        if jobs.len() > 1 {
+            log!("{}", document_heading(&job.document));
         }
         match preview {
             Ok(preview) => {
-                site.leave_project_out(preview);
-                let is_whole = session.output.format == Some(Format::Wide);
-                say_lines!("{}", words(preview, is_whole));
+                targets.omit_shared_project(preview);
+                let show_all = session.output.format == Some(Format::Wide);
+                log_lines!("{}", format_preview(preview, show_all));
                 if let AnyPreview::PoolsPreview(preview) = preview {
                     session.record_printed(&preview.warnings);
                 }
             }
-            Err(error) => say_lines!("palette-maas: {error}"),
+            Err(error) => log_lines!("palette-maas: {error}"),
         }
-        if works.len() > 1 {
-            say!("");
+        if jobs.len() > 1 {
+            log!("");
         }
     }
     let planned = || previews.iter().flatten();
-    let is_possible = planned().filter(|it| it.feasible()).count() == works.len();
+    let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
     // Whoever goes on may wait for what is missing.
-    if !is_possible && !arguments.despite_blockers && !arguments.watch {
-        if works.len() > 1 {
-            say!("Nothing was changed: mend what cannot be done, or leave it out.");
+    if !is_feasible && !arguments.despite_blockers && !arguments.watch {
+        if jobs.len() > 1 {
+            log!("Nothing was changed: mend what cannot be done, or leave it out.");
         }
-        return Err(Stop::Exit(1));
+        return Err(ExitReason::Exit(1));
     }
     if arguments.yes || !planned().any(AnyPreview::has_work) {
-        return Ok(Agreed::default());
+        return Ok(Approval::default());
     }
     let needs_approval = planned().any(AnyPreview::needs_approval);
     let approval = match needs_approval {
         true => ", and approve that nodes are replaced",
         false => "",
     };
-    let question = format!("Do this {site}{approval}?");
-    confirm_now(&question, is_again).await?;
-    let plans = planned().map(|it| it.agreement().cloned()).collect();
-    Ok(Agreed {
-        approves: needs_approval,
-        was_asked: true,
+    let question = format!("Do this {targets}{approval}?");
+    confirm_plan(&question, is_repeat).await?;
+    let plans = planned()
+        .map(|preview| preview.agreement().cloned())
+        .collect();
+    Ok(Approval {
+        approves_repave: needs_approval,
+        was_prompted: true,
         plans: if arguments.watch { Vec::new() } else { plans },
     })
 }

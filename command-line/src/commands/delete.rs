@@ -8,20 +8,20 @@ use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{DeletionPreview, Look};
 use sdk_transport::Error;
 
-use crate::commands::pools::{self, Hooks};
-use crate::commands::status::status_of;
-use crate::context::backend::Through;
+use crate::commands::pools::{self, HookArgs};
+use crate::commands::status::fetch_status;
+use crate::context::backend::BackendArgs;
 use crate::context::servers;
-use crate::context::targets::Site;
-use crate::input::documents::{MoreFiles, documents_in, is_name};
-use crate::input::option_scope::{self, For};
-use crate::input::plan_file::PlanFile;
-use crate::output::confirm_now;
-use crate::output::format::Writing;
-use crate::output::node_table::Nodes;
-use crate::output::progress::{Telling, follow};
-use crate::output::results::{self, Answer, heading};
-use crate::session::{Session, Stop};
+use crate::context::targets::Targets;
+use crate::input::documents::{FilenameArgs, is_resource_name, read_documents};
+use crate::input::option_scope::{self, OptionScope};
+use crate::input::plan_file::PlanFileArgs;
+use crate::output::confirm_plan;
+use crate::output::format::OutputArgs;
+use crate::output::node_table::NodeTable;
+use crate::output::progress::{LogArgs, run_with_progress};
+use crate::output::results::{self, DocumentResult, document_heading};
+use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct DeleteArguments {
@@ -29,7 +29,7 @@ pub(crate) struct DeleteArguments {
     #[arg(required_unless_present = "filename", value_parser = NonEmptyStringValueParser::new())]
     name: Vec<String>,
     #[command(flatten)]
-    more: MoreFiles,
+    filename_args: FilenameArgs,
     /// Do not ask first; where there is Palette, a name is that of a cluster then, and pools are named by their document
     #[arg(short, long)]
     yes: bool,
@@ -37,7 +37,7 @@ pub(crate) struct DeleteArguments {
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
-    plan: PlanFile,
+    plan: PlanFileArgs,
     /// Of machine pools: run this before each machine is given back, as `apply` does
     #[arg(long, value_name = "COMMAND")]
     before_release: Option<String>,
@@ -48,138 +48,154 @@ pub(crate) struct DeleteArguments {
     #[arg(long, value_name = "REASON")]
     force: Option<String>,
     #[command(flatten)]
-    pub(crate) telling: Telling,
+    pub(crate) log_args: LogArgs,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
 /// What is to go, and who sees to it.
-struct Target {
+struct DeletionTarget {
     name: String,
     document: Option<AnyDocument>,
     driver: AnyDriver,
 }
 
-pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result<(), ExitReason> {
     if arguments.dry_run {
         return preview(session, &arguments).await;
     }
-    let mut is_again = false;
-    while let Some((deleted, is_complete)) = delete(session, &arguments, is_again).await? {
-        let was_asked = !arguments.yes && !arguments.plan.is_given();
-        if !was_asked || !results::say_changed(&deleted) {
-            return results::write(session, deleted, u8::from(!is_complete));
+    let mut is_repeat = false;
+    while let Some((deleted, is_complete)) = delete(session, &arguments, is_repeat).await? {
+        let was_prompted = !arguments.yes && !arguments.plan.is_given();
+        if !was_prompted || !results::report_changed_plans(&deleted) {
+            return results::print_results(session, deleted, u8::from(!is_complete));
         }
-        is_again = true;
+        is_repeat = true;
     }
     Ok(())
 }
 
 /// What would be deleted.
-async fn preview(session: &Session, arguments: &DeleteArguments) -> Result<(), Stop> {
-    let (mut previews, mut site) = (Vec::new(), Site::default());
-    for (name, document) in arguments.named()? {
-        let (target, _) = arguments.find(session, name, document).await?;
-        let document = target.document.as_ref();
-        site.add(session, &arguments.through, &target.driver, document)?;
-        site.add_project(target.place().await);
-        let preview = target.preview().await;
-        previews.push(target.answer(preview));
+async fn preview(session: &Session, arguments: &DeleteArguments) -> Result<(), ExitReason> {
+    let (mut previews, mut targets) = (Vec::new(), Targets::default());
+    for (name, document) in arguments.requested_resources()? {
+        let (resource, _) = arguments.resolve_resource(session, name, document).await?;
+        let document = resource.document.as_ref();
+        targets.add(session, &arguments.backend, &resource.driver, document)?;
+        targets.add_project(resource.project().await);
+        let preview = resource.preview().await;
+        previews.push(resource.to_result(preview));
     }
-    let is_feasible =
-        |it: &Answer<DeletionPreview>| it.result.as_ref().is_ok_and(DeletionPreview::feasible);
-    let is_possible = previews.iter().all(is_feasible);
-    if results::is_for_people(session) {
-        session.output.text(&site.heading())?;
+    let is_feasible = |entry: &DocumentResult<DeletionPreview>| {
+        entry.result.as_ref().is_ok_and(DeletionPreview::feasible)
+    };
+    let all_feasible = previews.iter().all(is_feasible);
+    if results::is_human_readable(session) {
+        session.output.print_text(&targets.heading())?;
     }
-    results::write(session, previews, u8::from(!is_possible))
+    results::print_results(session, previews, u8::from(!all_feasible))
 }
 
-type Deleted = (Vec<Answer<AnyOutcome>>, bool);
+type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
 
 /// Deletes what is there, and says whether all of it is gone. Nothing if nothing was there, and nobody minds.
 async fn delete(
     session: &Session,
     arguments: &DeleteArguments,
-    is_again: bool,
-) -> Result<Option<Deleted>, Stop> {
-    let named = arguments.named()?;
-    let is_alone = named.len() == 1;
-    let mut site = Site::default();
+    is_repeat: bool,
+) -> Result<Option<DeletionResults>, ExitReason> {
+    let named = arguments.requested_resources()?;
+    let is_single = named.len() == 1;
+    let mut targets = Targets::default();
     let mut found = Vec::new();
     for (name, document) in named {
-        let (target, look) = arguments.find(session, name, document).await?;
-        let document = target.document.as_ref();
-        site.add(session, &arguments.through, &target.driver, document)?;
-        let place = match &look {
-            Ok(_) => target.place().await,
+        let (resource, snapshot) = arguments.resolve_resource(session, name, document).await?;
+        let document = resource.document.as_ref();
+        targets.add(session, &arguments.backend, &resource.driver, document)?;
+        let project = match &snapshot {
+            Ok(_) => resource.project().await,
             Err(_) => None,
         };
-        site.add_project(place.clone());
-        found.push((target, look, place));
+        targets.add_project(project.clone());
+        found.push((resource, snapshot, project));
     }
-    say!("{}", site.heading());
+    log!("{}", targets.heading());
     let mut deleted = Vec::new();
-    let mut there = Vec::new();
-    for (target, look, place) in found {
-        if !is_alone {
-            say!("{}", target.heading());
+    let mut existing = Vec::new();
+    for (resource, snapshot, project) in found {
+        if !is_single {
+            log!("{}", resource.heading());
         }
-        let is_missing = matches!(&look, Err(error) if servers::is_missing(error, false));
-        match look {
+        let is_missing =
+            matches!(&snapshot, Err(error) if servers::is_missing_object(error, false));
+        match snapshot {
             // What an earlier deletion has left can go, if there is anything.
-            Err(_) if is_missing && target.preview().await.is_ok_and(|it| it.feasible()) => {
-                say!("{} is gone; something was left of it", target.name);
+            Err(_)
+                if is_missing
+                    && resource
+                        .preview()
+                        .await
+                        .is_ok_and(|preview| preview.feasible()) =>
+            {
+                log!("{} is gone; something was left of it", resource.name);
             }
-            Ok(look) => {
-                if let Some(place) = place.filter(|_| site.project().is_none()) {
-                    say!("{} is {place}", target.name);
+            Ok(snapshot) => {
+                if let Some(project) = project.filter(|_| targets.project().is_none()) {
+                    log!("{} is {project}", resource.name);
                 }
-                let nodes = Nodes::of(&target.driver, &target.name, &look);
-                say_lines!("{}", nodes.text(&Writing::default())?);
+                let nodes = NodeTable::new(&resource.driver, &resource.name, &snapshot);
+                log_lines!("{}", nodes.render(&OutputArgs::default())?);
             }
             Err(error) if is_missing => {
-                if !is_alone {
-                    say!("is not there");
+                if !is_single {
+                    log!("is not there");
                 }
-                let error = match target.driver {
+                let error = match resource.driver {
                     AnyDriver::Pools(_) => error,
                     _ => error.with_hint("look at its name and at the project; machine pools go by their document: `palette-maas delete FILE`"),
                 };
                 if !arguments.ignore_not_found {
-                    deleted.push(target.answer(Err(error)));
+                    deleted.push(resource.to_result(Err(error)));
                 }
                 continue;
             }
             // One that was created a moment ago, or whose gateway is gone, can be deleted all the same.
-            Err(error) => say!("{} cannot be read: {}", target.name, error.message()),
+            Err(error) => log!("{} cannot be read: {}", resource.name, error.message()),
         }
-        if !is_alone {
-            say!("");
+        if !is_single {
+            log!("");
         }
-        there.push(target);
+        existing.push(resource);
     }
-    let names: Vec<&str> = there.iter().map(|target| &*target.name).collect();
+    let names: Vec<&str> = existing.iter().map(|resource| &*resource.name).collect();
     if let Some(plans) = arguments.plan.read(&names)? {
-        for (target, plan) in there.iter_mut().zip(&plans) {
-            target.driver = target.driver.clone().bounded(Some(plan), None);
+        for (resource, plan) in existing.iter_mut().zip(&plans) {
+            resource.driver = resource.driver.clone().bounded(Some(plan), None);
         }
-    } else if !arguments.yes && !there.is_empty() {
-        for target in there.iter_mut().filter(|_| arguments.force.is_none()) {
+    } else if !arguments.yes && !existing.is_empty() {
+        for resource in existing.iter_mut().filter(|_| arguments.force.is_none()) {
             // What cannot be looked at, or not deleted like this, says so itself.
-            let plan = target.preview().await.ok().and_then(|it| it.agreement);
-            target.driver = target.driver.clone().bounded(plan.as_ref(), None);
+            let plan = resource
+                .preview()
+                .await
+                .ok()
+                .and_then(|preview| preview.agreement);
+            resource.driver = resource.driver.clone().bounded(plan.as_ref(), None);
         }
-        confirm_now(&arguments.question(&there, &site), is_again).await?;
+        confirm_plan(
+            &arguments.confirmation_prompt(&existing, &targets),
+            is_repeat,
+        )
+        .await?;
     }
     let mut is_complete = true;
-    for target in &there {
-        let outcome = target.delete(session, arguments.force.as_deref()).await;
-        if arguments.ignore_not_found && is_missing(&outcome) {
+    for resource in &existing {
+        let outcome = resource.delete(session, arguments.force.as_deref()).await;
+        if arguments.ignore_not_found && is_not_found(&outcome) {
             continue;
         }
         is_complete &= outcome.as_ref().is_ok_and(AnyOutcome::is_complete);
-        deleted.push(target.answer(outcome));
+        deleted.push(resource.to_result(outcome));
     }
     if deleted.is_empty() {
         return Ok(None);
@@ -187,32 +203,36 @@ async fn delete(
     Ok(Some((deleted, is_complete)))
 }
 
-fn is_missing(outcome: &Result<AnyOutcome, Error>) -> bool {
-    matches!(outcome, Err(error) if servers::is_missing(error, false))
+fn is_not_found(outcome: &Result<AnyOutcome, Error>) -> bool {
+    matches!(outcome, Err(error) if servers::is_missing_object(error, false))
 }
 
 impl DeleteArguments {
     /// What is named, in the order in which it goes: clusters before the gateways that they need.
-    fn named(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
+    fn requested_resources(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
         let (names, files): (Vec<&String>, Vec<&String>) =
-            self.name.iter().partition(|name| is_name(name));
+            self.name.iter().partition(|name| is_resource_name(name));
         let files = files.into_iter().map(Into::into);
-        let files: Vec<_> = files.chain(self.more.filename.iter().cloned()).collect();
-        let documents = documents_in(&files, self.more.recursive)?;
+        let files: Vec<_> = files
+            .chain(self.filename_args.filename.iter().cloned())
+            .collect();
+        let documents = read_documents(&files, self.filename_args.recursive)?;
         let documents = documents.into_iter().rev().map(Some);
         let documents: Vec<_> = names.iter().map(|_| None).chain(documents).collect();
         let given = [
             (
                 "--before-release",
                 self.before_release.is_some(),
-                For::Pools,
+                OptionScope::Pools,
             ),
-            ("--force", self.force.is_some(), For::Clusters),
-            self.through.given(),
+            ("--force", self.force.is_some(), OptionScope::Clusters),
+            self.backend.scoped_option(),
         ];
         option_scope::check(&given, documents.iter().map(Option::as_ref))?;
         let is_cluster = |document: &Option<AnyDocument>| {
-            document.as_ref().is_none_or(|it| it.cluster().is_ok())
+            document
+                .as_ref()
+                .is_none_or(|document| document.cluster().is_ok())
         };
         if self.force.is_some() && !documents.iter().all(is_cluster) {
             let error = Error::invalid_input("`--force` is for clusters, and others are named");
@@ -228,31 +248,32 @@ impl DeleteArguments {
     }
 
     /// Who sees to it that this goes, and how it is now.
-    async fn find(
+    async fn resolve_resource(
         &self,
         session: &Session,
         name: String,
         document: Option<AnyDocument>,
-    ) -> Result<(Target, Result<Look, Error>), Error> {
-        let through = &self.through;
-        let status = async |driver: &AnyDriver| status_of(driver, &name, document.as_ref()).await;
+    ) -> Result<(DeletionTarget, Result<Look, Error>), Error> {
+        let backend = &self.backend;
+        let status =
+            async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
         // A script that deletes a cluster means no pools of its name. A person sees whose machines they are, and is asked.
-        let is_clusters = document.is_none() && self.yes && session.servers()?.has_palette();
-        let (driver, look) = if self.force.is_some() || is_clusters {
-            let driver = session.driver(through, document.as_ref())?;
+        let assumes_cluster = document.is_none() && self.yes && session.servers()?.has_palette();
+        let (driver, snapshot) = if self.force.is_some() || assumes_cluster {
+            let driver = session.driver(backend, document.as_ref())?;
             if self.force.is_some() {
                 driver.palette("`--force`")?;
             }
-            let look = status(&driver).await;
-            (driver, look)
+            let snapshot = status(&driver).await;
+            (driver, snapshot)
         } else {
             let named = (&*name, document.as_ref());
-            match session.named(through, named, status).await {
-                Ok((driver, look)) => (driver, Ok(look)),
+            match session.with_resolved_driver(backend, named, status).await {
+                Ok((driver, snapshot)) => (driver, Ok(snapshot)),
                 Err(error) => {
-                    let driver = match session.driver_of_name(through, document.as_ref()) {
+                    let driver = match session.driver_for_existing(backend, document.as_ref()) {
                         // Without Palette only pools have names.
-                        Err(_) if servers::is_missing(&error, false) => {
+                        Err(_) if servers::is_missing_object(&error, false) => {
                             let driver = PoolDriver::new(session.servers()?.maas()?);
                             AnyDriver::Pools(Box::new(driver))
                         }
@@ -263,47 +284,47 @@ impl DeleteArguments {
                 }
             }
         };
-        let hooks = Hooks {
+        let hooks = HookArgs {
             before_release: self.before_release.clone(),
             after_deploy: None,
         };
-        let target = Target {
+        let resource = DeletionTarget {
             name,
             document,
-            driver: pools::hooked(driver, &hooks),
+            driver: pools::with_hooks(driver, &hooks),
         };
-        Ok((target, look))
+        Ok((resource, snapshot))
     }
 
-    fn question(&self, targets: &[Target], site: &Site) -> String {
-        let all_are_pools = targets.iter().all(Target::is_of_pools);
-        match targets {
+    fn confirmation_prompt(&self, resources: &[DeletionTarget], targets: &Targets) -> String {
+        let all_are_pools = resources.iter().all(DeletionTarget::is_machine_pools);
+        match resources {
             [_] if self.force.is_some() => {
-                format!("Have Palette forget it, and leave its machines as they are, {site}?")
+                format!("Have Palette forget it, and leave its machines as they are, {targets}?")
             }
             _ if self.force.is_some() => {
                 format!(
-                    "Have Palette forget these clusters, and leave their machines as they are, {site}?"
+                    "Have Palette forget these clusters, and leave their machines as they are, {targets}?"
                 )
             }
-            _ if all_are_pools => format!("Give these machines back {site}?"),
-            [_] => format!("Delete it {site}, and give its machines back?"),
-            _ => format!("Delete all of this {site}, and give the machines back?"),
+            _ if all_are_pools => format!("Give these machines back {targets}?"),
+            [_] => format!("Delete it {targets}, and give its machines back?"),
+            _ => format!("Delete all of this {targets}, and give the machines back?"),
         }
     }
 }
 
-impl Target {
-    const fn is_of_pools(&self) -> bool {
+impl DeletionTarget {
+    const fn is_machine_pools(&self) -> bool {
         matches!(self.driver, AnyDriver::Pools(_))
     }
 
     /// In which project of Palette a cluster is, if that is known.
-    async fn place(&self) -> Option<String> {
+    async fn project(&self) -> Option<String> {
         let is_gateway = self
             .document
             .as_ref()
-            .is_some_and(|it| it.gateway().is_ok());
+            .is_some_and(|document| document.gateway().is_ok());
         match &self.driver {
             AnyDriver::Clusters(driver) if !is_gateway => driver.place_of(&self.name).await.ok()?,
             _ => None,
@@ -312,8 +333,8 @@ impl Target {
 
     fn heading(&self) -> String {
         match &self.document {
-            Some(document) => heading(document),
-            None if self.is_of_pools() => format!("machine pools {}", self.name),
+            Some(document) => document_heading(document),
+            None if self.is_machine_pools() => format!("machine pools {}", self.name),
             None => format!("cluster {}", self.name),
         }
     }
@@ -323,8 +344,8 @@ impl Target {
         self.driver.preview_delete(&self.name, document).await
     }
 
-    fn answer<T>(&self, result: Result<T, Error>) -> Answer<T> {
-        Answer {
+    fn to_result<T>(&self, result: Result<T, Error>) -> DocumentResult<T> {
+        DocumentResult {
             name: self.name.clone(),
             heading: self.heading(),
             result,
@@ -339,13 +360,13 @@ impl Target {
         } = self;
         if let Some(reason) = force {
             let driver = driver.palette("`--force`")?;
-            let forced = follow(session, driver.force_delete(name, reason));
+            let forced = run_with_progress(session, driver.force_delete(name, reason));
             return Ok(forced.await?.into());
         }
-        match follow(session, driver.delete(name, document.as_ref())?).await {
+        match run_with_progress(session, driver.delete(name, document.as_ref())?).await {
             // What is still being created is stopped instead.
             Err(error) if error.code() == Code::DeleteNotProvisioned.as_str() => {
-                let aborted = follow(session, driver.palette("abort")?.abort(name));
+                let aborted = run_with_progress(session, driver.palette("abort")?.abort(name));
                 Ok(aborted.await?.into())
             }
             deleted => deleted,

@@ -6,13 +6,17 @@ use lifecycle_driver::any::{AnyDriver, Described};
 use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 
-use crate::context::backend::Through;
-use crate::input::documents::named;
+use crate::context::backend::BackendArgs;
+use crate::input::documents::resolve_name_or_file;
 use crate::output::format::Format;
-use crate::session::{Session, Stop};
+use crate::session::{ExitReason, Session};
 
-pub(crate) async fn describe(session: &Session, name: &str, through: &Through) -> Result<(), Stop> {
-    let (name, document) = named(name)?;
+pub(crate) async fn describe(
+    session: &Session,
+    name: &str,
+    backend: &BackendArgs,
+) -> Result<(), ExitReason> {
+    let (name, document) = resolve_name_or_file(name)?;
     let name = &*name;
     let describe = async |driver: &AnyDriver| {
         Ok(match driver {
@@ -21,12 +25,12 @@ pub(crate) async fn describe(session: &Session, name: &str, through: &Through) -
         })
     };
     let (_, described) = session
-        .named(through, (name, document.as_ref()), describe)
+        .with_resolved_driver(backend, (name, document.as_ref()), describe)
         .await?;
     match session.output.format {
-        None | Some(Format::Table) => session.output.data(Format::Yaml, &described),
-        Some(Format::Name) => session.output.text(name),
-        Some(format) => session.output.data(format, &described),
+        None | Some(Format::Table) => session.output.print_data(Format::Yaml, &described),
+        Some(Format::Name) => session.output.print_text(name),
+        Some(format) => session.output.print_data(format, &described),
     }
 }
 
@@ -34,19 +38,19 @@ pub(crate) async fn kubeconfig(
     session: &Session,
     name: &str,
     file: Option<&Path>,
-    through: &Through,
-) -> Result<(), Stop> {
-    let (name, document) = named(name)?;
-    let driver = session.driver(through, document.as_ref())?;
+    backend: &BackendArgs,
+) -> Result<(), ExitReason> {
+    let (name, document) = resolve_name_or_file(name)?;
+    let driver = session.driver(backend, document.as_ref())?;
     let kubeconfig = driver.kubeconfig(&name).await?;
     let Some(file) = file else {
-        return session.output.text(kubeconfig.expose());
+        return session.output.print_text(kubeconfig.expose());
     };
     let written = stored_file::replace(file, kubeconfig.expose().as_bytes(), Readers::Owner);
     written.map_err(|error| {
         Error::invalid_input(format!("cannot write {}: {error}", file.display()))
     })?;
-    say!(
+    log!(
         "Wrote {}: `kubectl --kubeconfig {0}` takes it",
         file.display()
     );

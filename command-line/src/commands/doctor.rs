@@ -4,32 +4,34 @@ use lifecycle_driver::doctor::{Calls, Made, NEWEST_MAAS, OLDEST_MAAS, read_maas,
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
-use crate::context::targets::address;
-use crate::session::{Session, Stop};
+use crate::context::targets::display_url;
+use crate::session::{ExitReason, Session};
 
 const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,ANSWER:.answer,MESSAGE:.message,+CODE:.code,+NEW-FIELDS:.new_fields";
 
-pub(crate) async fn run(session: &Session) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session) -> Result<(), ExitReason> {
     let servers = session.servers()?;
     let (mut rows, mut failed) = (Vec::new(), 0);
     if servers.has_maas() {
         let maas = servers.maas()?;
-        say!("Asking MAAS {} …", address(maas.base_url()));
+        log!("Asking MAAS {} …", display_url(maas.base_url()));
         let mut calls = Calls::new(|_| ());
         let version = read_maas(&maas, &mut calls).await;
-        if let Some(version) = version.filter(|it| !(OLDEST_MAAS..=NEWEST_MAAS).contains(it)) {
-            say!("{}", untried(version));
+        if let Some(version) =
+            version.filter(|version| !(OLDEST_MAAS..=NEWEST_MAAS).contains(version))
+        {
+            log!("{}", untested_version_warning(version));
         }
         failed += calls.failed();
-        rows.extend(calls.made.iter().map(|made| row("MAAS", made)));
+        rows.extend(calls.made.iter().map(|made| result_row("MAAS", made)));
     }
     if servers.has_palette() {
         let palette = servers.palette()?;
-        say!("Asking Palette {} …", address(palette.base_url()));
+        log!("Asking Palette {} …", display_url(palette.base_url()));
         let mut calls = Calls::new(|_| ());
         read_palette(&palette, None, &mut calls).await;
         failed += calls.failed();
-        rows.extend(calls.made.iter().map(|made| row("Palette", made)));
+        rows.extend(calls.made.iter().map(|made| result_row("Palette", made)));
     }
     let count = rows.len();
     if count == 0 {
@@ -38,26 +40,26 @@ pub(crate) async fn run(session: &Session) -> Result<(), Stop> {
             "`palette-maas login` stores servers, the variables MAAS_URL and PALETTE_URL name them";
         return Err(error.with_hint(hint).into());
     }
-    let written = session.output.list(COLUMNS, rows);
+    let written = session.output.print_table(COLUMNS, rows);
     if failed == 0 {
-        say!("All {count} calls were answered as expected.");
+        log!("All {count} calls were answered as expected.");
         return written;
     }
-    say!("{failed} of {count} calls were not answered as expected.");
+    log!("{failed} of {count} calls were not answered as expected.");
     match written {
-        Err(Stop::Failed(error)) => Err(error.into()),
-        _ => Err(Stop::Exit(1)),
+        Err(ExitReason::Failed(error)) => Err(error.into()),
+        _ => Err(ExitReason::Exit(1)),
     }
 }
 
-fn untried((major, minor): (u32, u32)) -> String {
+fn untested_version_warning((major, minor): (u32, u32)) -> String {
     let ((first, second), (third, fourth)) = (OLDEST_MAAS, NEWEST_MAAS);
     format!(
         "MAAS {major}.{minor} has not been tried with this program, which knows {first}.{second} to {third}.{fourth}"
     )
 }
 
-fn row(server: &str, made: &Made) -> Value {
+fn result_row(server: &str, made: &Made) -> Value {
     let error = made.error.as_ref();
     let answer = match (error, made.unknown.is_empty()) {
         (Some(_), _) => "failed",

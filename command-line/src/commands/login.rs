@@ -6,19 +6,19 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use crate::context::profiles::{DEFAULT, Profiles, Variables};
-use crate::context::servers::{Servers, VARIABLES, environment};
-use crate::output::results::is_for_people;
-use crate::output::{can_ask, line, secret};
-use crate::session::{Session, Stop};
+use crate::context::servers::{ApiServers, VARIABLES, non_empty_var};
+use crate::output::results::is_human_readable;
+use crate::output::{can_prompt, prompt_line, prompt_secret};
+use crate::session::{ExitReason, Session};
 
 /// So often a question is asked before the command gives up.
-const ATTEMPTS: usize = 5;
+const MAX_PROMPT_ATTEMPTS: usize = 5;
 
 /// So long a server may take to show whether an answer is right.
-const PATIENCE: Duration = Duration::from_secs(20);
+const VERIFY_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// What is asked for each of the [`VARIABLES`].
-const QUESTIONS: [&str; 5] = [
+const PROMPTS: [&str; 5] = [
     "Address of MAAS, such as http://10.11.12.13:5240/MAAS (empty: none): ",
     "API key of MAAS, from your user's preferences: ",
     "Address of Palette, such as https://api.spectrocloud.com (empty: none): ",
@@ -29,11 +29,11 @@ const QUESTIONS: [&str; 5] = [
 const COLUMNS: &str = "NAME:.name,MAAS:.maas,PALETTE:.palette,PROJECT:.project,IN-USE:.in_use";
 
 /// Lists what is stored, without keys.
-pub(crate) fn profiles(session: &Session) -> Result<(), Stop> {
+pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
     let profiles = Profiles::read()?;
-    let is_named = VARIABLES.iter().any(|name| environment(name).is_some());
-    let usual = (!is_named).then_some(DEFAULT);
-    let in_use = session.common.profile.as_deref().or(usual);
+    let is_named = VARIABLES.iter().any(|name| non_empty_var(name).is_some());
+    let default_profile = (!is_named).then_some(DEFAULT);
+    let in_use = session.global_args.profile.as_deref().or(default_profile);
     let rows = profiles.names().into_iter().map(|name| {
         let stored = profiles.get(name)?.unwrap_or_default();
         Ok(json!({
@@ -45,43 +45,45 @@ pub(crate) fn profiles(session: &Session) -> Result<(), Stop> {
         }))
     });
     let rows = rows.collect::<Result<Vec<_>, Error>>()?;
-    if rows.is_empty() && is_for_people(session) {
-        say!("No servers are stored: `palette-maas login` does that.");
+    if rows.is_empty() && is_human_readable(session) {
+        log!("No servers are stored: `palette-maas login` does that.");
         return Ok(());
     }
-    session.output.list(COLUMNS, rows)
+    session.output.print_table(COLUMNS, rows)
 }
 
 /// Asks for what the environment does not say, tries each answer, and stores what works.
-pub(crate) async fn login(session: &Session) -> Result<(), Stop> {
-    let name = session.common.profile.as_deref().unwrap_or(DEFAULT);
-    let can_ask = can_ask();
+pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
+    let name = session.global_args.profile.as_deref().unwrap_or(DEFAULT);
+    let can_prompt = can_prompt();
     // What could not be stored is not asked for.
-    let there = Profiles::read()?;
-    let names = there.names();
-    if can_ask && names.contains(&name) {
-        say!(
+    let profiles_before = Profiles::read()?;
+    let names = profiles_before.names();
+    if can_prompt && names.contains(&name) {
+        log!(
             "This replaces {name}; `--profile NAME` stores under another name. There are: {}",
             names.join(", ")
         );
     }
     let mut stored = Variables::new();
     let mut exported = Vec::new();
-    for (variable, question) in VARIABLES.into_iter().zip(QUESTIONS) {
+    for (variable, question) in VARIABLES.into_iter().zip(PROMPTS) {
         let is_needed = match variable {
             "MAAS_API_KEY" => stored.contains_key("MAAS_URL"),
             "PALETTE_API_KEY" | "PALETTE_PROJECT" => stored.contains_key("PALETTE_URL"),
             _ => true,
         };
-        match environment(variable) {
+        match non_empty_var(variable) {
             Some(value) => {
                 stored.insert(variable.to_owned(), value.trim().to_owned());
                 exported.push(variable);
-                if can_ask {
-                    say!("{}", tried(variable, &stored).await?);
+                if can_prompt {
+                    log!("{}", verify_with_timeout(variable, &stored).await?);
                 }
             }
-            None if can_ask && is_needed => ask(variable, question, &mut stored).await?,
+            None if can_prompt && is_needed => {
+                prompt_until_valid(variable, question, &mut stored).await?;
+            }
             None => {}
         }
     }
@@ -95,24 +97,24 @@ pub(crate) async fn login(session: &Session) -> Result<(), Stop> {
         ("PALETTE", "PALETTE_API_KEY"),
         ("PALETTE_PROJECT", "PALETTE_PROJECT"),
     ] {
-        let is_there = stored.keys().any(|variable| variable.starts_with(server));
-        if !can_ask && is_there {
-            say!("{}", tried(last, &stored).await?);
+        let is_configured = stored.keys().any(|variable| variable.starts_with(server));
+        if !can_prompt && is_configured {
+            log!("{}", verify_with_timeout(last, &stored).await?);
         }
     }
-    let servers = servers(&stored, &exported);
-    let profiles = Profiles::change(name, Some(stored))?;
+    let servers = describe_servers(&stored, &exported);
+    let profiles = Profiles::update(name, Some(stored))?;
     let file = profiles.file().display();
-    say!("Stored as {name} in {file}: {servers}");
-    if can_ask && !exported.is_empty() {
+    log!("Stored as {name} in {file}: {servers}");
+    if can_prompt && !exported.is_empty() {
         let exported = exported.join(" ");
-        say!("To log in to others, `unset {exported}`, and do it again.");
+        log!("To log in to others, `unset {exported}`, and do it again.");
     }
     Ok(())
 }
 
 /// The addresses that are stored, and those variables of the environment that nobody was asked for.
-fn servers(stored: &Variables, exported: &[&str]) -> String {
+fn describe_servers(stored: &Variables, exported: &[&str]) -> String {
     let urls = [("MAAS", "MAAS_URL"), ("Palette", "PALETTE_URL")];
     let urls = urls.iter().filter_map(|(server, variable)| {
         let url = stored.get(*variable)?;
@@ -126,13 +128,17 @@ fn servers(stored: &Variables, exported: &[&str]) -> String {
 }
 
 /// Asks until the answer works.
-async fn ask(variable: &str, question: &str, stored: &mut Variables) -> Result<(), Stop> {
+async fn prompt_until_valid(
+    variable: &str,
+    question: &str,
+    stored: &mut Variables,
+) -> Result<(), ExitReason> {
     let is_secret = variable.ends_with("KEY");
-    for _ in 0..ATTEMPTS {
+    for _ in 0..MAX_PROMPT_ATTEMPTS {
         let answer = if is_secret {
-            secret(question).await?
+            prompt_secret(question).await?
         } else {
-            line(question).await?
+            prompt_line(question).await?
         };
         // Ctrl-D ends the line without a break.
         if !is_secret && !answer.ends_with('\n') {
@@ -143,12 +149,12 @@ async fn ask(variable: &str, question: &str, stored: &mut Variables) -> Result<(
             "" => return Ok(()),
             answer => stored.insert(variable.to_owned(), answer.to_owned()),
         };
-        match tried(variable, stored).await {
-            Ok(good) => {
-                say!("  {good}");
+        match verify_with_timeout(variable, stored).await {
+            Ok(confirmation) => {
+                log!("  {confirmation}");
                 return Ok(());
             }
-            Err(error) => say!("  {error}"),
+            Err(error) => log!("  {error}"),
         }
         stored.remove(variable);
     }
@@ -157,19 +163,19 @@ async fn ask(variable: &str, question: &str, stored: &mut Variables) -> Result<(
 }
 
 /// What shows that a variable is right, together with those before it.
-async fn tried(variable: &str, stored: &Variables) -> Result<String, Error> {
-    match tokio::time::timeout(PATIENCE, works(variable, stored)).await {
-        Ok(tried) => tried,
+async fn verify_with_timeout(variable: &str, stored: &Variables) -> Result<String, Error> {
+    match tokio::time::timeout(VERIFY_TIMEOUT, verify(variable, stored)).await {
+        Ok(result) => result,
         Err(_) => {
-            let message = format!("no answer within {} seconds", PATIENCE.as_secs());
+            let message = format!("no answer within {} seconds", VERIFY_TIMEOUT.as_secs());
             let hint = "check the address, and any proxy or firewall on the way";
             Err(Error::new(ErrorKind::Timeout, message).with_hint(hint))
         }
     }
 }
 
-async fn works(variable: &str, stored: &Variables) -> Result<String, Error> {
-    let servers = Servers::of(stored.clone());
+async fn verify(variable: &str, stored: &Variables) -> Result<String, Error> {
+    let servers = ApiServers::from_variables(stored.clone());
     let url = |variable: &str| stored.get(variable).map_or("", String::as_str);
     let value = url(variable);
     Ok(match variable {
@@ -186,10 +192,10 @@ async fn works(variable: &str, stored: &Variables) -> Result<String, Error> {
         }
         "PALETTE_URL" => {
             // Palette tells nobody anything without a key: it is enough that it refuses this one.
-            let stranger = palette_client::Client::builder(value)
+            let anonymous = palette_client::Client::builder(value)
                 .api_key("none")
                 .build()?;
-            match stranger.whoami().await {
+            match anonymous.whoami().await {
                 Err(error) if error.kind() != ErrorKind::Unauthorized => return Err(error),
                 _ => format!("Palette answers at {value}"),
             }
@@ -216,19 +222,19 @@ async fn works(variable: &str, stored: &Variables) -> Result<String, Error> {
 }
 
 /// Forgets the servers of a profile.
-pub(crate) fn logout(session: &Session) -> Result<(), Stop> {
-    let name = session.common.profile.as_deref().unwrap_or(DEFAULT);
-    let there = Profiles::read()?;
-    if there.names().is_empty() {
+pub(crate) fn logout(session: &Session) -> Result<(), ExitReason> {
+    let name = session.global_args.profile.as_deref().unwrap_or(DEFAULT);
+    let profiles = Profiles::read()?;
+    if profiles.names().is_empty() {
         return Err(Error::invalid_input("no servers are stored").into());
     }
-    if !there.names().contains(&name) {
-        return Err(there.missing(name).into());
+    if !profiles.names().contains(&name) {
+        return Err(profiles.unknown_profile_error(name).into());
     }
-    let left = Profiles::change(name, None)?;
-    match left.names().join(", ") {
-        names if names.is_empty() => say!("Forgot {name}"),
-        names => say!("Forgot {name}. There are still: {names}"),
+    let remaining = Profiles::update(name, None)?;
+    match remaining.names().join(", ") {
+        names if names.is_empty() => log!("Forgot {name}"),
+        names => log!("Forgot {name}. There are still: {names}"),
     }
     Ok(())
 }

@@ -8,16 +8,19 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::args::ManifestsArguments;
-use crate::input::documents::{named, text_of, warn};
+use crate::input::documents::{log_problems, read_text, resolve_name_or_file};
 use crate::output::format::Format;
-use crate::session::{Session, Stop};
+use crate::session::{ExitReason, Session};
 
-pub(crate) async fn run(session: &Session, arguments: ManifestsArguments) -> Result<(), Stop> {
+pub(crate) async fn run(
+    session: &Session,
+    arguments: ManifestsArguments,
+) -> Result<(), ExitReason> {
     if arguments.read {
-        return read(session, &arguments);
+        return convert_to_document(session, &arguments);
     }
     let file = arguments.file.display().to_string();
-    let (name, document) = named(&file)?;
+    let (name, document) = resolve_name_or_file(&file)?;
     let cluster = match &document {
         Some(document) => document
             .cluster()
@@ -34,33 +37,34 @@ pub(crate) async fn run(session: &Session, arguments: ManifestsArguments) -> Res
     let mut options = Options::new();
     options.namespace = arguments.namespace;
     if let Some(earlier) = &arguments.earlier {
-        let (text, file) = text_of(earlier)?;
+        let (text, file) = read_text(earlier)?;
         options = options.earlier(objects_of(&text, &file)?);
     }
     let manifests = Manifests::of(&cluster, &cluster.positions, &file, &options);
-    let manifests = manifests.map_err(|error| lacking(&cluster, &file).unwrap_or(error))?;
-    warn(&file, manifests.warnings.iter().cloned());
+    let manifests =
+        manifests.map_err(|error| missing_fields_error(&cluster, &file).unwrap_or(error))?;
+    log_problems(&file, manifests.warnings.iter().cloned());
     if arguments.check {
         let maas = session.servers()?.maas()?;
         let found = check(&maas, &cluster, &cluster.positions).await;
-        say_lines!("{}", found.to_string().trim_end());
+        log_lines!("{}", found.to_string().trim_end());
         if !found.is_ok() {
-            return Err(Stop::Exit(1));
+            return Err(ExitReason::Exit(1));
         }
     }
     match session.output.format {
-        None | Some(Format::Table | Format::Yaml) => session.output.text(&manifests.yaml),
-        Some(Format::Name) => session.output.text(&cluster.name),
+        None | Some(Format::Table | Format::Yaml) => session.output.print_text(&manifests.yaml),
+        Some(Format::Name) => session.output.print_text(&cluster.name),
         // As `kubectl` takes several objects in JSON.
         Some(format) => {
             let list = json!({"apiVersion": "v1", "kind": "List", "items": manifests.objects});
-            session.output.data(format, &list)
+            session.output.print_data(format, &list)
         }
     }
 }
 
 /// One line for everything that the profile of a document for Palette says, and Cluster API has to be told.
-fn lacking(cluster: &ClusterDocument, file: &str) -> Option<Error> {
+fn missing_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> {
     let has_image = cluster
         .image
         .as_ref()
@@ -82,22 +86,25 @@ fn lacking(cluster: &ClusterDocument, file: &str) -> Option<Error> {
     if fields[0].0 && fields[1].0 {
         return None;
     }
-    let missing = fields.iter().filter(|(is_there, _)| !is_there);
+    let missing = fields.iter().filter(|(is_set, _)| !is_set);
     let missing: Vec<&str> = missing.map(|(_, field)| *field).collect();
     let message = format!("{file} lacks what a profile has in Palette");
     let hint = format!("for Cluster API add {}", missing.join(", "));
     Some(Error::invalid_input(message).with_hint(hint))
 }
 
-fn read(session: &Session, arguments: &ManifestsArguments) -> Result<(), Stop> {
-    let (text, file) = text_of(&arguments.file)?;
+fn convert_to_document(
+    session: &Session,
+    arguments: &ManifestsArguments,
+) -> Result<(), ExitReason> {
+    let (text, file) = read_text(&arguments.file)?;
     let (document, warnings) = document_of(&text, &file)?;
-    warn(&file, warnings.into_iter());
+    log_problems(&file, warnings.into_iter());
     let format = session
         .output
         .format
         .filter(|format| *format != Format::Table);
     session
         .output
-        .data(format.unwrap_or(Format::Yaml), &document)
+        .print_data(format.unwrap_or(Format::Yaml), &document)
 }

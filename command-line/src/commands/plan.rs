@@ -11,30 +11,30 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 
-use crate::commands::status::status_of;
-use crate::context::backend::Through;
-use crate::context::targets::Site;
-use crate::input::documents::Files;
-use crate::input::planned_gateways::GatewaysFirst;
+use crate::commands::status::fetch_status;
+use crate::context::backend::BackendArgs;
+use crate::context::targets::Targets;
+use crate::input::documents::DocumentArgs;
+use crate::input::planned_gateways::PlannedGateways;
 use crate::input::{option_scope, plan_file};
 use crate::output::format::Format;
-use crate::output::html::{Chapter, Timeline, page};
-use crate::output::results::{self, Answer, is_for_people};
-use crate::output::{as_commands, harmless};
-use crate::session::{Session, Stop};
+use crate::output::html::{Section, Timeline, render_page};
+use crate::output::results::{self, DocumentResult, is_human_readable};
+use crate::output::{escape_control_chars, render_hints};
+use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct CheckArguments {
     #[command(flatten)]
-    files: Files,
+    files: DocumentArgs,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct PlanArguments {
     #[command(flatten)]
-    files: Files,
+    files: DocumentArgs,
     /// End with 2 if something is to do
     #[arg(long)]
     detailed_exitcode: bool,
@@ -42,148 +42,152 @@ pub(crate) struct PlanArguments {
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
 impl PlanArguments {
-    pub(crate) const fn new(files: Files, through: Through) -> Self {
+    pub(crate) const fn new(files: DocumentArgs, backend: BackendArgs) -> Self {
         Self {
             files,
             detailed_exitcode: false,
             out: None,
-            through,
+            backend,
         }
     }
 }
 
-pub(crate) async fn check(session: &Session, arguments: CheckArguments) -> Result<(), Stop> {
+pub(crate) async fn check(session: &Session, arguments: CheckArguments) -> Result<(), ExitReason> {
     let documents = arguments.files.read()?;
-    let through = &arguments.through;
-    option_scope::check(&[through.given()], documents.iter().map(Some))?;
-    let gateways = GatewaysFirst::of(&documents);
+    let backend = &arguments.backend;
+    option_scope::check(&[backend.scoped_option()], documents.iter().map(Some))?;
+    let gateways = PlannedGateways::new(&documents);
     let (mut is_ok, mut found) = (true, Vec::new());
     for document in &documents {
-        let checked = session.check(through, document).await;
-        let checked = checked.map(|preflight| gateways.in_check(document, preflight));
+        let checked = session.check_document(backend, document).await;
+        let checked = checked.map(|preflight| gateways.adjust_preflight(document, preflight));
         is_ok &= checked.as_ref().is_ok_and(Preflight::is_ok);
-        found.push(Answer::of(document, checked));
+        found.push(DocumentResult::new(document, checked));
     }
-    results::write(session, found, u8::from(!is_ok))
+    results::print_results(session, found, u8::from(!is_ok))
 }
 
-pub(crate) async fn plan(session: &Session, arguments: PlanArguments) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(), ExitReason> {
     let out = arguments
         .out
         .as_deref()
         .map(plan_file::PlanOutput::prepare)
         .transpose()?;
     let documents = arguments.files.read()?;
-    let through = &arguments.through;
-    option_scope::check(&[through.given()], documents.iter().map(Some))?;
-    let gateways = GatewaysFirst::of(&documents);
+    let backend = &arguments.backend;
+    option_scope::check(&[backend.scoped_option()], documents.iter().map(Some))?;
+    let gateways = PlannedGateways::new(&documents);
     let mut planned = Vec::new();
-    let mut chapters = Vec::new();
-    let mut site = Site::default();
+    let mut sections = Vec::new();
+    let mut targets = Targets::default();
     for document in &documents {
-        let driver = session.driver_of(through, document).await?;
+        let driver = session.driver_for_apply(backend, document).await?;
         let preview = preview(&driver, document, &gateways).await;
-        site.add(session, through, &driver, Some(document))?;
+        targets.add(session, backend, &driver, Some(document))?;
         preview
             .iter()
-            .for_each(|preview| site.add_project_of(preview));
+            .for_each(|preview| targets.add_preview_project(preview));
         if let (Some(Format::Html), Ok(preview)) = (session.output.format, &preview) {
-            chapters.push(chapter(&driver, document, preview).await?);
+            sections.push(html_section(&driver, document, preview).await?);
         }
         let steps = match &preview {
-            Ok(preview) if is_for_people(session) => driver.plan_in_words(preview.plan()).await?,
+            Ok(preview) if is_human_readable(session) => {
+                driver.plan_in_words(preview.plan()).await?
+            }
             _ => Plan::default(),
         };
-        let in_words = preview.map(|preview| Planned { preview, steps });
-        planned.push(Answer::of(document, in_words));
+        let described = preview.map(|preview| PreviewWithSteps { preview, steps });
+        planned.push(DocumentResult::new(document, described));
     }
-    let previews = || planned.iter().map(|answer| answer.result.as_ref());
-    let is_possible = previews().all(|it| it.is_ok_and(|it| it.preview.feasible()));
-    let has_work = previews().any(|it| it.is_ok_and(|it| it.preview.has_work()));
-    let code = match (is_possible, arguments.detailed_exitcode && has_work) {
+    let previews = || planned.iter().map(|outcome| outcome.result.as_ref());
+    let is_feasible = previews().all(|result| result.is_ok_and(|result| result.preview.feasible()));
+    let has_work = previews().any(|result| result.is_ok_and(|result| result.preview.has_work()));
+    let code = match (is_feasible, arguments.detailed_exitcode && has_work) {
         (false, _) => 1,
         (true, true) => 2,
         (true, false) => 0,
     };
-    if let Some(out) = out.filter(|_| is_possible) {
+    if let Some(out) = out.filter(|_| is_feasible) {
         out.save(&planned)?;
     }
     match session.output.format {
-        Some(Format::Html) if previews().all(|it| it.is_ok()) => {
-            results::ended(session.output.text(&page(&chapters)), code)
+        Some(Format::Html) if previews().all(|result| result.is_ok()) => {
+            results::with_exit_code(session.output.print_text(&render_page(&sections)), code)
         }
-        _ if is_for_people(session) => for_people(session, &site, planned, code),
-        _ => results::write(session, planned, code),
+        _ if is_human_readable(session) => print_plans(session, &targets, planned, code),
+        _ => results::print_results(session, planned, code),
     }
 }
 
 /// Writes plans below the servers that they are for.
-fn for_people(
+fn print_plans(
     session: &Session,
-    site: &Site,
-    mut planned: Vec<Answer<Planned>>,
+    targets: &Targets,
+    mut planned: Vec<DocumentResult<PreviewWithSteps>>,
     code: u8,
-) -> Result<(), Stop> {
+) -> Result<(), ExitReason> {
     let plans = planned.iter_mut();
-    let mut plans = plans.filter_map(|it| it.result.as_mut().ok()).peekable();
+    let mut plans = plans
+        .filter_map(|entry| entry.result.as_mut().ok())
+        .peekable();
     if plans.peek().is_some() {
-        let written = session.output.text(&site.heading());
+        let written = session.output.print_text(&targets.heading());
         if written.is_err() {
-            return results::ended(written, code);
+            return results::with_exit_code(written, code);
         }
     }
-    plans.for_each(|plan| site.leave_project_out(&mut plan.preview));
-    results::write(session, planned, code)
+    plans.for_each(|plan| targets.omit_shared_project(&mut plan.preview));
+    results::print_results(session, planned, code)
 }
 
 /// What applying this document would do, once the gateways are installed that are described beside it.
 pub(crate) async fn preview(
     driver: &AnyDriver,
     document: &AnyDocument,
-    gateways: &GatewaysFirst,
+    gateways: &PlannedGateways,
 ) -> Result<AnyPreview, Error> {
     let preview = driver.preview(document).await?;
-    Ok(gateways.in_preview(document, preview))
+    Ok(gateways.adjust_preview(document, preview))
 }
 
 /// What there is before anything is done.
-pub(crate) async fn before(
+pub(crate) async fn current_status(
     driver: &AnyDriver,
     document: &AnyDocument,
 ) -> Result<Option<Look>, Error> {
-    match status_of(driver, document.name(), Some(document)).await {
+    match fetch_status(driver, document.name(), Some(document)).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        look => look.map(Some),
+        snapshot => snapshot.map(Some),
     }
 }
 
 /// What would happen, then when.
 #[derive(Serialize)]
 #[serde(transparent)]
-struct Planned {
+struct PreviewWithSteps {
     preview: AnyPreview,
     #[serde(skip)]
     steps: Plan,
 }
 
 /// So many steps are written out; more are counted, unless all are wanted.
-const FEW_STEPS: usize = 16;
+const MAX_LISTED_STEPS: usize = 16;
 
-impl Display for Planned {
+impl Display for PreviewWithSteps {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let Self { preview, steps } = self;
-        f.write_str(&words(preview, f.alternate()))?;
+        f.write_str(&format_preview(preview, f.alternate()))?;
         // Pools say it themselves.
-        let is_said = matches!(preview, AnyPreview::PoolsPreview(_));
-        if is_said || !preview.feasible() || steps.steps.is_empty() {
+        let lists_own_steps = matches!(preview, AnyPreview::PoolsPreview(_));
+        if lists_own_steps || !preview.feasible() || steps.steps.is_empty() {
             return Ok(());
         }
-        if steps.steps.len() > FEW_STEPS && !f.alternate() {
-            return write!(f, "\n  {}{SHOWN_WIDE}", steps.steps.len());
+        if steps.steps.len() > MAX_LISTED_STEPS && !f.alternate() {
+            return write!(f, "\n  {}{WIDE_OUTPUT_HINT}", steps.steps.len());
         }
         f.write_str("\n\nSteps, as they usually go:")?;
         let start = preview.plan().steps.first().map_or(0, |step| step.at_ms);
@@ -198,28 +202,28 @@ impl Display for Planned {
 }
 
 /// After the number of steps: how to see them.
-const SHOWN_WIDE: &str = " steps: `-o wide` shows them";
+const WIDE_OUTPUT_HINT: &str = " steps: `-o wide` shows them";
 
 /// A preview for people; `is_whole` with all names and steps, however many there are.
-pub(crate) fn words(preview: &AnyPreview, is_whole: bool) -> String {
-    let text = match is_whole {
+pub(crate) fn format_preview(preview: &AnyPreview, show_all: bool) -> String {
+    let text = match show_all {
         true => format!("{preview:#}"),
         false => preview.to_string(),
     };
-    let text = as_commands(&harmless(text.trim_end()));
-    text.replace(" steps, which are in `steps`", SHOWN_WIDE)
+    let text = render_hints(&escape_control_chars(text.trim_end()));
+    text.replace(" steps, which are in `steps`", WIDE_OUTPUT_HINT)
 }
 
-async fn chapter(
+async fn html_section(
     driver: &AnyDriver,
     document: &AnyDocument,
     preview: &AnyPreview,
-) -> Result<Chapter, Error> {
+) -> Result<Section, Error> {
     let steps = driver.plan_in_words(preview.plan()).await?;
-    let before = before(driver, document).await?;
-    Ok(Chapter {
+    let before = current_status(driver, document).await?;
+    Ok(Section {
         title: format!("Plan for {}", preview.name()),
-        summary: words(preview, true),
-        timeline: Timeline::of_plan(preview.plan(), &steps, before.as_ref()),
+        summary: format_preview(preview, true),
+        timeline: Timeline::from_plan(preview.plan(), &steps, before.as_ref()),
     })
 }

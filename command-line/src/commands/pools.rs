@@ -13,19 +13,19 @@ use sdk_transport::{Clock, Error};
 use serde::Serialize;
 use serde_json::json;
 
-use crate::args::{Machines, MaintenanceArguments, PoolsCommand};
-use crate::commands::scale::pool_and_size;
-use crate::input::documents::named;
-use crate::output::progress::follow_into;
-use crate::output::results::is_for_people;
-use crate::output::run_report::Report;
+use crate::args::{MachineSelector, MaintenanceArguments, PoolsCommand};
+use crate::commands::scale::parse_pool_and_size;
+use crate::input::documents::resolve_name_or_file;
+use crate::output::progress::run_with_listener;
+use crate::output::results::is_human_readable;
+use crate::output::run_report::RunReport;
 use crate::output::shell;
-use crate::output::watch::{Line, watch_lines};
-use crate::session::{Session, Stop};
+use crate::output::watch::{WatchLine, watch_list};
+use crate::session::{ExitReason, Session};
 
 /// Commands for single machines of pools.
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct Hooks {
+pub(crate) struct HookArgs {
     /// Of machine pools: run this before a machine that was in use is given back; it finds MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID
     #[arg(long, value_name = "COMMAND")]
     pub(crate) before_release: Option<String>,
@@ -35,22 +35,22 @@ pub(crate) struct Hooks {
 }
 
 /// The driver, which runs these commands for single machines if it is one of pools.
-pub(crate) fn hooked(driver: AnyDriver, hooks: &Hooks) -> AnyDriver {
+pub(crate) fn with_hooks(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
     let AnyDriver::Pools(mut pools) = driver else {
         return driver;
     };
     if let Some(command) = hooks.before_release.clone() {
-        *pools = pools.before_release(move |machine| run_for(command.clone(), machine));
+        *pools = pools.before_release(move |machine| run_hook(command.clone(), machine));
     }
     if let Some(command) = hooks.after_deploy.clone() {
-        *pools = pools.after_deploy(move |machine| run_for(command.clone(), machine));
+        *pools = pools.after_deploy(move |machine| run_hook(command.clone(), machine));
     }
     AnyDriver::Pools(pools)
 }
 
 /// The program of a hook command, for errors. Its arguments and variable assignments may contain secrets.
-fn without_arguments(command: &str) -> String {
-    let is_plain = |letter: char| letter.is_alphanumeric() || "/\\.:_-~".contains(letter);
+fn redact_hook_command(command: &str) -> String {
+    let is_plain = |character: char| character.is_alphanumeric() || "/\\.:_-~".contains(character);
     let command = command.trim();
     let program = command.split_whitespace().next().unwrap_or_default();
     match program.chars().all(is_plain) {
@@ -61,21 +61,21 @@ fn without_arguments(command: &str) -> String {
 }
 
 /// Runs a command in a shell, which finds the machine in its environment.
-pub(crate) async fn run_for(command: String, machine: NodeSeen) -> Result<(), Error> {
-    let mut process = shell::running(&command);
+pub(crate) async fn run_hook(command: String, machine: NodeSeen) -> Result<(), Error> {
+    let mut process = shell::shell_command(&command);
     process
         .env("MACHINE_NAME", machine.name)
         .env("MACHINE_ADDRESSES", machine.addresses.join(" "))
         .env("MACHINE_POOL", machine.pool)
         .env("MACHINE_ID", machine.uid)
         .stdin(Stdio::null());
-    let command = without_arguments(&command);
-    let failed = |why: String| Err(Error::refused("E_HOOK_FAILED", why));
-    match tokio::task::spawn_blocking(move || shell::status_and_last_errors(process)).await {
+    let command = redact_hook_command(&command);
+    let failed = |reason: String| Err(Error::refused("E_HOOK_FAILED", reason));
+    match tokio::task::spawn_blocking(move || shell::run_with_stderr_tail(process)).await {
         Ok(Ok((status, _))) if status.success() => Ok(()),
         Ok(Ok((status, errors))) => {
-            let said = String::from_utf8_lossy(&errors);
-            let last = said.lines().next_back().unwrap_or_default();
+            let stderr = String::from_utf8_lossy(&errors);
+            let last = stderr.lines().next_back().unwrap_or_default();
             failed(format!("`{command}` ended with {status}: {last}"))
         }
         Ok(Err(error)) => failed(format!("`{command}` cannot be run: {error}")),
@@ -84,12 +84,12 @@ pub(crate) async fn run_for(command: String, machine: NodeSeen) -> Result<(), Er
 }
 
 /// Keeps pools as described until Ctrl-C, also after their file has changed.
-pub(crate) async fn watch(
+pub(crate) async fn reconcile_continuously(
     session: &Session,
     driver: &AnyDriver,
     document: &AnyDocument,
-    mut report: Report,
-) -> Result<(), Stop> {
+    mut report: RunReport,
+) -> Result<(), ExitReason> {
     let file = PathBuf::from(&document.file);
     let source = if file.is_file() {
         PoolsSource::from(file)
@@ -98,50 +98,52 @@ pub(crate) async fn watch(
     };
     let name = document.name().to_owned();
     if let Some(metrics) = session.metrics() {
-        metrics.count(driver, &name);
+        metrics.track_machines(driver, &name);
     }
-    let stays = move |event| {
-        report.heard(event);
-        let left =
+    let on_event = move |event| {
+        report.record_event(event);
+        let hint =
             format!("{name}: its machines stay as they are, and `palette-maas apply` goes on");
-        session.leaves(move || Some(left.clone()));
+        session.set_interrupt_report(move || Some(hint.clone()));
     };
-    let keeping = driver.pools("`--watch`")?.keep(source);
-    Ok(follow_into(session, keeping, stays).await?)
+    let operation = driver.pools("`--watch`")?.keep(source);
+    Ok(run_with_listener(session, operation, on_event).await?)
 }
 
-pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), ExitReason> {
     let maas = session.servers()?.maas()?;
     let clock = maas.server_clock();
     let driver = PoolDriver::new(maas);
     match command {
-        PoolsCommand::List { watch } => list(session, &driver, watch.then_some(&clock)).await?,
+        PoolsCommand::List { watch } => {
+            list_pools(session, &driver, watch.then_some(&clock)).await?;
+        }
         PoolsCommand::Remove { name, machine } => {
-            let name = name_of(&driver, &name).await?;
+            let name = resolve_pools_name(&driver, &name).await?;
             driver.remove(&name, &machine).await?;
-            say!("The next `palette-maas apply` of {name} gets another machine for {machine}.");
+            log!("The next `palette-maas apply` of {name} gets another machine for {machine}.");
         }
         PoolsCommand::Readmit { name, machine } => {
-            let name = name_of(&driver, &name).await?;
+            let name = resolve_pools_name(&driver, &name).await?;
             driver.readmit(&name, &machine).await?;
-            say!("{name} can take {machine} again.");
+            log!("{name} can take {machine} again.");
         }
         PoolsCommand::Scale { name, wanted, .. } => {
-            let (pool, size) = pool_and_size(&wanted, "pools scale lab workers 5")?;
-            let name = name_of(&driver, &name).await?;
+            let (pool, size) = parse_pool_and_size(&wanted, "pools scale lab workers 5")?;
+            let name = resolve_pools_name(&driver, &name).await?;
             let pool = driver.scale(&name, pool.as_deref(), size).await?;
-            say!(
+            log!(
                 "{pool} of {name} gets {size} machines with the next `palette-maas apply`, or within a minute where `--watch` keeps it."
             );
         }
         PoolsCommand::Maintenance(MaintenanceArguments { machines, end }) => {
-            let Machines { machine, zone, tag } = machines;
+            let MachineSelector { machine, zone, tag } = machines;
             let zone = zone.map(MachineSet::Zone);
             let set = machine.map(MachineSet::Machine).or(zone);
             let Some(set) = set.or(tag.map(MachineSet::Tag)) else {
                 return Err(Error::invalid_input("no machine is named").into());
             };
-            let (names, what) = if end {
+            let (names, label) = if end {
                 (driver.end_maintenance(&set).await?, "Out of maintenance")
             } else {
                 (driver.begin_maintenance(&set).await?, "Left alone")
@@ -151,25 +153,25 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
             } else {
                 names.join(", ")
             };
-            say!("{what}: {names}");
+            log!("{label}: {names}");
         }
         PoolsCommand::Pause { name } => {
-            let name = name_of(&driver, &name).await?;
+            let name = resolve_pools_name(&driver, &name).await?;
             driver.pause(&name).await?;
-            say!("Nobody changes {name} until `palette-maas pools resume {name}`.");
+            log!("Nobody changes {name} until `palette-maas pools resume {name}`.");
         }
         PoolsCommand::Resume { name } => {
-            let name = name_of(&driver, &name).await?;
+            let name = resolve_pools_name(&driver, &name).await?;
             driver.resume(&name).await?;
-            say!("{name} can be changed again.");
+            log!("{name} can be changed again.");
         }
     }
     Ok(())
 }
 
 /// The name of pools that there are, or that in their document.
-async fn name_of(driver: &PoolDriver, name: &str) -> Result<String, Error> {
-    match named(name)? {
+async fn resolve_pools_name(driver: &PoolDriver, name: &str) -> Result<String, Error> {
+    match resolve_name_or_file(name)? {
         (_, Some(document)) => Ok(document.pools()?.document.name),
         (name, None) => {
             driver.check_name(&name).await?;
@@ -180,30 +182,36 @@ async fn name_of(driver: &PoolDriver, name: &str) -> Result<String, Error> {
 
 /// Shows all pools that machines belong to.
 /// With a clock also each change from there on.
-async fn list(session: &Session, driver: &PoolDriver, watch: Option<&Clock>) -> Result<(), Stop> {
+async fn list_pools(
+    session: &Session,
+    driver: &PoolDriver,
+    watch: Option<&Clock>,
+) -> Result<(), ExitReason> {
     let all = async || {
         let all = driver.list().await?;
-        let rows = all.iter().flat_map(|(name, look)| rows(name, look));
-        Ok::<Vec<Row>, Error>(rows.collect())
+        let rows = all
+            .iter()
+            .flat_map(|(name, snapshot)| pool_rows(name, snapshot));
+        Ok::<Vec<PoolRow>, Error>(rows.collect())
     };
     if let Some(clock) = watch {
-        let lines = async || Ok(all().await?.iter().map(Row::line).collect());
-        return watch_lines(session, clock, lines).await;
+        let lines = async || Ok(all().await?.iter().map(PoolRow::to_watch_line).collect());
+        return watch_list(session, clock, lines).await;
     }
     let all = all().await?;
-    if all.is_empty() && is_for_people(session) {
-        say!("No machine belongs to a pool. `palette-maas init pools` begins with one.");
+    if all.is_empty() && is_human_readable(session) {
+        log!("No machine belongs to a pool. `palette-maas init pools` begins with one.");
         return Ok(());
     }
     let columns = "NAME:.name,POOL:.pool,MACHINES:.machines,STATE:.state,+READY:.ready";
     session
         .output
-        .list(columns, all.iter().map(|row| json!(row)).collect())
+        .print_table(columns, all.iter().map(|row| json!(row)).collect())
 }
 
 /// A pool in a list.
 #[derive(Serialize)]
-struct Row {
+struct PoolRow {
     name: String,
     pool: String,
     machines: usize,
@@ -211,18 +219,18 @@ struct Row {
     state: String,
 }
 
-impl Row {
-    fn line(&self) -> Line {
+impl PoolRow {
+    fn to_watch_line(&self) -> WatchLine {
         let Self {
             name, pool, state, ..
         } = self;
-        Line::new(&format!("{name}/{pool}"), state.clone(), self)
+        WatchLine::new(&format!("{name}/{pool}"), state.clone(), self)
     }
 }
 
-fn rows(name: &str, look: &Look) -> Vec<Row> {
+fn pool_rows(name: &str, snapshot: &Look) -> Vec<PoolRow> {
     let mut pools: BTreeMap<&str, Vec<&NodeSeen>> = BTreeMap::new();
-    for node in &look.nodes {
+    for node in &snapshot.nodes {
         pools.entry(&node.pool).or_default().push(node);
     }
     let rows = pools.into_iter().map(|(pool, nodes)| {
@@ -234,10 +242,10 @@ fn rows(name: &str, look: &Look) -> Vec<Row> {
         let states = states
             .into_iter()
             .map(|(state, count)| format!("{count} {state}"));
-        let ready_in_words = (ready > 0).then(|| format!("{ready} ready"));
-        let paused = look.is("Paused").then(|| "paused".to_owned());
-        let state = paused.into_iter().chain(ready_in_words).chain(states);
-        Row {
+        let ready_text = (ready > 0).then(|| format!("{ready} ready"));
+        let paused = snapshot.is("Paused").then(|| "paused".to_owned());
+        let state = paused.into_iter().chain(ready_text).chain(states);
+        PoolRow {
             name: name.to_owned(),
             pool: pool.to_owned(),
             machines: nodes.len(),
@@ -250,7 +258,7 @@ fn rows(name: &str, look: &Look) -> Vec<Row> {
 
 #[cfg(test)]
 mod tests {
-    use super::without_arguments;
+    use super::redact_hook_command;
 
     #[test]
     fn hook_errors_omit_arguments_and_variables() {
@@ -259,7 +267,7 @@ mod tests {
             ("curl -u admin:hunter2 localhost", "curl …"),
             ("TOKEN=hunter2 ./drain.sh", "…"),
         ] {
-            assert_eq!(without_arguments(command), shown);
+            assert_eq!(redact_hook_command(command), shown);
         }
     }
 }

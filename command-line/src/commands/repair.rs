@@ -9,13 +9,13 @@ use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{PoolDriver, RepairOptions, Servers};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::commands::service::seconds;
-use crate::context::backend::Through;
-use crate::input::documents::named;
+use crate::commands::service::parse_seconds;
+use crate::context::backend::BackendArgs;
+use crate::input::documents::resolve_name_or_file;
 use crate::metrics;
 use crate::output::confirm;
-use crate::output::progress::{Telling, follow};
-use crate::session::{Session, Stop};
+use crate::output::progress::{LogArgs, run_with_progress};
+use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct RepairArguments {
@@ -26,10 +26,10 @@ pub(crate) struct RepairArguments {
     #[arg(long, value_name = "NAME")]
     machine: Vec<String>,
     /// Without a document that says it: restart servers after so much silence, such as `10m`
-    #[arg(long, value_name = "TIME", value_parser = seconds)]
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds)]
     restart_after: Option<u32>,
     /// In the same way, cut their power after a longer time
-    #[arg(long, value_name = "TIME", value_parser = seconds)]
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds)]
     power_cycle_after: Option<u32>,
     /// Do what labels on nodes ask for, also without a document that allows it
     #[arg(long)]
@@ -38,7 +38,7 @@ pub(crate) struct RepairArguments {
     #[arg(long, conflicts_with_all = ["machine", "dry_run"])]
     watch: bool,
     /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
-    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::address)]
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_address)]
     listen: Option<SocketAddr>,
     /// Only show which servers do not answer, and what comes next
     #[arg(long)]
@@ -47,15 +47,18 @@ pub(crate) struct RepairArguments {
     #[arg(short, long)]
     yes: bool,
     #[command(flatten)]
-    pub(crate) telling: Telling,
+    pub(crate) log_args: LogArgs,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
 /// The servers among which one of machine pools is that has this host name; nothing if none has.
-async fn around(session: &Session, hostname: &str) -> Result<Option<Servers>, Error> {
+async fn find_targets_by_hostname(
+    session: &Session,
+    hostname: &str,
+) -> Result<Option<Servers>, Error> {
     // Whoever only reaches a cluster has no key of MAAS.
-    let Ok(maas) = session.servers().and_then(|it| it.maas()) else {
+    let Ok(maas) = session.servers().and_then(|servers| servers.maas()) else {
         return Ok(None);
     };
     match PoolDriver::new(maas).servers_around(hostname).await {
@@ -64,11 +67,11 @@ async fn around(session: &Session, hostname: &str) -> Result<Option<Servers>, Er
     }
 }
 
-pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result<(), ExitReason> {
     if let Some(address) = arguments.listen {
-        session.listen(address).await?;
+        session.serve_metrics(address).await?;
     }
-    let (name, document) = named(&arguments.name)?;
+    let (name, document) = resolve_name_or_file(&arguments.name)?;
     let document = document.as_ref();
     let mut options = RepairOptions::new().machines(arguments.machine);
     options.watch = arguments.watch;
@@ -78,18 +81,19 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
     options.allowed = (allowed != Repair::new() || arguments.on_request).then_some(allowed);
     let found = match document {
         Some(_) => None,
-        None => around(session, &name).await?,
+        None => find_targets_by_hostname(session, &name).await?,
     };
     let (servers, preview) = if let Some(servers) = found {
         options.machines.push(name);
         let preview = servers.preview_repair(&options).await?;
         (servers, preview)
     } else {
-        let look = async |driver: &AnyDriver| {
+        let preview_repair = async |driver: &AnyDriver| {
             let servers = driver.servers(&name, document)?;
             servers.preview_repair(&options).await
         };
-        let named = session.named(&arguments.through, (&name, document), look);
+        let named =
+            session.with_resolved_driver(&arguments.backend, (&name, document), preview_repair);
         let (driver, preview) =
             named.await.map_err(|error| {
                 match (error.kind(), document) {
@@ -100,15 +104,15 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         }
             })?;
         if let Some(metrics) = session.metrics() {
-            metrics.count(&driver, &name);
+            metrics.track_machines(&driver, &name);
         }
         (driver.servers(&name, document)?, preview)
     };
     if arguments.dry_run {
-        return session.output.value(&preview.name, &preview);
+        return session.output.print_value(&preview.name, &preview);
     }
     if !options.watch {
-        say_lines!("{}", session.output.words(&preview).trim_end());
+        log_lines!("{}", session.output.format_display(&preview).trim_end());
         session.record_printed(&preview.warnings);
     }
     // What the document allows needs no further word.
@@ -119,6 +123,6 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         ))
         .await?;
     }
-    let repaired = follow(session, servers.repair(&options)).await?;
-    session.output.value(&repaired.name, &repaired)
+    let repaired = run_with_progress(session, servers.repair(&options)).await?;
+    session.output.print_value(&repaired.name, &repaired)
 }

@@ -8,9 +8,9 @@ use lifecycle_driver::document::write;
 use sdk_transport::Error;
 
 use crate::commands::apply::{ApplyArguments, apply_documents};
-use crate::context::backend::Through;
-use crate::output::progress::Telling;
-use crate::session::{Session, Stop};
+use crate::context::backend::BackendArgs;
+use crate::output::progress::LogArgs;
+use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct ScaleArguments {
@@ -27,22 +27,22 @@ pub(crate) struct ScaleArguments {
     #[arg(short, long)]
     yes: bool,
     #[command(flatten)]
-    pub(crate) telling: Telling,
+    pub(crate) log_args: LogArgs,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
 impl ScaleArguments {
     /// The same with `--replicas`.
-    fn pool_and_size(&self) -> Result<(Option<String>, u32), Error> {
+    fn parse_pool_and_size(&self) -> Result<(Option<String>, u32), Error> {
         let mut wanted = self.wanted.clone();
         wanted.extend(self.replicas.map(|size| size.to_string()));
-        pool_and_size(&wanted, "scale edge-lab workers 5")
+        parse_pool_and_size(&wanted, "scale edge-lab workers 5")
     }
 }
 
 /// What `workers 5`, `workers=5` and `5` say; an error shows the example.
-pub(crate) fn pool_and_size(
+pub(crate) fn parse_pool_and_size(
     wanted: &[String],
     example: &str,
 ) -> Result<(Option<String>, u32), Error> {
@@ -57,36 +57,44 @@ pub(crate) fn pool_and_size(
     }
 }
 
-pub(crate) async fn run(session: &Session, arguments: ScaleArguments) -> Result<(), Stop> {
-    let (pool, size) = arguments.pool_and_size()?;
+pub(crate) async fn run(session: &Session, arguments: ScaleArguments) -> Result<(), ExitReason> {
+    let (pool, size) = arguments.parse_pool_and_size()?;
     let name = arguments.name;
     let describe = async |driver: &AnyDriver| match driver {
         AnyDriver::Pools(_) => Err(Error::invalid_input(format!("{name} is no cluster"))
             .with_hint("`palette-maas pools scale` is for machine pools")),
         driver => driver.describe(&name).await,
     };
-    let named = session.named(&arguments.through, (&name, None), describe);
+    let named = session.with_resolved_driver(&arguments.backend, (&name, None), describe);
     let (_, mut cluster) = named.await?;
-    let pool = resize(&mut cluster, pool.as_deref(), size)?;
+    let pool = resize_pool(&mut cluster, pool.as_deref(), size)?;
     let documents = AnyDocument::parse_all(&write(&cluster)?, &name).into_iter();
     let documents = documents.collect::<Result<Vec<_>, Error>>()?;
-    let apply = ApplyArguments::of_running(arguments.yes, arguments.through);
+    let apply = ApplyArguments::for_generated_document(arguments.yes, arguments.backend);
     apply_documents(session, apply, documents).await?;
-    say!(
+    log!(
         "Write `size: {size}` for {pool} into your document of {name}, too: applied again, it would undo this."
     );
     Ok(())
 }
 
 /// Gives the pool its new size, and answers its name.
-fn resize(cluster: &mut ClusterDocument, name: Option<&str>, size: u32) -> Result<String, Error> {
+fn resize_pool(
+    cluster: &mut ClusterDocument,
+    name: Option<&str>,
+    size: u32,
+) -> Result<String, Error> {
     let names: Vec<String> = cluster
         .workers
         .iter()
         .map(|pool| pool.name.clone())
         .collect();
-    let is_it = |pool: &str| name.map_or(names.len() == 1, |name| name == pool);
-    let Some(pool) = cluster.workers.iter_mut().find(|pool| is_it(&pool.name)) else {
+    let is_selected = |pool: &str| name.map_or(names.len() == 1, |name| name == pool);
+    let Some(pool) = cluster
+        .workers
+        .iter_mut()
+        .find(|pool| is_selected(&pool.name))
+    else {
         let message = match name {
             Some(name) => format!("{} has no worker pool {name}", cluster.name),
             None => format!("{} has several worker pools", cluster.name),

@@ -9,17 +9,17 @@ use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{Servers, ServiceOptions};
 use sdk_transport::Error;
 
-use crate::api::values::duration;
-use crate::commands::pools::run_for;
-use crate::context::backend::Through;
-use crate::context::targets::Site;
-use crate::input::documents::named;
-use crate::input::plan_file::PlanFile;
-use crate::output::confirm_now;
-use crate::output::hints::of_call;
-use crate::output::progress::{Telling, follow};
-use crate::output::results::is_for_people;
-use crate::session::{Session, Stop};
+use crate::api::values::parse_duration;
+use crate::commands::pools::run_hook;
+use crate::context::backend::BackendArgs;
+use crate::context::targets::Targets;
+use crate::input::documents::resolve_name_or_file;
+use crate::input::plan_file::PlanFileArgs;
+use crate::output::confirm_plan;
+use crate::output::hints::render_call_hints;
+use crate::output::progress::{LogArgs, run_with_progress};
+use crate::output::results::is_human_readable;
+use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 #[command(group(ArgGroup::new("what").required(true).args(["reboot", "test"])))]
@@ -34,7 +34,7 @@ pub(crate) struct ServiceArguments {
     #[arg(long, value_name = "SCRIPT")]
     test: Vec<String>,
     /// What a script takes, such as `firmware-r740.version=2.19`
-    #[arg(long, value_name = "SCRIPT.NAME=VALUE", requires = "test", value_parser = parameter)]
+    #[arg(long, value_name = "SCRIPT.NAME=VALUE", requires = "test", value_parser = parse_script_parameter)]
     parameter: Vec<(String, String, String)>,
     /// Only the servers of this pool; as often as there are pools
     #[arg(long, value_name = "NAME")]
@@ -43,10 +43,10 @@ pub(crate) struct ServiceArguments {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
     max_parallel: u32,
     /// The pause after each server, such as `10m`
-    #[arg(long, value_name = "TIME", value_parser = seconds, default_value = "0s")]
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, default_value = "0s")]
     between: u32,
     /// Only servers that have not passed the tests for this time, such as `30d`
-    #[arg(long, value_name = "TIME", value_parser = seconds, requires = "test")]
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, requires = "test")]
     older_than: Option<u32>,
     /// Run this before a server is taken out of service; it finds MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID
     #[arg(long, value_name = "COMMAND")]
@@ -64,17 +64,17 @@ pub(crate) struct ServiceArguments {
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
-    plan: PlanFile,
+    plan: PlanFileArgs,
     /// Do not ask first
     #[arg(short, long)]
     yes: bool,
     #[command(flatten)]
-    pub(crate) telling: Telling,
+    pub(crate) log_args: LogArgs,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
-fn parameter(text: &str) -> Result<(String, String, String), String> {
+fn parse_script_parameter(text: &str) -> Result<(String, String, String), String> {
     let parts = text.split_once('=').and_then(|(name, value)| {
         let (script, name) = name.rsplit_once('.')?;
         Some((script.to_owned(), name.to_owned(), value.to_owned()))
@@ -82,16 +82,16 @@ fn parameter(text: &str) -> Result<(String, String, String), String> {
     parts.ok_or_else(|| "write it like `firmware-r740.version=2.19`".to_owned())
 }
 
-pub(crate) fn seconds(text: &str) -> Result<u32, String> {
-    let seconds = duration(text).and_then(|it| u32::try_from(it.as_secs()).ok());
+pub(crate) fn parse_seconds(text: &str) -> Result<u32, String> {
+    let seconds = parse_duration(text).and_then(|duration| u32::try_from(duration.as_secs()).ok());
     seconds.ok_or_else(|| "write it like `90s`, `10m`, `2h` or `30d`".to_owned())
 }
 
 impl ServiceArguments {
     /// Servers that this command can have shut down.
-    fn asking(&self, servers: Servers) -> Servers {
+    fn with_shutdown_hook(&self, servers: Servers) -> Servers {
         match self.shut_down.clone() {
-            Some(command) => servers.shut_down(move |machine| run_for(command.clone(), machine)),
+            Some(command) => servers.shut_down(move |machine| run_hook(command.clone(), machine)),
             None => servers,
         }
     }
@@ -112,79 +112,81 @@ impl ServiceArguments {
 }
 
 /// Where the servers are, and the cluster whose workers they are.
-async fn site_of(
+async fn resolve_targets(
     session: &Session,
-    through: &Through,
+    backend: &BackendArgs,
     driver: &AnyDriver,
     name: &str,
-) -> Result<Site, Error> {
-    let mut site = Site::default();
-    site.add(session, through, driver, None)?;
+) -> Result<Targets, Error> {
+    let mut targets = Targets::default();
+    targets.add(session, backend, driver, None)?;
     if let AnyDriver::Clusters(driver) = driver {
         // It is known as far as this key may see it.
-        site.add_project(driver.place_of(name).await.ok().flatten());
+        targets.add_project(driver.place_of(name).await.ok().flatten());
     }
-    Ok(site)
+    Ok(targets)
 }
 
-pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Result<(), Stop> {
-    let (name, document) = named(&arguments.name)?;
-    let (through, options) = (&arguments.through, arguments.options());
+pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Result<(), ExitReason> {
+    let (name, document) = resolve_name_or_file(&arguments.name)?;
+    let (backend, options) = (&arguments.backend, arguments.options());
     let document = document.as_ref();
     let preview = async |driver: &AnyDriver| {
-        let servers = arguments.asking(driver.servers(&name, document)?);
+        let servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
         servers.preview_service(&options).await
     };
-    let (driver, preview) = session.named(through, (&name, document), preview).await?;
-    let site = site_of(session, through, &driver, &name).await?;
-    let mut servers = arguments.asking(driver.servers(&name, document)?);
+    let (driver, preview) = session
+        .with_resolved_driver(backend, (&name, document), preview)
+        .await?;
+    let targets = resolve_targets(session, backend, &driver, &name).await?;
+    let mut servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
     if let Some(command) = arguments.before.clone() {
-        servers = servers.before_service(move |machine| run_for(command.clone(), machine));
+        servers = servers.before_service(move |machine| run_hook(command.clone(), machine));
     }
     if let Some(command) = arguments.after.clone() {
-        servers = servers.after_service(move |machine| run_for(command.clone(), machine));
+        servers = servers.after_service(move |machine| run_hook(command.clone(), machine));
     }
     if arguments.dry_run {
-        if is_for_people(session) {
-            session.output.text(&site.heading())?;
+        if is_human_readable(session) {
+            session.output.print_text(&targets.heading())?;
         }
-        session.output.value(&preview.name, &preview)?;
+        session.output.print_value(&preview.name, &preview)?;
         return match preview.feasible() {
             true => Ok(()),
-            false => Err(Stop::Exit(1)),
+            false => Err(ExitReason::Exit(1)),
         };
     }
-    say!("{}", site.heading());
+    log!("{}", targets.heading());
     if let Some(plans) = arguments.plan.read(&[&name])? {
         let servers = plans.iter().fold(servers, Servers::agreed);
-        let serviced = follow(session, servers.service(&options)).await?;
-        return session.output.value(&serviced.name, &serviced);
+        let serviced = run_with_progress(session, servers.service(&options)).await?;
+        return session.output.print_value(&serviced.name, &serviced);
     }
-    let (mut preview, mut is_again) = (preview, false);
+    let (mut preview, mut is_repeat) = (preview, false);
     loop {
-        let text = session.output.words(&preview);
+        let text = session.output.format_display(&preview);
         session.record_printed(&preview.warnings);
         let named = ["max_parallel", "shut_down", "allow_power_cut"];
-        say_lines!("{}", of_call(text.trim_end(), &named));
+        log_lines!("{}", render_call_hints(text.trim_end(), &named));
         if !preview.feasible() {
-            return Err(Stop::Exit(1));
+            return Err(ExitReason::Exit(1));
         }
-        let asks = !arguments.yes && !preview.machines.is_empty();
-        let agreement = preview.agreement.iter().filter(|_| asks);
+        let needs_confirmation = !arguments.yes && !preview.machines.is_empty();
+        let agreement = preview.agreement.iter().filter(|_| needs_confirmation);
         let agreed = agreement.fold(servers.clone(), Servers::agreed);
-        if asks {
-            let question = format!("Service these servers {site}?");
-            confirm_now(&question, is_again).await?;
+        if needs_confirmation {
+            let question = format!("Service these servers {targets}?");
+            confirm_plan(&question, is_repeat).await?;
         }
-        match follow(session, agreed.service(&options)).await {
-            Err(error) if asks && error.code() == PLAN_CHANGED => {
-                say_lines!("✗ {error}\n\nThis is how it is now.");
+        match run_with_progress(session, agreed.service(&options)).await {
+            Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
+                log_lines!("✗ {error}\n\nThis is how it is now.");
                 preview = servers.preview_service(&options).await?;
-                is_again = true;
+                is_repeat = true;
             }
             serviced => {
                 let serviced = serviced?;
-                return session.output.value(&serviced.name, &serviced);
+                return session.output.print_value(&serviced.name, &serviced);
             }
         }
     }

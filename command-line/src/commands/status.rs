@@ -13,13 +13,13 @@ use serde_json::json;
 
 use crate::args::PoolsCommand;
 use crate::commands::{gateway, pools};
-use crate::context::backend::Through;
-use crate::input::documents::named;
+use crate::context::backend::BackendArgs;
+use crate::input::documents::resolve_name_or_file;
 use crate::output::format::Format;
-use crate::output::node_table::Nodes;
-use crate::output::results::is_for_people;
-use crate::output::watch::{Line, watch_lines, watch_one};
-use crate::session::{Session, Stop};
+use crate::output::node_table::NodeTable;
+use crate::output::results::is_human_readable;
+use crate::output::watch::{WatchLine, watch_events, watch_list};
+use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct StatusArguments {
@@ -30,43 +30,49 @@ pub(crate) struct StatusArguments {
     #[arg(short, long)]
     watch: bool,
     #[command(flatten)]
-    through: Through,
+    backend: BackendArgs,
 }
 
-pub(crate) async fn run(session: &Session, arguments: StatusArguments) -> Result<(), Stop> {
-    let through = &arguments.through;
+pub(crate) async fn run(session: &Session, arguments: StatusArguments) -> Result<(), ExitReason> {
+    let backend = &arguments.backend;
     let Some(name) = arguments.name else {
-        return all(session, through, arguments.watch).await;
+        return list_clusters(session, backend, arguments.watch).await;
     };
-    let (name, document) = named(&name)?;
-    if !arguments.watch && document.as_ref().is_some_and(|it| it.gateway().is_ok()) {
+    let (name, document) = resolve_name_or_file(&name)?;
+    if !arguments.watch
+        && document
+            .as_ref()
+            .is_some_and(|document| document.gateway().is_ok())
+    {
         return gateway::status(session, false).await;
     }
-    let status = async |driver: &AnyDriver| status_of(driver, &name, document.as_ref()).await;
+    let status = async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
     let named = (&*name, document.as_ref());
-    let (driver, look) = session.named(through, named, status).await?;
+    let (driver, snapshot) = session.with_resolved_driver(backend, named, status).await?;
     if arguments.watch {
-        return watch_one(session, driver.follow(&name, document.as_ref())).await;
+        return watch_events(session, driver.follow(&name, document.as_ref())).await;
     }
-    let nodes = Nodes::of(&driver, &name, &look);
+    let nodes = NodeTable::new(&driver, &name, &snapshot);
     match session.output.format {
         None | Some(Format::Table | Format::Wide) => {
-            let text = nodes.text(&session.output.writing)?;
-            session.output.text(&text)
+            let text = nodes.render(&session.output.output_args)?;
+            session.output.print_text(&text)
         }
-        Some(format) if format.is_data() => session.output.data(format, &look),
-        Some(_) => session.output.list(nodes.columns, nodes.rows),
+        Some(format) if format.is_structured() => session.output.print_data(format, &snapshot),
+        Some(_) => session.output.print_table(nodes.columns, nodes.rows),
     }
 }
 
 /// The nodes and machines of what has this name.
-pub(crate) async fn status_of(
+pub(crate) async fn fetch_status(
     driver: &AnyDriver,
     name: &str,
     document: Option<&AnyDocument>,
 ) -> Result<Look, Error> {
     match driver {
-        AnyDriver::Clusters(driver) if document.is_some_and(|it| it.gateway().is_ok()) => {
+        AnyDriver::Clusters(driver)
+            if document.is_some_and(|document| document.gateway().is_ok()) =>
+        {
             driver.gateway_status(name).await
         }
         driver => driver.status(name).await,
@@ -77,7 +83,7 @@ const COLUMNS: &str = "NAME:.name,STATE:.state,HEALTH:.health,NODES:.nodes,HEALT
 
 /// A cluster in a list.
 #[derive(Clone, PartialEq, Serialize)]
-struct Row {
+struct ClusterRow {
     name: String,
     uid: String,
     state: Option<String>,
@@ -89,48 +95,61 @@ struct Row {
     project: String,
 }
 
-async fn all(session: &Session, through: &Through, watch: bool) -> Result<(), Stop> {
-    if through.managed_by(None) == ManagedBy::ClusterApi {
+async fn list_clusters(
+    session: &Session,
+    backend: &BackendArgs,
+    watch: bool,
+) -> Result<(), ExitReason> {
+    if backend.managed_by(None) == ManagedBy::ClusterApi {
         let message = "with Cluster API `status` shows one cluster at a time";
         let hint = "`kubectl get clusters --all-namespaces` lists all of them";
         return Err(Error::invalid_input(message).with_hint(hint).into());
     }
     let servers = session.servers()?;
-    if !servers.has_palette() && through.through.is_none() {
+    if !servers.has_palette() && backend.through.is_none() {
         return pools::run(session, PoolsCommand::List { watch }).await;
     }
     let palette = servers.palette()?;
     let clusters = async || {
         let clusters = palette.clusters().list(&ClusterFilter::default());
         let clusters = clusters.collect_all().await?.complete()?;
-        Ok::<Vec<Row>, Error>(clusters.iter().map(Row::of).collect())
+        Ok::<Vec<ClusterRow>, Error>(clusters.iter().map(ClusterRow::from_summary).collect())
     };
     if watch {
-        let lines = async || Ok(clusters().await?.iter().map(Row::line).collect());
-        return watch_lines(session, palette.clock(), lines).await;
+        let lines = async || {
+            Ok(clusters()
+                .await?
+                .iter()
+                .map(ClusterRow::to_watch_line)
+                .collect())
+        };
+        return watch_list(session, palette.clock(), lines).await;
     }
-    let rows: Vec<Row> = clusters().await?;
-    if rows.is_empty() && is_for_people(session) {
-        say!("There are no clusters.");
+    let rows: Vec<ClusterRow> = clusters().await?;
+    if rows.is_empty() && is_human_readable(session) {
+        log!("There are no clusters.");
         return Ok(());
     }
     session
         .output
-        .list(COLUMNS, rows.iter().map(|row| json!(row)).collect())
+        .print_table(COLUMNS, rows.iter().map(|row| json!(row)).collect())
 }
 
-impl Row {
-    fn of(cluster: &ClusterSummary) -> Self {
+impl ClusterRow {
+    fn from_summary(cluster: &ClusterSummary) -> Self {
         let (spec, status) = (&cluster.spec, &cluster.status);
-        let pools = spec.cloud_config.iter().flat_map(|it| &it.node_pools);
+        let pools = spec
+            .cloud_config
+            .iter()
+            .flat_map(|config| &config.node_pools);
         let (nodes, healthy_nodes) = pools.fold((0, 0), |(size, healthy), pool| {
             (size + pool.size, healthy + pool.healthy)
         });
         Self {
             name: cluster.metadata.name.clone(),
             uid: cluster.metadata.uid.clone(),
-            state: status.state.as_ref().map(|it| it.as_str().to_owned()),
-            health: status.health.as_ref().map(|it| it.state.clone()),
+            state: status.state.as_ref().map(|state| state.as_str().to_owned()),
+            health: status.health.as_ref().map(|health| health.state.clone()),
             nodes,
             healthy_nodes,
             created: cluster.metadata.creation_timestamp,
@@ -138,11 +157,11 @@ impl Row {
         }
     }
 
-    fn line(&self) -> Line {
+    fn to_watch_line(&self) -> WatchLine {
         let state = self.state.as_deref().unwrap_or("unknown");
         let health = self.health.iter().map(|health| format!(", {health}"));
         let health: String = health.collect();
         let nodes = format!("{} of {} nodes are healthy", self.healthy_nodes, self.nodes);
-        Line::new(&self.name, format!("{state}{health}, {nodes}"), self)
+        WatchLine::new(&self.name, format!("{state}{health}, {nodes}"), self)
     }
 }

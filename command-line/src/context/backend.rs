@@ -13,13 +13,13 @@ use sdk_transport::{Error, ErrorKind};
 use url::Url;
 
 use crate::context::kubeconfig;
-use crate::context::targets::address;
-use crate::input::option_scope::{self, For};
-use crate::output::{can_ask, secret};
+use crate::context::targets::display_url;
+use crate::input::option_scope::{self, OptionScope};
+use crate::output::{can_prompt, prompt_secret};
 use crate::session::Session;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum Way {
+pub(crate) enum BackendKind {
     Palette,
     /// A management cluster with Cluster API and its provider for MAAS
     ClusterApi,
@@ -27,10 +27,10 @@ pub(crate) enum Way {
 
 /// Options of all commands for clusters.
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct Through {
+pub(crate) struct BackendArgs {
     /// Who carries the cluster out [default: what `managed_by` in the document says, or else Palette]
     #[arg(long, value_name = "WHO")]
-    pub(crate) through: Option<Way>,
+    pub(crate) through: Option<BackendKind>,
     /// With Cluster API: the kubeconfig of the management cluster [default: that of kubectl]
     #[arg(long, value_name = "FILE")]
     management: Option<PathBuf>,
@@ -42,16 +42,17 @@ pub(crate) struct Through {
     namespace: Option<String>,
 }
 
-impl Through {
+impl BackendArgs {
     /// Who carries out this document, or a cluster that was named.
     pub(crate) fn managed_by(&self, document: Option<&AnyDocument>) -> ManagedBy {
         let described = document.map_or(ManagedBy::Palette, AnyDocument::managed_by);
-        let is_cluster = document.is_none_or(|it| matches!(it.described, Described::Cluster(_)));
+        let is_cluster =
+            document.is_none_or(|document| matches!(document.described, Described::Cluster(_)));
         match self.through {
             // Nobody else carries gateways and pools out.
             _ if !is_cluster => described,
-            Some(Way::Palette) => ManagedBy::Palette,
-            Some(Way::ClusterApi) => ManagedBy::ClusterApi,
+            Some(BackendKind::Palette) => ManagedBy::Palette,
+            Some(BackendKind::ClusterApi) => ManagedBy::ClusterApi,
             None if self.management_option().is_some() => ManagedBy::ClusterApi,
             None => described,
         }
@@ -66,28 +67,33 @@ impl Through {
     }
 
     /// `the management cluster https://10.0.0.1:6443`, or else its context.
-    pub(crate) fn management_cluster(&self) -> String {
+    pub(crate) fn describe_management_cluster(&self) -> String {
         let context = self.context.as_deref();
-        let server = kubeconfig::address(&kubeconfig::read(self.management.as_deref()), context);
+        let server =
+            kubeconfig::server_address(&kubeconfig::read(self.management.as_deref()), context);
         let url = server.and_then(|server| Url::parse(&server).ok());
         match (url, context) {
-            (Some(url), _) => format!("the management cluster {}", address(&url)),
+            (Some(url), _) => format!("the management cluster {}", display_url(&url)),
             (None, Some(context)) => format!("the management cluster of the context {context}"),
             (None, None) => "the management cluster".to_owned(),
         }
     }
 
     /// Its options, for [`option_scope::check`](crate::input::option_scope::check).
-    pub(crate) fn given(&self) -> (&'static str, bool, For) {
+    pub(crate) fn scoped_option(&self) -> (&'static str, bool, OptionScope) {
         let through = self.through.map(|_| "--through");
         let option = through.or_else(|| self.management_option());
-        (option.unwrap_or_default(), option.is_some(), For::Clusters)
+        (
+            option.unwrap_or_default(),
+            option.is_some(),
+            OptionScope::Clusters,
+        )
     }
 
     /// Refuses to name a management cluster for what Palette carries out.
     pub(crate) fn check(&self) -> Result<(), Error> {
         match (self.through, self.management_option()) {
-            (Some(Way::Palette), Some(option)) => {
+            (Some(BackendKind::Palette), Some(option)) => {
                 let message = format!("`{option}` is for Cluster API, not for Palette");
                 Err(Error::invalid_input(message).with_hint("leave one of the two out"))
             }
@@ -100,19 +106,19 @@ impl Session {
     /// The driver that is asked for, or that a document needs.
     pub(crate) fn driver(
         &self,
-        through: &Through,
+        backend: &BackendArgs,
         document: Option<&AnyDocument>,
     ) -> Result<AnyDriver, Error> {
-        through.check()?;
+        backend.check()?;
         let servers = self.servers()?;
-        Ok(match through.managed_by(document) {
+        Ok(match backend.managed_by(document) {
             ManagedBy::Engine => AnyDriver::Pools(Box::new(PoolDriver::new(servers.maas()?))),
             ManagedBy::Palette => AnyDriver::Clusters(Box::new(servers.driver()?)),
             ManagedBy::ClusterApi => {
                 let mut management = ManagementCluster::new();
-                management.kubeconfig.clone_from(&through.management);
-                management.context.clone_from(&through.context);
-                management.namespace.clone_from(&through.namespace);
+                management.kubeconfig.clone_from(&backend.management);
+                management.context.clone_from(&backend.context);
+                management.namespace.clone_from(&backend.namespace);
                 let driver = Driver::cluster_api(management, servers.maas()?)?;
                 AnyDriver::ClusterApi(Box::new(driver))
             }
@@ -120,12 +126,12 @@ impl Session {
     }
 
     /// The same for a command that knows no more than the name in the document: of a gateway, that is one in the Palette that the document names.
-    pub(crate) fn driver_of_name(
+    pub(crate) fn driver_for_existing(
         &self,
-        through: &Through,
+        backend: &BackendArgs,
         document: Option<&AnyDocument>,
     ) -> Result<AnyDriver, Error> {
-        let driver = self.driver(through, document)?;
+        let driver = self.driver(backend, document)?;
         Ok(match (driver, document.map(AnyDocument::gateway)) {
             (AnyDriver::Clusters(driver), Some(Ok(gateway))) => {
                 AnyDriver::Clusters(Box::new(driver.for_gateway(gateway)?))
@@ -135,12 +141,12 @@ impl Session {
     }
 
     /// The same for a document that is checked, planned or applied: the key that a gateway gets is asked for if the document wants that.
-    pub(crate) async fn driver_of(
+    pub(crate) async fn driver_for_apply(
         &self,
-        through: &Through,
+        backend: &BackendArgs,
         document: &AnyDocument,
     ) -> Result<AnyDriver, Error> {
-        let driver = self.driver(through, Some(document))?;
+        let driver = self.driver(backend, Some(document))?;
         let gateway = document.gateway().ok();
         let key = gateway.and_then(|gateway| Some(&gateway.maas.as_ref()?.api_key));
         if key != Some(&SecretSource::Prompt) {
@@ -148,10 +154,10 @@ impl Session {
         }
         let servers = self.servers()?;
         let driver = Driver::new(servers.maas()?, servers.palette()?);
-        let driver = match can_ask() {
+        let driver = match can_prompt() {
             true => {
                 let question = format!("API key of MAAS for the gateway {}: ", document.name());
-                let key = secret(&question).await;
+                let key = prompt_secret(&question).await;
                 let key = key.map_err(|_| Error::invalid_input("the key was not typed"))?;
                 driver.account_api_key(key.trim())
             }
@@ -162,25 +168,25 @@ impl Session {
     }
 
     /// The driver of what has this name, with the answer of this call: that of its document, or else of a cluster, or else of machine pools.
-    pub(crate) async fn named<T>(
+    pub(crate) async fn with_resolved_driver<T>(
         &self,
-        through: &Through,
+        backend: &BackendArgs,
         (name, document): (&str, Option<&AnyDocument>),
         call: impl AsyncFn(&AnyDriver) -> Result<T, Error>,
     ) -> Result<(AnyDriver, T), Error> {
-        option_scope::check(&[through.given()], [document])?;
+        option_scope::check(&[backend.scoped_option()], [document])?;
         if document.is_some() {
-            let driver = self.driver_of_name(through, document)?;
-            let answer = call(&driver).await?;
-            return Ok((driver, answer));
+            let driver = self.driver_for_existing(backend, document)?;
+            let result = call(&driver).await?;
+            return Ok((driver, result));
         }
-        let (_, is_through, _) = through.given();
+        let (_, is_explicit, _) = backend.scoped_option();
         let servers = self.servers()?;
-        let error = if is_through || servers.has_palette() {
-            let driver = self.driver(through, None)?;
+        let error = if is_explicit || servers.has_palette() {
+            let driver = self.driver(backend, None)?;
             match call(&driver).await {
-                Err(error) if error.kind() == ErrorKind::NotFound && !is_through => Some(error),
-                answer => return Ok((driver, answer?)),
+                Err(error) if error.kind() == ErrorKind::NotFound && !is_explicit => Some(error),
+                result => return Ok((driver, result?)),
             }
         } else {
             None
@@ -190,19 +196,19 @@ impl Session {
             return Err(error.unwrap_or(unknown));
         }
         let driver = AnyDriver::Pools(Box::new(pools));
-        let answer = call(&driver).await?;
-        Ok((driver, answer))
+        let result = call(&driver).await?;
+        Ok((driver, result))
     }
 
     /// Checks a document. Nobody needs a management cluster to learn what MAAS lacks, unless one was named.
-    pub(crate) async fn check(
+    pub(crate) async fn check_document(
         &self,
-        through: &Through,
+        backend: &BackendArgs,
         document: &AnyDocument,
     ) -> Result<Preflight, Error> {
-        let is_named = through.management.is_some() || through.context.is_some();
-        let is_cluster_api = through.managed_by(Some(document)) == ManagedBy::ClusterApi;
-        match self.driver_of(through, document).await {
+        let is_named = backend.management.is_some() || backend.context.is_some();
+        let is_cluster_api = backend.managed_by(Some(document)) == ManagedBy::ClusterApi;
+        match self.driver_for_apply(backend, document).await {
             Err(error) if is_cluster_api && !is_named => {
                 let maas = self.servers()?.maas()?;
                 check_without_management(&maas, document, &error).await

@@ -4,15 +4,15 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::context::servers::environment;
+use crate::context::servers::non_empty_var;
 
 /// This file, or those that count if none is named. What cannot be read is left out: whoever connects says why.
-pub(crate) fn read(named: Option<&Path>) -> Vec<Value> {
-    let usual = || Some(std::env::home_dir()?.join(".kube").join("config"));
-    let files: Vec<_> = match (named, environment("KUBECONFIG")) {
+pub(crate) fn read(path: Option<&Path>) -> Vec<Value> {
+    let default_path = || Some(std::env::home_dir()?.join(".kube").join("config"));
+    let files: Vec<_> = match (path, non_empty_var("KUBECONFIG")) {
         (Some(file), _) => vec![file.to_owned()],
         (None, Some(files)) => std::env::split_paths(&files).collect(),
-        (None, None) => usual().into_iter().collect(),
+        (None, None) => default_path().into_iter().collect(),
     };
     let texts = files
         .iter()
@@ -23,18 +23,22 @@ pub(crate) fn read(named: Option<&Path>) -> Vec<Value> {
 }
 
 /// The address of the cluster to which a context leads, or else the current one.
-pub(crate) fn address(files: &[Value], context: Option<&str>) -> Option<String> {
-    let current = || files.iter().find_map(|it| it["current-context"].as_str());
-    let context = entry(files, "context", context.or_else(current)?)?;
-    let cluster = entry(files, "cluster", context["cluster"].as_str()?)?;
+pub(crate) fn server_address(files: &[Value], context: Option<&str>) -> Option<String> {
+    let current = || {
+        files
+            .iter()
+            .find_map(|file| file["current-context"].as_str())
+    };
+    let context = find_entry(files, "context", context.or_else(current)?)?;
+    let cluster = find_entry(files, "cluster", context["cluster"].as_str()?)?;
     Some(cluster["server"].as_str()?.to_owned())
 }
 
 /// What the first entry of this kind and name holds.
-fn entry<'a>(files: &'a [Value], kind: &str, name: &str) -> Option<&'a Value> {
+fn find_entry<'a>(files: &'a [Value], kind: &str, name: &str) -> Option<&'a Value> {
     let lists = files
         .iter()
-        .filter_map(|it| it[format!("{kind}s")].as_array());
+        .filter_map(|file| file[format!("{kind}s")].as_array());
     let found = lists.flatten().find(|entry| entry["name"] == name);
     Some(&found?[kind])
 }
@@ -46,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_context_leads_to_an_address() {
+    fn context_resolves_to_its_cluster_address() {
         let files = [
             json!({"current-context": "lab", "contexts": [{"name": "lab", "context": {"cluster": "one"}}]}),
             json!({
@@ -57,9 +61,12 @@ mod tests {
                 ],
             }),
         ];
-        assert_eq!(address(&files, None).unwrap(), "https://one:6443");
-        assert_eq!(address(&files, Some("other")).unwrap(), "https://two:6443");
-        assert_eq!(address(&files, Some("none")), None);
-        assert_eq!(address(&[], None), None);
+        assert_eq!(server_address(&files, None).unwrap(), "https://one:6443");
+        assert_eq!(
+            server_address(&files, Some("other")).unwrap(),
+            "https://two:6443"
+        );
+        assert_eq!(server_address(&files, Some("none")), None);
+        assert_eq!(server_address(&[], None), None);
     }
 }

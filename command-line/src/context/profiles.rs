@@ -11,7 +11,7 @@ use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 use serde_json::{Map, Value, json};
 
-use crate::context::servers::{VARIABLES, environment};
+use crate::context::servers::{VARIABLES, non_empty_var};
 
 /// The name of what is stored without one.
 pub(crate) const DEFAULT: &str = "default";
@@ -30,7 +30,7 @@ pub(crate) struct Profiles {
 
 impl Profiles {
     pub(crate) fn read() -> Result<Self, Error> {
-        let file = file()?;
+        let file = profiles_path()?;
         let entries = match sdk_transport::file::read(&file) {
             Ok(text) => serde_json::from_slice(&text).map_err(|error| {
                 let message = format!("{} cannot be read: {error}", file.display());
@@ -59,14 +59,14 @@ impl Profiles {
         let Some(Value::Object(entry)) = self.entries.get(name) else {
             return Ok(None);
         };
-        let place = format!("the profile `{name}` in {}", self.file.display());
-        check_version(&place, entry)?;
+        let location = format!("the profile `{name}` in {}", self.file.display());
+        check_version(&location, entry)?;
         let known = entry
             .iter()
             .filter(|(name, _)| VARIABLES.contains(&&***name));
         let variables = known.map(|(variable, value)| {
             let value = value.as_str().ok_or_else(|| {
-                let message = format!("{place} cannot be read: {variable} is no text");
+                let message = format!("{location} cannot be read: {variable} is no text");
                 Error::invalid_input(message).with_hint("log in under another name")
             })?;
             Ok((variable.clone(), value.to_owned()))
@@ -75,12 +75,13 @@ impl Profiles {
     }
 
     /// The same where somebody has named it.
-    pub(crate) fn named(&self, name: &str) -> Result<Variables, Error> {
-        self.get(name)?.ok_or_else(|| self.missing(name))
+    pub(crate) fn require(&self, name: &str) -> Result<Variables, Error> {
+        self.get(name)?
+            .ok_or_else(|| self.unknown_profile_error(name))
     }
 
     /// That nothing is stored under this name.
-    pub(crate) fn missing(&self, name: &str) -> Error {
+    pub(crate) fn unknown_profile_error(&self, name: &str) -> Error {
         let error = Error::invalid_input(format!("no servers are stored as `{name}`"));
         let names = self.names();
         error.with_hint(if names.is_empty() {
@@ -91,15 +92,15 @@ impl Profiles {
     }
 
     /// Stores servers under a name, or forgets it, and answers what there is then. Several programs do so one after the other.
-    pub(crate) fn change(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
-        let file = file()?;
-        let refused = |error: std::io::Error| {
+    pub(crate) fn update(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
+        let file = profiles_path()?;
+        let write_error = |error: std::io::Error| {
             Error::invalid_input(format!("cannot write {}: {error}", file.display()))
         };
         if let Some(folder) = file.parent() {
-            std::fs::create_dir_all(folder).map_err(refused)?;
+            std::fs::create_dir_all(folder).map_err(write_error)?;
         }
-        let _lock = stored_file::lock(&file).map_err(refused)?;
+        let _lock = stored_file::lock(&file).map_err(write_error)?;
         let mut profiles = Self::read()?;
         match variables {
             Some(variables) => {
@@ -113,7 +114,7 @@ impl Profiles {
         }
         let text = serde_json::to_vec_pretty(&profiles.entries)
             .map_err(|error| Error::decode(error.to_string()))?;
-        stored_file::replace(&file, &text, Readers::Owner).map_err(refused)?;
+        stored_file::replace(&file, &text, Readers::Owner).map_err(write_error)?;
         Ok(profiles)
     }
 
@@ -123,7 +124,7 @@ impl Profiles {
 }
 
 /// Refuses what a newer version has written. What has no version is of the first one.
-fn check_version(place: &str, fields: &Map<String, Value>) -> Result<(), Error> {
+fn check_version(location: &str, fields: &Map<String, Value>) -> Result<(), Error> {
     let version = match fields.get("version") {
         Some(Value::Number(number)) => number.to_string(),
         Some(Value::String(text)) => text.clone(),
@@ -135,12 +136,12 @@ fn check_version(place: &str, fields: &Map<String, Value>) -> Result<(), Error> 
     {
         return Ok(());
     }
-    let message = format!("{place} has version {version}; this program reads up to {VERSION}");
+    let message = format!("{location} has version {version}; this program reads up to {VERSION}");
     Err(Error::invalid_input(message).with_hint("update palette-maas"))
 }
 
-fn file() -> Result<PathBuf, Error> {
-    let folder = environment("XDG_CONFIG_HOME")
+fn profiles_path() -> Result<PathBuf, Error> {
+    let folder = non_empty_var("XDG_CONFIG_HOME")
         .map(PathBuf::from)
         .or_else(|| Some(std::env::home_dir()?.join(".config")));
     let folder = folder.ok_or_else(|| {

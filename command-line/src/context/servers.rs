@@ -9,7 +9,7 @@ use crate::context::profiles::{DEFAULT, Profiles, Variables};
 const APPLICATION: &str = concat!("palette-maas/", env!("CARGO_PKG_VERSION"));
 
 /// Names a file with certificates of authorities that the system does not know.
-const AUTHORITIES: &[&str] = &["SSL_CERT_FILE"];
+const CA_VARIABLES: &[&str] = &["SSL_CERT_FILE"];
 
 /// The variables that name servers.
 pub(crate) const VARIABLES: [&str; 5] = [
@@ -21,23 +21,23 @@ pub(crate) const VARIABLES: [&str; 5] = [
 ];
 
 /// Other names of these variables, which other programs use.
-const SECOND_NAMES: [&str; 3] = ["MAAS_API_URL", "SPECTROCLOUD_HOST", "SPECTROCLOUD_APIKEY"];
+const VARIABLE_ALIASES: [&str; 3] = ["MAAS_API_URL", "SPECTROCLOUD_HOST", "SPECTROCLOUD_APIKEY"];
 
 /// Where addresses and keys come from: variables of the environment, or those that were stored.
-pub(crate) struct Servers {
+pub(crate) struct ApiServers {
     stored: Option<Variables>,
 }
 
-impl Servers {
+impl ApiServers {
     /// Those of this profile; without one those of the environment, else those that were stored without a name.
-    pub(crate) fn find(profile: Option<&str>) -> Result<Self, Error> {
-        let names = VARIABLES.iter().chain(&SECOND_NAMES);
-        let is_named = names.clone().any(|name| environment(name).is_some());
+    pub(crate) fn resolve(profile: Option<&str>) -> Result<Self, Error> {
+        let names = VARIABLES.iter().chain(&VARIABLE_ALIASES);
+        let is_in_environment = names.clone().any(|name| non_empty_var(name).is_some());
         let stored = match profile {
-            Some(name) => Some(Profiles::read()?.named(name)?),
-            None if is_named => None,
+            Some(name) => Some(Profiles::read()?.require(name)?),
+            None if is_in_environment => None,
             None => {
-                check_empty(names)?;
+                reject_empty_variables(names)?;
                 let stored = Profiles::read()?.get(DEFAULT)?;
                 Some(stored.ok_or_else(|| {
                     Error::invalid_input("no servers are known").with_hint(
@@ -50,7 +50,7 @@ impl Servers {
     }
 
     /// Those of these variables.
-    pub(crate) fn of(variables: Variables) -> Self {
+    pub(crate) fn from_variables(variables: Variables) -> Self {
         Self {
             stored: Some(variables),
         }
@@ -68,22 +68,24 @@ impl Servers {
 
     /// Whether MAAS is among them.
     pub(crate) fn has_maas(&self) -> bool {
-        ["MAAS_URL", "MAAS_API_URL"]
-            .iter()
-            .any(|name| self.variable(name).is_some_and(|value| is_said(&value)))
+        ["MAAS_URL", "MAAS_API_URL"].iter().any(|name| {
+            self.variable(name)
+                .is_some_and(|value| is_non_blank(&value))
+        })
     }
 
     /// Whether Palette is among them.
     pub(crate) fn has_palette(&self) -> bool {
-        ["PALETTE_URL", "SPECTROCLOUD_HOST"]
-            .iter()
-            .any(|name| self.variable(name).is_some_and(|value| is_said(&value)))
+        ["PALETTE_URL", "SPECTROCLOUD_HOST"].iter().any(|name| {
+            self.variable(name)
+                .is_some_and(|value| is_non_blank(&value))
+        })
     }
 
     pub(crate) fn maas(&self) -> Result<maas_client::Client, Error> {
         let client = maas_client::ClientBuilder::from_vars(|name| self.variable(name))?
             .application(APPLICATION)
-            .ca_variables(AUTHORITIES)
+            .ca_variables(CA_VARIABLES)
             .build()?;
         Ok(client.for_people())
     }
@@ -91,14 +93,16 @@ impl Servers {
     pub(crate) fn palette(&self) -> Result<palette_client::Client, Error> {
         palette_client::ClientBuilder::from_vars(|name| self.variable(name))?
             .application(APPLICATION)
-            .ca_variables(AUTHORITIES)
+            .ca_variables(CA_VARIABLES)
             .build()
     }
 
     /// A driver, whose cloud accounts get the same key of MAAS.
     pub(crate) fn driver(&self) -> Result<Driver, Error> {
         let driver = Driver::new(self.maas()?, self.palette()?);
-        let key = self.variable("MAAS_API_KEY").filter(|key| is_said(key));
+        let key = self
+            .variable("MAAS_API_KEY")
+            .filter(|key| is_non_blank(key));
         Ok(match key {
             Some(key) => driver.account_api_key(key.trim().to_owned()),
             None => driver,
@@ -107,7 +111,7 @@ impl Servers {
 }
 
 /// Refuses variables that are set and empty: they were to name servers, and the stored ones are others.
-fn check_empty<'a>(names: impl Iterator<Item = &'a &'a str>) -> Result<(), Error> {
+fn reject_empty_variables<'a>(names: impl Iterator<Item = &'a &'a str>) -> Result<(), Error> {
     let empty = names.filter(|name| std::env::var_os(name).is_some());
     let empty: Vec<&str> = empty.copied().collect();
     let Some(name) = empty.first() else {
@@ -121,21 +125,21 @@ fn check_empty<'a>(names: impl Iterator<Item = &'a &'a str>) -> Result<(), Error
 }
 
 /// Whether a server says that there is no such object. Whatever else answers at a wrong URL has no object either.
-pub(crate) fn is_missing(error: &Error, is_of_maas: bool) -> bool {
-    if is_of_maas {
+pub(crate) fn is_missing_object(error: &Error, is_maas: bool) -> bool {
+    if is_maas {
         return maas_client::is_gone(error);
     }
     // Palette has words for it, and routers the number of the status.
     let code = error.server_code();
-    let is_of_palette = code.is_some_and(|code| code.parse::<u16>().is_err());
-    error.kind() == ErrorKind::NotFound && (error.status().is_none() || is_of_palette)
+    let is_from_palette = code.is_some_and(|code| code.parse::<u16>().is_err());
+    error.kind() == ErrorKind::NotFound && (error.status().is_none() || is_from_palette)
 }
 
 /// A variable that is set and not empty.
-pub(crate) fn environment(name: &str) -> Option<String> {
-    std::env::var(name).ok().filter(|value| is_said(value))
+pub(crate) fn non_empty_var(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| is_non_blank(value))
 }
 
-fn is_said(value: &str) -> bool {
+fn is_non_blank(value: &str) -> bool {
     !value.trim().is_empty()
 }

@@ -8,12 +8,12 @@ use sdk_transport::Error;
 use sdk_transport::text::into_one_line;
 use url::Url;
 
-use crate::context::backend::Through;
+use crate::context::backend::BackendArgs;
 use crate::session::Session;
 
 /// Servers and projects, without keys and passwords.
 #[derive(Default)]
-pub(crate) struct Site {
+pub(crate) struct Targets {
     /// `MAAS http://maas:5240/MAAS`
     maas: BTreeSet<String>,
     /// `Palette https://api.spectrocloud.com`
@@ -24,32 +24,35 @@ pub(crate) struct Site {
     management: BTreeSet<String>,
 }
 
-impl Site {
+impl Targets {
     /// Adds the servers of this driver.
     pub(crate) fn add(
         &mut self,
         session: &Session,
-        through: &Through,
+        backend: &BackendArgs,
         driver: &AnyDriver,
         document: Option<&AnyDocument>,
     ) -> Result<(), Error> {
         let servers = session.servers()?;
         let maas = servers.maas()?;
         self.maas
-            .insert(format!("MAAS {}", address(maas.base_url())));
+            .insert(format!("MAAS {}", display_url(maas.base_url())));
         match driver {
             AnyDriver::Pools(_) => {}
             AnyDriver::ClusterApi(_) => {
-                self.management.insert(through.management_cluster());
+                self.management
+                    .insert(backend.describe_management_cluster());
             }
             AnyDriver::Clusters(_) => {
-                let gateway = document.and_then(|it| it.gateway().ok());
-                let named = gateway.and_then(|it| Url::parse(&it.palette.as_ref()?.url).ok());
+                let gateway = document.and_then(|document| document.gateway().ok());
+                let named =
+                    gateway.and_then(|gateway| Url::parse(&gateway.palette.as_ref()?.url).ok());
                 let url = match named {
                     Some(url) => url,
                     None => servers.palette()?.base_url().clone(),
                 };
-                self.palette.insert(format!("Palette {}", address(&url)));
+                self.palette
+                    .insert(format!("Palette {}", display_url(&url)));
             }
         }
         Ok(())
@@ -61,7 +64,7 @@ impl Site {
     }
 
     /// Adds the project in which a cluster is, or is to be.
-    pub(crate) fn add_project_of(&mut self, preview: &AnyPreview) {
+    pub(crate) fn add_preview_project(&mut self, preview: &AnyPreview) {
         if let AnyPreview::ClusterPreview(preview) = preview {
             self.add_project(preview.place());
         }
@@ -73,7 +76,7 @@ impl Site {
     }
 
     /// Has a preview not repeat the project that [`Site::heading`] names.
-    pub(crate) fn leave_project_out(&self, preview: &mut AnyPreview) {
+    pub(crate) fn omit_shared_project(&self, preview: &mut AnyPreview) {
         if let (Some(_), AnyPreview::ClusterPreview(preview)) = (self.project(), preview) {
             preview.project = None;
         }
@@ -81,13 +84,16 @@ impl Site {
 
     /// `On MAAS http://maas:5240/MAAS:`
     pub(crate) fn heading(&self) -> String {
-        format!("On {}:", self.servers())
+        format!("On {}:", self.describe())
     }
 
-    fn servers(&self) -> String {
+    fn describe(&self) -> String {
         let project = self.project().map(|project| format!(" {project}"));
         let project = project.unwrap_or_default();
-        let palette = self.palette.iter().map(|it| format!("{it}{project}"));
+        let palette = self
+            .palette
+            .iter()
+            .map(|endpoint| format!("{endpoint}{project}"));
         let servers = self.maas.iter().cloned().chain(palette);
         let mut servers: Vec<String> = servers.chain(self.management.iter().cloned()).collect();
         let last = servers.pop().unwrap_or_default();
@@ -99,14 +105,14 @@ impl Site {
 }
 
 /// `on MAAS http://maas:5240/MAAS`
-impl Display for Site {
+impl Display for Targets {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "on {}", self.servers())
+        write!(f, "on {}", self.describe())
     }
 }
 
 /// A URL for people, without anything secret.
-pub(crate) fn address(url: &Url) -> String {
+pub(crate) fn display_url(url: &Url) -> String {
     let path = url.path().trim_end_matches('/');
     let path = path.strip_suffix("/api/2.0").unwrap_or(path);
     format!("{}{path}", url.origin().ascii_serialization())
@@ -117,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_address_has_a_password() {
+    fn displayed_urls_omit_credentials() {
         for (url, shown) in [
             (
                 "http://eve:pass@maas:5240/MAAS/api/2.0/",
@@ -128,7 +134,7 @@ mod tests {
                 "https://palette.lab",
             ),
         ] {
-            assert_eq!(address(&Url::parse(url).unwrap()), shown);
+            assert_eq!(display_url(&Url::parse(url).unwrap()), shown);
         }
     }
 }

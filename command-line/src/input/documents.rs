@@ -12,22 +12,22 @@ use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use serde_json::json;
 
-use crate::input::plan_file::is_plan;
+use crate::input::plan_file::is_saved_plan;
 
 /// Endings of the names of documents.
-const ENDINGS: [&str; 3] = ["yaml", "yml", "json"];
+const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct Files {
+pub(crate) struct DocumentArgs {
     /// The document of a cluster, a gateway or machine pools, or a folder of documents; `-` reads standard input
     #[arg(value_name = "FILE", required_unless_present = "filename")]
     file: Vec<PathBuf>,
     #[command(flatten)]
-    more: MoreFiles,
+    filename_args: FilenameArgs,
 }
 
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct MoreFiles {
+pub(crate) struct FilenameArgs {
     /// The same, as `kubectl` takes it; as often as there are files
     #[arg(short = 'f', long, alias = "file", value_name = "FILE")]
     pub(crate) filename: Vec<PathBuf>,
@@ -36,22 +36,25 @@ pub(crate) struct MoreFiles {
     pub(crate) recursive: bool,
 }
 
-impl Files {
+impl DocumentArgs {
     /// Reads all documents. What should be known of them is printed.
     ///
     /// # Errors
     /// Everything that is wrong with any of them.
     pub(crate) fn read(&self) -> Result<Vec<AnyDocument>, Error> {
-        let paths = [&*self.file, &*self.more.filename].concat();
-        documents_in(&paths, self.more.recursive)
+        let paths = [&*self.file, &*self.filename_args.filename].concat();
+        read_documents(&paths, self.filename_args.recursive)
     }
 }
 
 /// The documents in these files and folders: gateways first, then clusters, which need them, then pools.
-pub(crate) fn documents_in(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDocument>, Error> {
+pub(crate) fn read_documents(
+    paths: &[PathBuf],
+    recursive: bool,
+) -> Result<Vec<AnyDocument>, Error> {
     let (mut documents, mut errors) = (Vec::new(), Vec::new());
     for path in paths {
-        match read(path, recursive) {
+        match read_path(path, recursive) {
             Ok(read) => read.into_iter().for_each(|read| match read {
                 Ok(document) => documents.push(document),
                 Err(error) => errors.push(error),
@@ -59,12 +62,12 @@ pub(crate) fn documents_in(paths: &[PathBuf], recursive: bool) -> Result<Vec<Any
             Err(error) => errors.push(error),
         }
     }
-    if let Some(error) = as_one(errors) {
+    if let Some(error) = merge_errors(errors) {
         return Err(error);
     }
-    check_names(&documents)?;
+    check_unique_names(&documents)?;
     for document in &documents {
-        warn(&document.file, document.warnings.iter().cloned());
+        log_problems(&document.file, document.warnings.iter().cloned());
     }
     documents.sort_by_key(|document| match document.described {
         Described::Gateway(_) => 0,
@@ -74,17 +77,17 @@ pub(crate) fn documents_in(paths: &[PathBuf], recursive: bool) -> Result<Vec<Any
     Ok(documents)
 }
 
-type Read = Vec<Result<AnyDocument, Error>>;
+type ParsedDocuments = Vec<Result<AnyDocument, Error>>;
 
-fn read(path: &Path, recursive: bool) -> Result<Read, Error> {
+fn read_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
     if !path.is_dir() {
-        let (text, file) = text_of(path)?;
-        if is_of_kubernetes(&text) {
+        let (text, file) = read_text(path)?;
+        if is_kubernetes_manifest(&text) {
             let message = format!("{file} holds objects of Kubernetes, no document");
             return Err(Error::invalid_input(message)
                 .with_hint("`kubectl apply -f` takes them; `palette-maas manifests --read` makes a document of a cluster of Cluster API"));
         }
-        if is_plan(&text) {
+        if is_saved_plan(&text) {
             let hint = format!("name its document, too: `palette-maas apply FILE --plan {file}`");
             return Err(
                 Error::invalid_input(format!("{file} is a plan, no document")).with_hint(hint),
@@ -93,26 +96,31 @@ fn read(path: &Path, recursive: bool) -> Result<Read, Error> {
         return Ok(AnyDocument::parse_all(&text, &file));
     }
     let mut documents = Vec::new();
-    for file in files_in(path, recursive)? {
-        let (text, file) = text_of(&file)?;
+    for file in list_document_files(path, recursive)? {
+        let (text, file) = read_text(&file)?;
         // They lie beside documents that name them.
-        if is_of_kubernetes(&text) || is_plan(&text) || text.starts_with("#cloud-config") {
-            say!("{file} is left out: it is no document");
+        if is_kubernetes_manifest(&text)
+            || is_saved_plan(&text)
+            || text.starts_with("#cloud-config")
+        {
+            log!("{file} is left out: it is no document");
         } else {
             documents.extend(AnyDocument::parse_all(&text, &file));
         }
     }
     if documents.is_empty() {
         let message = format!("the folder {} has no documents", path.display());
-        let endings = ENDINGS.map(|ending| format!("*.{ending}")).join(", ");
-        let hint = format!("{endings} are read; --recursive looks into folders within it, too");
+        let extensions = EXTENSIONS
+            .map(|extension| format!("*.{extension}"))
+            .join(", ");
+        let hint = format!("{extensions} are read; --recursive looks into folders within it, too");
         return Err(Error::invalid_input(message).with_hint(hint));
     }
     Ok(documents)
 }
 
 /// The files of a folder that can be documents, in the order of their names.
-fn files_in(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
+fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
     let failed = |error: std::io::Error| {
         Error::invalid_input(format!(
             "cannot read the folder {}: {error}",
@@ -124,14 +132,16 @@ fn files_in(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
         let entry = entry.map_err(failed)?;
         let path = entry.path();
         let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
-        let ending = path.extension().and_then(|ending| ending.to_str());
+        let extension = path.extension().and_then(|extension| extension.to_str());
         if is_hidden {
             continue;
         } else if entry.file_type().map_err(failed)?.is_dir() {
             if recursive {
-                files.extend(files_in(&path, recursive)?);
+                files.extend(list_document_files(&path, recursive)?);
             }
-        } else if ending.is_some_and(|ending| ENDINGS.contains(&ending)) && path.is_file() {
+        } else if extension.is_some_and(|extension| EXTENSIONS.contains(&extension))
+            && path.is_file()
+        {
             files.push(path);
         }
     }
@@ -139,7 +149,7 @@ fn files_in(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
     Ok(files)
 }
 
-fn is_of_kubernetes(text: &str) -> bool {
+fn is_kubernetes_manifest(text: &str) -> bool {
     let objects = read_trees(text).unwrap_or_default();
     let mut objects = objects.iter().map(Node::to_json);
     let is_object =
@@ -148,32 +158,33 @@ fn is_of_kubernetes(text: &str) -> bool {
 }
 
 /// Two documents with one name would undo each other.
-fn check_names(documents: &[AnyDocument]) -> Result<(), Error> {
-    let place = |document: &AnyDocument| {
+fn check_unique_names(documents: &[AnyDocument]) -> Result<(), Error> {
+    let location = |document: &AnyDocument| {
         let position = document.positions.locate("/name");
         let line = position.map_or_else(String::new, |position| format!(":{position}"));
         format!("{}{line}", document.file)
     };
-    let twice = documents.iter().enumerate().find_map(|(index, document)| {
+    let duplicate = documents.iter().enumerate().find_map(|(index, document)| {
         let mut others = documents[..index].iter();
-        let is_same =
-            |other: &&AnyDocument| (other.name(), kind(other)) == (document.name(), kind(document));
+        let is_same = |other: &&AnyDocument| {
+            (other.name(), kind_name(other)) == (document.name(), kind_name(document))
+        };
         Some((others.find(is_same)?, document))
     });
-    let Some((first, second)) = twice else {
+    let Some((first, second)) = duplicate else {
         return Ok(());
     };
-    let (name, kind) = (second.name(), kind(second));
+    let (name, kind) = (second.name(), kind_name(second));
     let message = format!(
         "{}: the {kind} {name} is described in {} already",
-        place(second),
-        place(first)
+        location(second),
+        location(first)
     );
     Err(Error::invalid_input(message).with_hint("give one another name, or leave it out"))
 }
 
 /// What a document describes, in a word.
-pub(crate) fn kind(document: &AnyDocument) -> &'static str {
+pub(crate) fn kind_name(document: &AnyDocument) -> &'static str {
     match document.described {
         Described::Gateway(_) => "gateway",
         Described::Pools(_) => "machine pools",
@@ -182,7 +193,7 @@ pub(crate) fn kind(document: &AnyDocument) -> &'static str {
 }
 
 /// Several errors as one, which says all that they say.
-fn as_one(mut errors: Vec<Error>) -> Option<Error> {
+fn merge_errors(mut errors: Vec<Error>) -> Option<Error> {
     if errors.len() < 2 {
         return errors.pop();
     }
@@ -201,11 +212,11 @@ fn as_one(mut errors: Vec<Error>) -> Option<Error> {
 }
 
 /// What is meant on the command line: a name, which has neither dots nor slashes, or the document in a file with the name that it says.
-pub(crate) fn named(name: &str) -> Result<(String, Option<AnyDocument>), Error> {
-    if is_name(name) {
+pub(crate) fn resolve_name_or_file(name: &str) -> Result<(String, Option<AnyDocument>), Error> {
+    if is_resource_name(name) {
         return Ok((name.to_owned(), None));
     }
-    let mut documents = documents_in(&[PathBuf::from(name)], false)?;
+    let mut documents = read_documents(&[PathBuf::from(name)], false)?;
     match documents.pop() {
         Some(document) if documents.is_empty() => Ok((document.name().to_owned(), Some(document))),
         _ => Err(
@@ -216,12 +227,13 @@ pub(crate) fn named(name: &str) -> Result<(String, Option<AnyDocument>), Error> 
 }
 
 /// Whether this is the name of something, and no file.
-pub(crate) fn is_name(name: &str) -> bool {
-    name != "-" && !name.contains(|letter| letter == '.' || std::path::is_separator(letter))
+pub(crate) fn is_resource_name(name: &str) -> bool {
+    name != "-"
+        && !name.contains(|character| character == '.' || std::path::is_separator(character))
 }
 
 /// The text of a file, and how that is called; `-` is standard input.
-pub(crate) fn text_of(path: &Path) -> Result<(String, String), Error> {
+pub(crate) fn read_text(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
     let (file, read) = if file == "-" {
         let read = read_stream(std::io::stdin(), MAX_FILE_BYTES);
@@ -246,7 +258,7 @@ pub(crate) fn text_of(path: &Path) -> Result<(String, String), Error> {
     Ok((decode(&bytes, &file)?, file))
 }
 
-pub(crate) fn warn(file: &str, problems: impl Iterator<Item = Problem>) {
+pub(crate) fn log_problems(file: &str, problems: impl Iterator<Item = Problem>) {
     for problem in problems {
         let line = problem
             .position
@@ -256,6 +268,6 @@ pub(crate) fn warn(file: &str, problems: impl Iterator<Item = Problem>) {
             position: None,
             ..problem
         };
-        say!("{file}{line}: {problem}");
+        log!("{file}{line}: {problem}");
     }
 }

@@ -5,15 +5,15 @@ use sdk_transport::Error;
 
 /// What an option is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum For {
+pub(crate) enum OptionScope {
     Clusters,
     Gateways,
     ClustersAndGateways,
     Pools,
 }
 
-impl For {
-    fn takes(self, document: Option<&AnyDocument>) -> bool {
+impl OptionScope {
+    fn applies_to(self, document: Option<&AnyDocument>) -> bool {
         match document.map(|document| &document.described) {
             // A name without a document is that of a cluster.
             None | Some(Described::Cluster(_)) => {
@@ -27,7 +27,7 @@ impl For {
         }
     }
 
-    const fn in_words(self) -> &'static str {
+    const fn description(self) -> &'static str {
         match self {
             Self::Clusters => "clusters",
             Self::Gateways => "gateways",
@@ -39,16 +39,19 @@ impl For {
 
 /// Refuses an option that was given and is for nothing that the command is about.
 pub(crate) fn check<'a>(
-    options: &[(&str, bool, For)],
+    options: &[(&str, bool, OptionScope)],
     documents: impl IntoIterator<Item = Option<&'a AnyDocument>>,
 ) -> Result<(), Error> {
     let documents: Vec<_> = documents.into_iter().collect();
-    let is_idle = |(_, is_given, what): &&(&str, bool, For)| {
-        *is_given && !documents.iter().any(|document| what.takes(*document))
+    let is_inapplicable = |(_, is_given, scope): &&(&str, bool, OptionScope)| {
+        *is_given && !documents.iter().any(|document| scope.applies_to(*document))
     };
-    let Some((option, _, what)) = options.iter().find(is_idle) else {
+    let Some((option, _, scope)) = options.iter().find(is_inapplicable) else {
         return Ok(());
     };
-    let message = format!("`{option}` is for {}, and none is named", what.in_words());
+    let message = format!(
+        "`{option}` is for {}, and none is named",
+        scope.description()
+    );
     Err(Error::invalid_input(message).with_hint("leave it out, or name another document"))
 }

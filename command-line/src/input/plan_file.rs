@@ -11,16 +11,16 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::input::documents::text_of;
+use crate::input::documents::read_text;
 
 #[derive(Args, Debug, Default)]
-pub(crate) struct PlanFile {
+pub(crate) struct PlanFileArgs {
     /// Do no more than the plan in this file says, and ask nothing; it was written with `--out` or `-o json`
     #[arg(long, value_name = "FILE")]
     plan: Option<PathBuf>,
 }
 
-impl PlanFile {
+impl PlanFileArgs {
     pub(crate) const fn is_given(&self) -> bool {
         self.plan.is_some()
     }
@@ -33,12 +33,12 @@ impl PlanFile {
         let Some(path) = &self.plan else {
             return Ok(None);
         };
-        agreements(path, names).map(Some)
+        read_agreements(path, names).map(Some)
     }
 }
 
 /// Whether this is the text of a saved plan.
-pub(crate) fn is_plan(text: &str) -> bool {
+pub(crate) fn is_saved_plan(text: &str) -> bool {
     let has_agreement = |plans: Value| {
         let first = plans.get(0).unwrap_or(&plans);
         first["agreement"].is_object()
@@ -63,12 +63,13 @@ impl PlanOutput {
             permissions: None,
         };
         let previous = path.metadata().ok().filter(|previous| previous.len() > 0);
-        let Some(previous) = previous.filter(|it| it.is_dir() || stored_file::is_regular(path))
+        let Some(previous) =
+            previous.filter(|metadata| metadata.is_dir() || stored_file::is_regular(path))
         else {
             return Ok(output);
         };
-        let (text, file) = text_of(path)?;
-        if !is_plan(&text) {
+        let (text, file) = read_text(path)?;
+        if !is_saved_plan(&text) {
             let error = Error::invalid_input(format!("{file} exists, and is no plan"));
             return Err(error.with_hint("name another file with --out"));
         }
@@ -83,7 +84,8 @@ impl PlanOutput {
     /// Writes the plans atomically.
     pub(crate) fn save(self, plans: &[impl Serialize]) -> Result<(), Error> {
         let file = self.path.display();
-        let failed = |why: String| Error::invalid_input(format!("cannot write {file}: {why}"));
+        let failed =
+            |reason: String| Error::invalid_input(format!("cannot write {file}: {reason}"));
         let text = match plans {
             [plan] => serde_json::to_string_pretty(plan),
             plans => serde_json::to_string_pretty(plans),
@@ -100,10 +102,11 @@ impl PlanOutput {
     }
 }
 
-fn agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
+fn read_agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
     let hint = "write it anew: `palette-maas plan FILE --out plan.json`; `delete` and `service` take `--dry-run -o json`";
-    let (text, file) = text_of(path).map_err(|error| error.with_hint(hint))?;
-    let refused = |why: String| Error::invalid_input(format!("{file}: {why}")).with_hint(hint);
+    let (text, file) = read_text(path).map_err(|error| error.with_hint(hint))?;
+    let invalid_plan =
+        |reason: String| Error::invalid_input(format!("{file}: {reason}")).with_hint(hint);
     let tree = read_tree(&text).map_err(|error| error.in_file(&file))?;
     let plans = match tree.to_json() {
         Value::Array(plans) => plans,
@@ -113,25 +116,31 @@ fn agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
     for plan in plans {
         let name = plan["name"].as_str().unwrap_or("a document").to_owned();
         if let Some(error) = plan["error"]["message"].as_str() {
-            return Err(refused(format!("there was no plan for {name}: {error}")));
+            return Err(invalid_plan(format!(
+                "there was no plan for {name}: {error}"
+            )));
         }
         let blockers = plan["blockers"].as_array().into_iter().flatten();
-        let mut blockers = blockers.filter_map(|it| it["message"].as_str());
-        if let Some(why) = blockers.next() {
-            return Err(refused(format!(
-                "{name} could not be done like this: {why}"
+        let mut blockers = blockers.filter_map(|blocker| blocker["message"].as_str());
+        if let Some(reason) = blockers.next() {
+            return Err(invalid_plan(format!(
+                "{name} could not be done like this: {reason}"
             )));
         }
         let agreement = match &plan["agreement"] {
-            Value::Null => return Err(refused("this is no plan".to_owned())),
+            Value::Null => return Err(invalid_plan("this is no plan".to_owned())),
             agreement => Agreement::deserialize(agreement),
         };
-        agreements.push(agreement.map_err(|error| refused(format!("this is no plan: {error}")))?);
+        agreements
+            .push(agreement.map_err(|error| invalid_plan(format!("this is no plan: {error}")))?);
     }
-    let planned: Vec<&str> = agreements.iter().map(|it| &*it.name).collect();
+    let planned: Vec<&str> = agreements
+        .iter()
+        .map(|agreement| &*agreement.name)
+        .collect();
     if planned != names {
         let (planned, names) = (planned.join(", "), names.join(", "));
-        return Err(refused(match &*names {
+        return Err(invalid_plan(match &*names {
             "" => format!("the plan is about {planned}, of which nothing is there"),
             names => format!("the plan is about {planned}, not about {names}"),
         }));

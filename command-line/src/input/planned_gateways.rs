@@ -7,34 +7,47 @@ use lifecycle_driver::any::{AnyDocument, AnyPreview, Described};
 use lifecycle_driver::{CheckOutcome, Preflight, Problem};
 
 /// The names of the gateways that are described.
-pub(crate) struct GatewaysFirst(BTreeSet<String>);
+pub(crate) struct PlannedGateways(BTreeSet<String>);
 
-impl GatewaysFirst {
-    pub(crate) fn of(documents: &[AnyDocument]) -> Self {
-        let gateways = documents.iter().filter(|it| it.gateway().is_ok());
-        Self(gateways.map(|it| it.name().to_owned()).collect())
+impl PlannedGateways {
+    pub(crate) fn new(documents: &[AnyDocument]) -> Self {
+        let gateways = documents
+            .iter()
+            .filter(|document| document.gateway().is_ok());
+        Self(
+            gateways
+                .map(|document| document.name().to_owned())
+                .collect(),
+        )
     }
 
     /// Makes a warning of a gateway that only has to be installed before.
-    fn excuse(&self, document: &AnyDocument, problem: &mut Problem) -> bool {
+    fn downgrade_missing_gateway(&self, document: &AnyDocument, problem: &mut Problem) -> bool {
         let Described::Cluster(cluster) = &document.described else {
             return false;
         };
-        let gateway = cluster.cloud_account.as_ref().map(|it| &it.gateway);
+        let gateway = cluster
+            .cloud_account
+            .as_ref()
+            .map(|account| &account.gateway);
         let comes_first = gateway.is_some_and(|gateway| self.0.contains(gateway));
         let codes = [Code::PcgMissing, Code::PcgUnhealthy].map(Code::as_str);
-        let is_excused = comes_first && codes.contains(&&*problem.code);
-        if is_excused {
+        let is_downgraded = comes_first && codes.contains(&&*problem.code);
+        if is_downgraded {
             problem.severity = Severity::Warning;
             "its own document is applied first".clone_into(&mut problem.hint);
         }
-        is_excused
+        is_downgraded
     }
 
-    pub(crate) fn in_check(&self, document: &AnyDocument, mut preflight: Preflight) -> Preflight {
+    pub(crate) fn adjust_preflight(
+        &self,
+        document: &AnyDocument,
+        mut preflight: Preflight,
+    ) -> Preflight {
         for check in &mut preflight.checks {
             let mut problems = check.problems.iter_mut();
-            if problems.any(|problem| self.excuse(document, problem)) {
+            if problems.any(|problem| self.downgrade_missing_gateway(document, problem)) {
                 check.outcome = CheckOutcome::Warned;
             }
         }
@@ -43,13 +56,13 @@ impl GatewaysFirst {
         preflight
     }
 
-    pub(crate) fn in_preview(&self, document: &AnyDocument, preview: AnyPreview) -> AnyPreview {
+    pub(crate) fn adjust_preview(&self, document: &AnyDocument, preview: AnyPreview) -> AnyPreview {
         let AnyPreview::ClusterPreview(mut preview) = preview else {
             return preview;
         };
         let blockers = std::mem::take(&mut preview.blockers);
         for mut blocker in blockers {
-            if self.excuse(document, &mut blocker) {
+            if self.downgrade_missing_gateway(document, &mut blocker) {
                 preview.warnings.push(blocker);
             } else {
                 preview.blockers.push(blocker);

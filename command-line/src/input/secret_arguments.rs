@@ -12,23 +12,26 @@ use crate::api::file_arguments;
 /// The characters that people put between a name and its value.
 const SEPARATORS: [char; 3] = ['=', ':', ' '];
 
-static TYPED: LazyLock<Redactor> = LazyLock::new(Redactor::new);
+static ARGUMENT_SECRETS: LazyLock<Redactor> = LazyLock::new(Redactor::new);
 
 /// Remembers the secrets among the arguments. A misplaced argument can end up in any error, including a server's.
 pub(crate) fn remember(arguments: &[OsString]) {
-    let arguments: Vec<&str> = arguments.iter().filter_map(|it| it.to_str()).collect();
-    secrets_in(&arguments)
+    let arguments: Vec<&str> = arguments
+        .iter()
+        .filter_map(|argument| argument.to_str())
+        .collect();
+    find_secrets(&arguments)
         .into_iter()
-        .for_each(|secret| TYPED.learn(secret));
+        .for_each(|secret| ARGUMENT_SECRETS.learn(secret));
 }
 
 /// Masks the remembered secrets in a message.
 pub(crate) fn mask(message: &str) -> String {
-    TYPED.clean(message).into_owned()
+    ARGUMENT_SECRETS.clean(message).into_owned()
 }
 
 /// Returns the part of a rejected argument that an error can repeat: everything up to the first separator.
-pub(crate) fn rejected(argument: &str) -> String {
+pub(crate) fn mask_rejected(argument: &str) -> String {
     let is_separator =
         |character: char| SEPARATORS.contains(&character) || character.is_whitespace();
     match argument.split_inclusive(is_separator).next() {
@@ -54,11 +57,11 @@ pub(crate) fn usage_error(error: &clap::Error) -> String {
     let (typed, shown) = match error.kind() {
         ErrorKind::UnknownArgument => {
             let typed = context(ContextKind::InvalidArg);
-            (typed, rejected(typed))
+            (typed, mask_rejected(typed))
         }
         ErrorKind::InvalidSubcommand => {
             let typed = context(ContextKind::InvalidSubcommand);
-            (typed, rejected(typed))
+            (typed, mask_rejected(typed))
         }
         ErrorKind::ValueValidation if is_parameter => {
             (context(ContextKind::InvalidValue), MASK.to_owned())
@@ -70,7 +73,7 @@ pub(crate) fn usage_error(error: &clap::Error) -> String {
         .replace(&format!("'{typed}'"), &format!("'{shown}'"))
 }
 
-fn secrets_in<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
+fn find_secrets<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     let inline = arguments
         .iter()
         .filter_map(|argument| inline_secret(argument));
@@ -80,7 +83,9 @@ fn secrets_in<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     let secrets = inline.chain(separate.map(|pair| pair[1]));
     // Errors must be able to name the variable or file that holds a secret.
     let is_reference = |value: &str| {
-        value.starts_with("env:") || value.starts_with('@') || file_arguments::check(value).is_err()
+        value.starts_with("env:")
+            || value.starts_with('@')
+            || file_arguments::reject_file_name(value).is_err()
     };
     secrets.filter(|value| !is_reference(value)).collect()
 }
@@ -125,7 +130,10 @@ mod tests {
             &["--parameter", "fw.pw=hunter2"],
             &["--user-data", "hunter2"],
         ] {
-            assert!(secrets_in(arguments).contains(&"hunter2"), "{arguments:?}");
+            assert!(
+                find_secrets(arguments).contains(&"hunter2"),
+                "{arguments:?}"
+            );
         }
         for arguments in [
             &["api-key", "list"][..],
@@ -133,7 +141,7 @@ mod tests {
             &["--user-data", "cloud.yaml"],
             &["--hostname", "node01", "zone=attic"],
         ] {
-            assert!(secrets_in(arguments).is_empty(), "{arguments:?}");
+            assert!(find_secrets(arguments).is_empty(), "{arguments:?}");
         }
     }
 }

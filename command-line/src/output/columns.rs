@@ -5,9 +5,9 @@
 use sdk_transport::Error;
 use sdk_transport::definition::{Record, Type};
 
-use crate::output::jsonpath::{FieldPath, outside_quotes};
+use crate::output::jsonpath::{FieldPath, unquoted_chars};
 
-const MAAS: &[(&str, &str)] = &[
+const MAAS_COLUMNS: &[(&str, &str)] = &[
     (
         "AddressRange",
         "START:.start,END:.end,ADDRESSES:.num_addresses,PURPOSE:.purpose",
@@ -223,7 +223,7 @@ const MAAS: &[(&str, &str)] = &[
     ("Zone", "NAME:.name,ID:.id,DESCRIPTION:.description"),
 ];
 
-const PALETTE: &[(&str, &str)] = &[
+const PALETTE_COLUMNS: &[(&str, &str)] = &[
     (
         "ApiKey",
         "NAME:.metadata.name,ID:.metadata.uid,ACTIVE:.status.is_active,EXPIRES:.spec.expiry,USER:.spec.user.first_name,CREATED:.metadata.creation_timestamp",
@@ -447,7 +447,7 @@ pub(crate) struct Column {
 
 impl Column {
     /// Whether this is its title, in whichever case, and with whatever stands between the words.
-    pub(crate) fn is_called(&self, name: &str) -> bool {
+    pub(crate) fn has_title(&self, name: &str) -> bool {
         let letters = |text: &str| text.to_ascii_uppercase().replace(['_', ' '], "-");
         letters(&self.title) == letters(name)
     }
@@ -455,10 +455,10 @@ impl Column {
 
 /// Reads `NAME:.hostname,MAC:.interface_set[*].mac_address`.
 pub(crate) fn parse(text: &str) -> Result<Vec<Column>, Error> {
-    separate(text).into_iter().map(column).collect()
+    split_columns(text).into_iter().map(parse_column).collect()
 }
 
-fn column(text: &str) -> Result<Column, Error> {
+fn parse_column(text: &str) -> Result<Column, Error> {
     let (is_wide, text) = match text.strip_prefix('+') {
         Some(text) => (true, text),
         None => (false, text),
@@ -469,7 +469,7 @@ fn column(text: &str) -> Result<Column, Error> {
         Some((text, "mib")) => (text, Some(Unit::Mebibytes)),
         _ => (text, None),
     };
-    let (title, path) = titled(text);
+    let (title, path) = split_title(text);
     Ok(Column {
         title,
         path: FieldPath::parse(path)?,
@@ -479,23 +479,24 @@ fn column(text: &str) -> Result<Column, Error> {
 }
 
 /// The title and the path of `NAME:.hostname`. Without a title that is the last name of the path.
-pub(crate) fn titled(text: &str) -> (String, &str) {
+pub(crate) fn split_title(text: &str) -> (String, &str) {
     let pair = text
         .split_once(':')
         .filter(|(title, _)| !title.contains(['.', '[', '{']));
     if let Some((title, path)) = pair {
         return (title.trim().to_owned(), path);
     }
-    let mut words = text.split(|letter: char| !letter.is_alphanumeric() && !"_-".contains(letter));
+    let mut words =
+        text.split(|character: char| !character.is_alphanumeric() && !"_-".contains(character));
     let last = words.rfind(|word| !word.is_empty());
     (last.unwrap_or(text).to_uppercase(), text)
 }
 
 /// The parts between commas, but those within brackets and quotes.
-pub(crate) fn separate(text: &str) -> Vec<&str> {
+pub(crate) fn split_columns(text: &str) -> Vec<&str> {
     let (mut parts, mut begin, mut depth) = (Vec::new(), 0, 0);
-    for (at, letter) in outside_quotes(text) {
-        match letter {
+    for (at, character) in unquoted_chars(text) {
+        match character {
             '[' | '{' => depth += 1,
             ']' | '}' => depth -= 1,
             ',' if depth <= 0 => {
@@ -510,16 +511,16 @@ pub(crate) fn separate(text: &str) -> Vec<&str> {
 }
 
 /// The columns for what a call answers; none if it has no fields.
-pub(crate) fn of(kind: &Type) -> Result<Vec<Column>, Error> {
+pub(crate) fn default_columns(kind: &Type) -> Result<Vec<Column>, Error> {
     match kind.required().0 {
-        Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => of(inner),
-        Type::Record(record) => match listed(record()) {
+        Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => default_columns(inner),
+        Type::Record(record) => match column_spec(record()) {
             Some(columns) => parse(columns),
             None => record()
                 .fields
                 .iter()
                 .take(8)
-                .map(|field| column(field.name))
+                .map(|field| parse_column(field.name))
                 .collect(),
         },
         _ => Ok(Vec::new()),
@@ -527,24 +528,24 @@ pub(crate) fn of(kind: &Type) -> Result<Vec<Column>, Error> {
 }
 
 /// Whether there are lists of such objects.
-pub(crate) fn are_known(kind: &Type) -> bool {
-    matches!(kind.required().0, Type::Record(record) if listed(record()).is_some())
+pub(crate) fn has_default_columns(kind: &Type) -> bool {
+    matches!(kind.required().0, Type::Record(record) if column_spec(record()).is_some())
 }
 
 /// Whether such objects have a name that says enough.
-pub(crate) fn have_names(kind: &Type) -> bool {
+pub(crate) fn has_name_column(kind: &Type) -> bool {
     let columns = match kind.required().0 {
-        Type::Record(record) => listed(record()),
+        Type::Record(record) => column_spec(record()),
         _ => None,
     };
     columns.is_some_and(|columns| columns.starts_with("NAME"))
 }
 
-fn listed(record: &Record) -> Option<&'static str> {
+fn column_spec(record: &Record) -> Option<&'static str> {
     let lists = if record.module.starts_with("maas_client") {
-        MAAS
+        MAAS_COLUMNS
     } else {
-        PALETTE
+        PALETTE_COLUMNS
     };
     let found = lists.binary_search_by_key(&record.name, |(name, _)| name);
     found.ok().map(|at| lists[at].1)
@@ -558,12 +559,12 @@ mod tests {
 
     use super::*;
 
-    fn check<A: Api>(lists: &[(&str, &str)]) {
+    fn assert_columns_match_fields<A: Api>(lists: &[(&str, &str)]) {
         let calls = A::BLOCKS.iter().flat_map(|block| block.calls);
         let answers = calls
             .filter(|entry| entry.definition.public)
             .map(|entry| entry.definition.answer.required().0);
-        let mut seen = BTreeSet::new();
+        let mut covered = BTreeSet::new();
         for answer in answers {
             let (Type::List(element) | Type::Elements(element) | Type::Pages(element)) = answer
             else {
@@ -573,30 +574,30 @@ mod tests {
                 continue;
             };
             let name = record().name;
-            assert!(listed(record()).is_some(), "{name} has no columns");
-            for column in of(answer).unwrap() {
-                let path = column.path.clone().within(element);
-                let is_there = path.is_ok_and(|path| path == column.path);
-                assert!(is_there, "{name}: {}", column.title);
+            assert!(column_spec(record()).is_some(), "{name} has no columns");
+            for column in default_columns(answer).unwrap() {
+                let path = column.path.clone().resolve(element);
+                let exists = path.is_ok_and(|path| path == column.path);
+                assert!(exists, "{name}: {}", column.title);
             }
-            seen.insert(name);
+            covered.insert(name);
         }
         let known: BTreeSet<&str> = lists.iter().map(|(name, _)| *name).collect();
-        assert_eq!(known, seen);
+        assert_eq!(known, covered);
         assert!(lists.is_sorted());
     }
 
     #[test]
-    fn every_list_has_columns_that_there_are() {
-        check::<maas_client::Client>(MAAS);
-        check::<palette_client::Client>(PALETTE);
+    fn every_list_response_has_valid_default_columns() {
+        assert_columns_match_fields::<maas_client::Client>(MAAS_COLUMNS);
+        assert_columns_match_fields::<palette_client::Client>(PALETTE_COLUMNS);
     }
 
     #[test]
-    fn columns_may_be_titled() {
+    fn column_titles_are_explicit_or_derived_from_the_path() {
         let columns = parse("A:.x[?(@.y==\"a,b\")].z,hostname,.zone.name,B:.q").unwrap();
         let titles: Vec<&str> = columns.iter().map(|column| &*column.title).collect();
         assert_eq!(titles, ["A", "HOSTNAME", "NAME", "B"]);
-        assert!(columns[0].is_called("a") && !columns[0].is_wide);
+        assert!(columns[0].has_title("a") && !columns[0].is_wide);
     }
 }

@@ -26,22 +26,22 @@ pub(crate) enum Format {
 
 impl Format {
     /// Whether it has all fields, for programs.
-    pub(crate) fn is_data(self) -> bool {
+    pub(crate) fn is_structured(self) -> bool {
         matches!(self, Self::Json | Self::Yaml | Self::Html)
     }
 }
 
 /// A format, with the columns that stand after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Chosen {
+pub(crate) struct FormatChoice {
     pub(crate) format: Format,
     pub(crate) columns: Option<String>,
     /// Whether the values alone are wanted.
-    pub(crate) is_bare: bool,
+    pub(crate) omits_headers: bool,
 }
 
 /// The columns that `kubectl`'s `jsonpath={.items[*].hostname}` stands for: here rows are no `items`, and each has a line.
-fn of_jsonpath(template: &str) -> String {
+fn jsonpath_to_columns(template: &str) -> String {
     let paths = template
         .split('{')
         .filter_map(|part| part.split('}').next());
@@ -55,10 +55,10 @@ fn of_jsonpath(template: &str) -> String {
 
 /// Options of every command that answers something.
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct Writing {
+pub(crate) struct OutputArgs {
     /// How the answer is written: `table`, `wide`, `csv`, `custom-columns=NAME:.hostname,…`, `json`, `yaml` or `name`
-    #[arg(short, long = "output", global = true, value_name = "FORMAT", value_parser = Formats, hide_possible_values = true)]
-    pub(crate) output: Option<Chosen>,
+    #[arg(short, long = "output", global = true, value_name = "FORMAT", value_parser = FormatParser, hide_possible_values = true)]
+    pub(crate) output: Option<FormatChoice>,
     /// Sort a list by a column or field; `-` before it begins with the last
     #[arg(long, global = true, value_name = "COLUMN", allow_hyphen_values = true)]
     pub(crate) sort_by: Option<String>,
@@ -70,34 +70,34 @@ pub(crate) struct Writing {
     pub(crate) show_secrets: bool,
 }
 
-impl Writing {
+impl OutputArgs {
     pub(crate) fn format(&self) -> Option<Format> {
         self.output.as_ref().map(|chosen| chosen.format)
     }
 }
 
 #[derive(Clone)]
-struct Formats;
+struct FormatParser;
 
-impl TypedValueParser for Formats {
-    type Value = Chosen;
+impl TypedValueParser for FormatParser {
+    type Value = FormatChoice;
 
     fn parse_ref(
         &self,
         command: &Command,
         argument: Option<&Arg>,
         value: &OsStr,
-    ) -> Result<Chosen, clap::Error> {
+    ) -> Result<FormatChoice, clap::Error> {
         let text = value.to_string_lossy();
         let (name, columns) = match text.split_once('=') {
             Some((name, columns)) => (name, Some(columns.to_owned())),
             None => (&*text, None),
         };
         if let ("jsonpath", Some(template)) = (name, &columns) {
-            return Ok(Chosen {
+            return Ok(FormatChoice {
                 format: Format::CustomColumns,
-                columns: Some(of_jsonpath(template)),
-                is_bare: true,
+                columns: Some(jsonpath_to_columns(template)),
+                omits_headers: true,
             });
         }
         let parser = EnumValueParser::<Format>::new();
@@ -114,10 +114,10 @@ impl TypedValueParser for Formats {
             error.insert(ContextKind::ValidValue, ContextValue::Strings(examples));
             return Err(error);
         }
-        Ok(Chosen {
+        Ok(FormatChoice {
             format,
             columns,
-            is_bare: false,
+            omits_headers: false,
         })
     }
 

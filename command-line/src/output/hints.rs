@@ -35,29 +35,30 @@ const PHRASES: [(&str, &str); 13] = [
 ];
 
 /// A message or a hint of a library, with commands that can be typed. What is said on standard error is translated by itself.
-pub(crate) fn as_commands(text: &str) -> String {
-    let text = &requests_as_code(&known_phrases(text));
+pub(crate) fn render_hints(text: &str) -> String {
+    let text = &quote_delete_requests(&replace_phrases(text));
     if !text.contains('`') {
         return text.clone();
     }
     let apply = ApplyArguments::augment_args(Command::new("apply"));
     let options = apply.get_arguments().map(|option| option.get_id().as_str());
-    in_words(text, &unmistakable(options), &|code| {
-        let of_maas = || call::<maas_client::Client>("maas", code);
-        let of_palette = || call::<palette_client::Client>("palette", code);
-        of_maas().or_else(of_palette)
+    replace_code_spans(text, &multiword_options(options), &|code| {
+        let maas_command = || translate_call_reference::<maas_client::Client>("maas", code);
+        let palette_command =
+            || translate_call_reference::<palette_client::Client>("palette", code);
+        maas_command().or_else(palette_command)
     })
 }
 
-fn known_phrases(text: &str) -> String {
+fn replace_phrases(text: &str) -> String {
     let phrases = PHRASES.iter();
-    phrases.fold(text.to_owned(), |text, (theirs, ours)| {
-        text.replace(theirs, ours)
+    phrases.fold(text.to_owned(), |text, (phrase, replacement)| {
+        text.replace(phrase, replacement)
     })
 }
 
 /// The text with each `DELETE /v1/…` of it between backticks, where commands are looked for.
-fn requests_as_code(text: &str) -> String {
+fn quote_delete_requests(text: &str) -> String {
     const BEGIN: &str = "DELETE /v1/";
     let mut parts = text.split(BEGIN);
     let first = parts.next().unwrap_or_default().to_owned();
@@ -65,36 +66,40 @@ fn requests_as_code(text: &str) -> String {
         if before.ends_with('`') {
             return before + BEGIN + rest;
         }
-        let is_end = |letter: char| letter.is_whitespace() || ").,;".contains(letter);
+        let is_end = |character: char| character.is_whitespace() || ").,;".contains(character);
         let (path, after) = rest.split_at(rest.find(is_end).unwrap_or(rest.len()));
         format!("{before}`{BEGIN}{path}`{after}")
     })
 }
 
 /// The same for a call that takes these options.
-pub(crate) fn of_call(text: &str, options: &[&str]) -> String {
-    as_commands(&in_words(
+pub(crate) fn render_call_hints(text: &str, options: &[&str]) -> String {
+    render_hints(&replace_code_spans(
         text,
-        &unmistakable(options.iter().copied()),
+        &multiword_options(options.iter().copied()),
         &|_| None,
     ))
 }
 
 /// Messages quote names of users as well, which may be those of short options.
-fn unmistakable<'a>(options: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+fn multiword_options<'a>(options: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     options.filter(|option| option.contains('_')).collect()
 }
 
 /// What the documentation says of a call with these options; `client` is the name of its client.
-pub(crate) fn help<A: Api>(client: &str, text: &str, options: &[&str]) -> String {
-    in_words(text, options, &|code| {
-        command::<A>(client, code).or_else(|| group::<A>(client, code))
+pub(crate) fn render_help<A: Api>(client: &str, text: &str, options: &[&str]) -> String {
+    replace_code_spans(text, options, &|code| {
+        translate_rust_path::<A>(client, code).or_else(|| resource_command::<A>(client, code))
     })
 }
 
 /// Replaces what stands between backticks: names of options, and whatever else `translate` knows.
-fn in_words(text: &str, options: &[&str], translate: &dyn Fn(&str) -> Option<String>) -> String {
-    let text = known_phrases(text);
+fn replace_code_spans(
+    text: &str,
+    options: &[&str],
+    translate: &dyn Fn(&str) -> Option<String>,
+) -> String {
+    let text = replace_phrases(text);
     let parts = text.split('`').enumerate().map(|(index, part)| {
         let is_code = index % 2 == 1;
         match part {
@@ -108,20 +113,20 @@ fn in_words(text: &str, options: &[&str], translate: &dyn Fn(&str) -> Option<Str
 
 /// The command for `MachineHandle::deploy`, `machines.list()`, or `block_devices().set_boot_disk()`, the option for
 /// `MachineFilter::agent_name`, and the value for `LinkMode::Static`.
-fn command<A: Api>(client: &str, code: &str) -> Option<String> {
-    let typed = |place: String| format!("palette-maas {client} {place}");
+fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
+    let full_command = |place: String| format!("palette-maas {client} {place}");
     if let Some((class, name)) = code.trim_end_matches("()").split_once("::") {
         let is_name = |text: &str| {
             text.chars()
-                .all(|letter| letter.is_alphanumeric() || letter == '_')
+                .all(|character| character.is_alphanumeric() || character == '_')
         };
         if !is_name(class) || !is_name(name) {
             return None;
         }
-        return place::<A>(|call, known, _| call.function == name && known == class)
-            .map(typed)
+        return find_command_path::<A>(|call, known, _| call.function == name && known == class)
+            .map(full_command)
             .or_else(|| match name.starts_with(char::is_uppercase) {
-                true => Some(words(name).join("-")),
+                true => Some(split_camel_case(name).join("-")),
                 false if class.ends_with("Filter") || class.ends_with("Options") => {
                     Some(format!("--{}", name.replace('_', "-")))
                 }
@@ -133,16 +138,21 @@ fn command<A: Api>(client: &str, code: &str) -> Option<String> {
             Some((resource, name)) => (Some(resource.trim_end_matches("()")), name),
             None => (None, code),
         };
-        let is_it = |accessor: &str| resource.is_none_or(|resource| resource == accessor);
-        return place::<A>(|call, _, accessor| call.function == name && is_it(accessor)).map(typed);
+        let matches_resource =
+            |accessor: &str| resource.is_none_or(|resource| resource == accessor);
+        return find_command_path::<A>(|call, _, accessor| {
+            call.function == name && matches_resource(accessor)
+        })
+        .map(full_command);
     }
     None
 }
 
 /// The same, also for a bare `plan_each`, unless that is an argument, for `GET /v1/projects` and for `DELETE /v1/overlords/` with a uid.
-fn call<A: Api>(client: &str, code: &str) -> Option<String> {
+fn translate_call_reference<A: Api>(client: &str, code: &str) -> Option<String> {
     let bare = || {
-        let place = place::<A>(|call, _, _| code.contains('_') && call.function == code)?;
+        let place =
+            find_command_path::<A>(|call, _, _| code.contains('_') && call.function == code)?;
         let calls = A::BLOCKS.iter().flat_map(|block| block.calls);
         let mut fields = calls.flat_map(|entry| entry.definition.fields());
         let is_argument = fields.any(|field| field.name == code);
@@ -150,23 +160,27 @@ fn call<A: Api>(client: &str, code: &str) -> Option<String> {
     };
     let request = || {
         let (method, path) = code.split_once(' ')?;
-        let place = place::<A>(|call, _, _| {
+        let place = find_command_path::<A>(|call, _, _| {
             let operation = call.operation.as_ref();
-            operation.is_some_and(|it| it.method == method && values(it.path, path).is_some())
+            operation.is_some_and(|operation| {
+                operation.method == method && match_path_template(operation.path, path).is_some()
+            })
         })?;
         let all = A::BLOCKS.iter().flat_map(|block| block.calls);
         let mut operations = all.filter_map(|entry| entry.definition.operation.as_ref());
         let keys = operations
-            .find_map(|it| values(it.path, path))
+            .find_map(|operation| match_path_template(operation.path, path))
             .unwrap_or_default();
         let words = [&["palette-maas", client, &place], &*keys].concat();
         Some(words.join(" "))
     };
-    command::<A>(client, code).or_else(bare).or_else(request)
+    translate_rust_path::<A>(client, code)
+        .or_else(bare)
+        .or_else(request)
 }
 
 /// What a path has in the places of a template's names; nothing if it is another one.
-fn values<'a>(template: &str, path: &'a str) -> Option<Vec<&'a str>> {
+fn match_path_template<'a>(template: &str, path: &'a str) -> Option<Vec<&'a str>> {
     let mut values = Vec::new();
     let (mut wanted, mut parts) = (template.split('/'), path.split('/'));
     loop {
@@ -180,31 +194,33 @@ fn values<'a>(template: &str, path: &'a str) -> Option<Vec<&'a str>> {
 }
 
 /// The calls of a class: `Interfaces`.
-fn group<A: Api>(client: &str, class: &str) -> Option<String> {
+fn resource_command<A: Api>(client: &str, class: &str) -> Option<String> {
     let block = A::BLOCKS.iter().find(|block| block.class == class)?;
     let accessor = block.accessor?.replace('_', "-");
     Some(format!("palette-maas {client} {accessor}"))
 }
 
 /// Where the call stands that is meant, by its definition, class and resource.
-fn place<A: Api>(is_meant: impl Fn(&Definition, &str, &str) -> bool) -> Option<String> {
+fn find_command_path<A: Api>(
+    matches_call: impl Fn(&Definition, &str, &str) -> bool,
+) -> Option<String> {
     A::BLOCKS.iter().find_map(|block| {
         let same = A::BLOCKS.iter().filter(|other| other.class == block.class);
         let resource = same.filter_map(|block| block.accessor).next().unwrap_or("");
         let mut calls = block.calls.iter().map(|entry| &entry.definition);
-        let call = calls.find(|call| call.public && is_meant(call, block.class, resource))?;
+        let call = calls.find(|call| call.public && matches_call(call, block.class, resource))?;
         let place = format!("{resource} {}", call.function).replace('_', "-");
         Some(place.trim_start().to_owned())
     })
 }
 
 /// `FailedTesting` has two.
-fn words(name: &str) -> Vec<String> {
+fn split_camel_case(name: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
-    for letter in name.chars() {
+    for character in name.chars() {
         match words.last_mut() {
-            Some(word) if !letter.is_uppercase() => word.push(letter),
-            _ => words.push(letter.to_lowercase().collect()),
+            Some(word) if !character.is_uppercase() => word.push(character),
+            _ => words.push(character.to_lowercase().collect()),
         }
     }
     words
@@ -219,19 +235,19 @@ mod tests {
     use clap::{CommandFactory, Parser};
 
     use super::*;
-    use crate::api::{self, Call};
+    use crate::api::{self, ApiCall};
     use crate::args::Arguments;
 
     /// What stands between backticks.
-    fn codes(text: &str) -> impl Iterator<Item = &str> {
+    fn code_spans(text: &str) -> impl Iterator<Item = &str> {
         text.split('`').skip(1).step_by(2)
     }
 
     /// Whether only somebody who knows Rust understands it.
-    fn is_of_rust(code: &str) -> bool {
+    fn is_rust_identifier(code: &str) -> bool {
         let is_name = |text: &str| {
             let mut letters = text.chars();
-            letters.all(|letter| letter.is_alphanumeric() || "_.:()".contains(letter))
+            letters.all(|character| character.is_alphanumeric() || "_.:()".contains(character))
         };
         let is_class = |class: &str| {
             let maas = maas_client::Client::BLOCKS.iter().map(|block| block.class);
@@ -245,7 +261,7 @@ mod tests {
     }
 
     /// Whether a command that is named somewhere is there.
-    fn can_be_typed(command: &str) -> bool {
+    fn is_valid_command(command: &str) -> bool {
         let words = command.split_whitespace().enumerate();
         // The name of a command cannot be put in later, a value can.
         let is_end = |(place, word): &(usize, &str)| {
@@ -254,27 +270,28 @@ mod tests {
         let words = words.take_while(|word| !is_end(word)).map(|(_, word)| word);
         let words = words.chain(["--help"]);
         let read = Arguments::try_parse_from(words);
-        let read = read.and_then(|read| Call::read(&read.command).map(|_| ()));
+        let read = read.and_then(|read| ApiCall::from_command(&read.command).map(|_| ()));
         read.is_err_and(|error| error.kind() == ErrorKind::DisplayHelp)
     }
 
-    fn check(place: &str, text: &str, wrong: &mut BTreeMap<String, String>) {
+    fn collect_invalid_references(place: &str, text: &str, invalid: &mut BTreeMap<String, String>) {
         let commands = text
             .split([':', '\n'])
             .map(str::trim)
             .filter(|text| text.starts_with("palette-maas "));
-        for code in codes(text).chain(commands) {
+        for code in code_spans(text).chain(commands) {
             let is_command = code.starts_with("palette-maas ");
-            if !wrong.contains_key(code) && (is_of_rust(code) || is_command && !can_be_typed(code))
+            if !invalid.contains_key(code)
+                && (is_rust_identifier(code) || is_command && !is_valid_command(code))
             {
-                wrong.insert(code.to_owned(), place.to_owned());
+                invalid.insert(code.to_owned(), place.to_owned());
             }
         }
     }
 
     #[test]
-    fn help_names_nothing_but_commands() {
-        fn go_through(command: &Command, wrong: &mut BTreeMap<String, String>) {
+    fn help_refers_only_to_valid_commands() {
+        fn check_help(command: &Command, invalid: &mut BTreeMap<String, String>) {
             let arguments = command.get_arguments();
             let help = arguments.filter_map(|argument| argument.get_help());
             for text in help
@@ -282,28 +299,28 @@ mod tests {
                 .chain(command.get_after_help())
             {
                 let text = text.to_string();
-                check(command.get_name(), &text, wrong);
+                collect_invalid_references(command.get_name(), &text, invalid);
                 if text.ends_with("e.g") || text.contains("](") {
-                    wrong.insert(text, command.get_name().to_owned());
+                    invalid.insert(text, command.get_name().to_owned());
                 }
             }
             for inner in command.get_subcommands() {
-                go_through(inner, wrong);
+                check_help(inner, invalid);
             }
         }
-        let mut wrong = BTreeMap::new();
+        let mut invalid = BTreeMap::new();
         for command in [
             Arguments::command(),
-            api::command::<maas_client::Client>("maas"),
-            api::command::<palette_client::Client>("palette"),
+            api::build_command::<maas_client::Client>("maas"),
+            api::build_command::<palette_client::Client>("palette"),
         ] {
-            go_through(&command, &mut wrong);
+            check_help(&command, &mut invalid);
         }
-        assert!(wrong.is_empty(), "{wrong:#?}");
+        assert!(invalid.is_empty(), "{invalid:#?}");
     }
 
     /// The texts within the code of a file, without its tests and comments.
-    fn texts(code: &str) -> Vec<String> {
+    fn string_literals(code: &str) -> Vec<String> {
         let code = code.split("#[cfg(test)]").next().unwrap();
         let lines = code
             .lines()
@@ -315,7 +332,7 @@ mod tests {
     }
 
     /// With `…` in the place of what is put in.
-    fn without_values(text: &str) -> String {
+    fn elide_placeholders(text: &str) -> String {
         let mut parts = text.split('{');
         let first = parts.next().unwrap().to_owned();
         parts.fold(first, |text, part| {
@@ -324,11 +341,11 @@ mod tests {
         })
     }
 
-    fn files(folder: &Path, found: &mut Vec<std::path::PathBuf>) {
+    fn collect_rust_files(folder: &Path, found: &mut Vec<std::path::PathBuf>) {
         for entry in std::fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
             if path.is_dir() {
-                files(&path, found);
+                collect_rust_files(&path, found);
             } else if path.extension().is_some_and(|extension| extension == "rs") {
                 found.push(path);
             }
@@ -336,9 +353,9 @@ mod tests {
     }
 
     #[test]
-    fn messages_name_commands_that_can_be_typed() {
+    fn messages_refer_only_to_valid_commands() {
         let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
-        let mut wrong = BTreeMap::new();
+        let mut invalid = BTreeMap::new();
         let mut count = 0;
         for crate_ in [
             "maas-client",
@@ -350,22 +367,22 @@ mod tests {
             "command-line",
         ] {
             let mut sources = Vec::new();
-            files(&workspace.join(crate_).join("src"), &mut sources);
+            collect_rust_files(&workspace.join(crate_).join("src"), &mut sources);
             for source in sources {
-                for text in texts(&std::fs::read_to_string(&source).unwrap()) {
-                    let text = without_values(&text.replace("\\n", "\n"));
+                for text in string_literals(&std::fs::read_to_string(&source).unwrap()) {
+                    let text = elide_placeholders(&text.replace("\\n", "\n"));
                     count += usize::from(text.contains('`'));
-                    check(
+                    collect_invalid_references(
                         &source.display().to_string(),
-                        &as_commands(&text),
-                        &mut wrong,
+                        &render_hints(&text),
+                        &mut invalid,
                     );
                 }
             }
         }
         // This stands in the published table of error codes alone.
-        wrong.remove("code()");
+        invalid.remove("code()");
         assert!(count > 300, "{count}");
-        assert!(wrong.is_empty(), "{wrong:#?}");
+        assert!(invalid.is_empty(), "{invalid:#?}");
     }
 }

@@ -9,20 +9,25 @@ use lifecycle_driver::{Event, EventKind, Look};
 /// What a node does for a while.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    Coming,
+    Provisioning,
     Ready,
-    Leaving,
+    Draining,
     Failed,
 }
 
 impl Phase {
-    const ALL: [Self; 4] = [Self::Coming, Self::Ready, Self::Leaving, Self::Failed];
+    const ALL: [Self; 4] = [
+        Self::Provisioning,
+        Self::Ready,
+        Self::Draining,
+        Self::Failed,
+    ];
 
     fn name(self) -> &'static str {
         match self {
-            Self::Coming => "coming",
+            Self::Provisioning => "coming",
             Self::Ready => "ready",
-            Self::Leaving => "leaving",
+            Self::Draining => "leaving",
             Self::Failed => "failed",
         }
     }
@@ -37,7 +42,7 @@ struct Node {
 }
 
 impl Node {
-    fn turns(&mut self, now: f64, phase: Option<Phase>) {
+    fn set_phase(&mut self, now: f64, phase: Option<Phase>) {
         if self.phases.last().is_none_or(|(_, last)| *last != phase) {
             self.phases.push((now, phase));
         }
@@ -46,7 +51,7 @@ impl Node {
 
 /// What a page says of one document.
 #[derive(Debug)]
-pub(crate) struct Chapter {
+pub(crate) struct Section {
     pub(crate) title: String,
     /// Text for people.
     pub(crate) summary: String,
@@ -64,9 +69,9 @@ pub(crate) struct Timeline {
 
 impl Timeline {
     fn new(start_ms: Option<Millis>, before: Option<&Look>) -> Self {
-        let seen_ms = before.map(|look| look.at_ms);
+        let observed_ms = before.map(|snapshot| snapshot.at_ms);
         let now_ms = || Timestamp::now().as_millisecond();
-        let nodes = before.into_iter().flat_map(|look| &look.nodes);
+        let nodes = before.into_iter().flat_map(|snapshot| &snapshot.nodes);
         let nodes = nodes.map(|node| Node {
             name: node.name.clone(),
             pool: node.pool.clone(),
@@ -75,24 +80,24 @@ impl Timeline {
                 Some(if node.ready {
                     Phase::Ready
                 } else {
-                    Phase::Coming
+                    Phase::Provisioning
                 }),
             )],
         });
         Self {
-            start_ms: start_ms.or(seen_ms).unwrap_or_else(now_ms),
+            start_ms: start_ms.or(observed_ms).unwrap_or_else(now_ms),
             nodes: nodes.collect(),
             steps: Vec::new(),
             end: 0.0,
         }
     }
 
-    fn node(&mut self, pool: &str, name: &str) -> &mut Node {
-        let place = self
+    fn node_entry(&mut self, pool: &str, name: &str) -> &mut Node {
+        let index = self
             .nodes
             .iter()
-            .position(|it| it.name == name && it.pool == pool);
-        let place = place.unwrap_or_else(|| {
+            .position(|node| node.name == name && node.pool == pool);
+        let index = index.unwrap_or_else(|| {
             self.nodes.push(Node {
                 name: name.to_owned(),
                 pool: pool.to_owned(),
@@ -100,22 +105,22 @@ impl Timeline {
             });
             self.nodes.len() - 1
         });
-        &mut self.nodes[place]
+        &mut self.nodes[index]
     }
 
     /// What is to happen; `words` is the same plan in words.
-    pub(crate) fn of_plan(plan: &Plan, words: &Plan, before: Option<&Look>) -> Self {
-        let mut line = Self::new(plan.steps.first().map(|step| step.at_ms), before);
-        let start = line.start_ms;
+    pub(crate) fn from_plan(plan: &Plan, described: &Plan, before: Option<&Look>) -> Self {
+        let mut timeline = Self::new(plan.steps.first().map(|step| step.at_ms), before);
+        let start = timeline.start_ms;
         let seconds = |at_ms: i64| at_ms.saturating_sub(start) as f64 / 1000.0;
-        line.end = f64::from(plan.duration_p50_s);
-        for (place, step) in plan.steps.iter().enumerate() {
+        timeline.end = f64::from(plan.duration_p50_s);
+        for (index, step) in plan.steps.iter().enumerate() {
             let now = seconds(step.at_ms);
             // The next step begins when this one has done its work.
             let next = plan
                 .steps
-                .get(place + 1)
-                .map_or(line.end, |next| seconds(next.at_ms));
+                .get(index + 1)
+                .map_or(timeline.end, |next| seconds(next.at_ms));
             for action in &step.actions {
                 let mut parts = action.id.split('/').skip(1);
                 let (Some(pool), Some(name)) = (parts.next(), parts.next()) else {
@@ -123,17 +128,19 @@ impl Timeline {
                 };
                 match &action.verb {
                     Verb::Deploy { .. } => {
-                        let node = line.node(pool, name);
-                        node.turns(now, Some(Phase::Coming));
-                        node.turns(next, Some(Phase::Ready));
+                        let node = timeline.node_entry(pool, name);
+                        node.set_phase(now, Some(Phase::Provisioning));
+                        node.set_phase(next, Some(Phase::Ready));
                     }
-                    Verb::Drain { .. } => line.node(pool, name).turns(now, Some(Phase::Leaving)),
-                    Verb::Release { .. } => line.node(pool, name).turns(next, None),
+                    Verb::Drain { .. } => timeline
+                        .node_entry(pool, name)
+                        .set_phase(now, Some(Phase::Draining)),
+                    Verb::Release { .. } => timeline.node_entry(pool, name).set_phase(next, None),
                     _ => {}
                 }
             }
         }
-        line.steps = words
+        timeline.steps = described
             .steps
             .iter()
             .map(|step| {
@@ -141,16 +148,16 @@ impl Timeline {
                 (seconds(step.at_ms), actions.join(", "))
             })
             .collect();
-        line
+        timeline
     }
 
     /// What has happened.
-    pub(crate) fn of_events(events: &[Event], before: Option<&Look>) -> Self {
-        let mut line = Self::new(events.first().map(|event| event.at_ms), before);
-        let start = line.start_ms;
+    pub(crate) fn from_events(events: &[Event], before: Option<&Look>) -> Self {
+        let mut timeline = Self::new(events.first().map(|event| event.at_ms), before);
+        let start = timeline.start_ms;
         for event in events {
             let now = event.at_ms.saturating_sub(start) as f64 / 1000.0;
-            line.end = now;
+            timeline.end = now;
             match &event.kind {
                 EventKind::Node {
                     node,
@@ -161,39 +168,39 @@ impl Timeline {
                 } => {
                     let phase = match state.as_str() {
                         "Gone" => None,
-                        "Deleting" => Some(Phase::Leaving),
+                        "Deleting" => Some(Phase::Draining),
                         "Failed" => Some(Phase::Failed),
                         _ if *ready => Some(Phase::Ready),
-                        _ => Some(Phase::Coming),
+                        _ => Some(Phase::Provisioning),
                     };
-                    line.node(pool, node).turns(now, phase);
+                    timeline.node_entry(pool, node).set_phase(now, phase);
                 }
                 EventKind::Progress { .. } => {}
-                kind => line.steps.push((now, kind.to_string())),
+                kind => timeline.steps.push((now, kind.to_string())),
             }
         }
-        line
+        timeline
     }
 
     /// How many nodes are ready, from each moment at which that changes.
-    fn ready(&self) -> Vec<(f64, usize)> {
+    fn ready_counts(&self) -> Vec<(f64, usize)> {
         let is_ready = |node: &Node, at: f64| {
             let phase = node.phases.iter().rfind(|(since, _)| *since <= at);
             phase.is_some_and(|(_, phase)| *phase == Some(Phase::Ready))
         };
         let phases = self.nodes.iter().flat_map(|node| &node.phases);
-        let mut moments: Vec<f64> = phases.map(|(since, _)| *since).collect();
-        moments.push(0.0);
-        moments.sort_by(f64::total_cmp);
-        moments.dedup();
-        let counted = moments.into_iter().map(|at| {
+        let mut timestamps: Vec<f64> = phases.map(|(since, _)| *since).collect();
+        timestamps.push(0.0);
+        timestamps.sort_by(f64::total_cmp);
+        timestamps.dedup();
+        let counted = timestamps.into_iter().map(|at| {
             let ready = self.nodes.iter().filter(|node| is_ready(node, at));
             (at, ready.count())
         });
         counted.collect()
     }
 
-    fn drawing(&self) -> String {
+    fn to_svg(&self) -> String {
         const LEFT: f64 = 190.0;
         const WIDTH: f64 = 800.0;
         const ROW: f64 = 22.0;
@@ -215,15 +222,15 @@ impl Timeline {
                 "<line class=\"grid\" x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"10\" y2=\"{bottom:.0}\"/>\
                  <text x=\"{x:.1}\" y=\"{:.0}\" text-anchor=\"{anchor}\">{}</text>",
                 height - 4.0,
-                after(at)
+                format_offset(at)
             );
         }
-        let ready = self.ready();
+        let ready = self.ready_counts();
         let most = ready.iter().map(|(_, count)| *count).max().unwrap_or(0);
         let y = |count: usize| 10.0 + GRAPH * (1.0 - count as f64 / most.max(1) as f64);
         let mut path = format!("M{:.1} {:.1}", x(0.0), y(0));
-        for (place, (at, count)) in ready.iter().enumerate() {
-            let until = ready.get(place + 1).map_or(end, |(next, _)| *next);
+        for (index, (at, count)) in ready.iter().enumerate() {
+            let until = ready.get(index + 1).map_or(end, |(next, _)| *next);
             let _ = write!(
                 path,
                 "L{:.1} {y:.1}L{:.1} {y:.1}",
@@ -242,11 +249,11 @@ impl Timeline {
         );
         for (row, node) in self.nodes.iter().enumerate() {
             let y = top + ROW * row as f64;
-            let name = escaped(&format!("{} ({})", node.name, node.pool));
+            let name = escape_html(&format!("{} ({})", node.name, node.pool));
             let _ = write!(svg, "<text x=\"0\" y=\"{:.0}\">{name}</text>", y + 12.0);
-            for (place, (since, phase)) in node.phases.iter().enumerate() {
+            for (index, (since, phase)) in node.phases.iter().enumerate() {
                 let Some(phase) = phase else { continue };
-                let next = node.phases.get(place + 1);
+                let next = node.phases.get(index + 1);
                 let until = next.map_or(end, |(next, _)| *next);
                 let (phase, from, to) = (phase.name(), x(*since), x(until));
                 let _ = write!(
@@ -254,8 +261,8 @@ impl Timeline {
                     "<rect class=\"{phase}\" x=\"{from:.1}\" y=\"{y:.0}\" width=\"{:.1}\" height=\"15\" rx=\"2\">\
                      <title>{name}: {phase} from {} to {}</title></rect>",
                     (to - from).max(1.0),
-                    after(*since),
-                    after(until)
+                    format_offset(*since),
+                    format_offset(until)
                 );
             }
         }
@@ -263,13 +270,14 @@ impl Timeline {
     }
 }
 
-impl Chapter {
-    fn html(&self) -> String {
-        let (title, summary) = (escaped(&self.title), escaped(&self.summary));
+impl Section {
+    fn to_html(&self) -> String {
+        let (title, summary) = (escape_html(&self.title), escape_html(&self.summary));
         let begins = Timestamp::from_millisecond(self.timeline.start_ms).unwrap_or_default();
         let begins = begins.to_zoned(TimeZone::system());
         let steps = self.timeline.steps.iter();
-        let steps = steps.map(|(at, what)| format!("<tr><td>{}<td>{}", after(*at), escaped(what)));
+        let steps = steps
+            .map(|(at, what)| format!("<tr><td>{}<td>{}", format_offset(*at), escape_html(what)));
         let steps: Vec<String> = steps.collect();
         let key = Phase::ALL.map(|phase| {
             let name = phase.name();
@@ -280,30 +288,30 @@ impl Chapter {
              <h2>Steps</h2>\n<table>\n{}\n</table>\n",
             begins.strftime("%Y-%m-%d %H:%M:%S %:z"),
             key.concat(),
-            self.timeline.drawing(),
+            self.timeline.to_svg(),
             steps.join("\n"),
         )
     }
 }
 
 /// The page.
-pub(crate) fn page(chapters: &[Chapter]) -> String {
-    let titles: Vec<&str> = chapters.iter().map(|chapter| &*chapter.title).collect();
-    let chapters: Vec<String> = chapters.iter().map(Chapter::html).collect();
+pub(crate) fn render_page(sections: &[Section]) -> String {
+    let titles: Vec<&str> = sections.iter().map(|section| &*section.title).collect();
+    let sections: Vec<String> = sections.iter().map(Section::to_html).collect();
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n<style>\n{}</style>\n{}</html>\n",
-        escaped(&titles.join(", ")),
+        escape_html(&titles.join(", ")),
         include_str!("html.css"),
-        chapters.concat(),
+        sections.concat(),
     )
 }
 
-fn after(seconds: f64) -> String {
+fn format_offset(seconds: f64) -> String {
     duration_text(seconds.round() as u32)
 }
 
-fn escaped(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     let text = text.replace('&', "&amp;").replace('<', "&lt;");
     text.replace('>', "&gt;").replace('"', "&quot;")
 }
@@ -312,7 +320,7 @@ fn escaped(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn node(at_ms: i64, name: &str, state: &str, ready: bool) -> Event {
+    fn node_event(at_ms: i64, name: &str, state: &str, ready: bool) -> Event {
         let kind = EventKind::Node {
             node: name.to_owned(),
             pool: "workers".to_owned(),
@@ -328,19 +336,19 @@ mod tests {
     }
 
     #[test]
-    fn a_page_counts_the_nodes_that_are_ready_and_keeps_text_as_text() {
+    fn page_counts_ready_nodes_and_escapes_html() {
         let events = [
-            node(0, "old", "Running", true),
-            node(60_000, "<new>", "Provisioning", false),
-            node(120_000, "<new>", "Running", true),
-            node(180_000, "old", "Deleting", false),
-            node(240_000, "old", "Gone", false),
-            node(300_000, "<new>", "Running", true),
+            node_event(0, "old", "Running", true),
+            node_event(60_000, "<new>", "Provisioning", false),
+            node_event(120_000, "<new>", "Running", true),
+            node_event(180_000, "old", "Deleting", false),
+            node_event(240_000, "old", "Gone", false),
+            node_event(300_000, "<new>", "Running", true),
         ];
-        let timeline = Timeline::of_events(&events, None);
+        let timeline = Timeline::from_events(&events, None);
         let ready = [(0.0, 1), (60.0, 1), (120.0, 2), (180.0, 1), (240.0, 1)];
-        assert_eq!(timeline.ready(), ready);
-        let page = page(&[Chapter {
+        assert_eq!(timeline.ready_counts(), ready);
+        let page = render_page(&[Section {
             title: "a & b".to_owned(),
             summary: "done".to_owned(),
             timeline,

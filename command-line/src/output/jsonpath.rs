@@ -13,13 +13,13 @@ enum Step {
     /// `.name`
     Field(String),
     /// `['name']`: also a field that this version does not know.
-    Exactly(String),
+    QuotedField(String),
     /// `[*]`
     Each,
     /// `[0]`, or `[-1]` from the end
-    At(i64),
+    Index(i64),
     /// `[?(@.layer=="k8s")]`, or `!=`
-    Where {
+    Filter {
         path: FieldPath,
         is_equal: bool,
         value: String,
@@ -29,7 +29,7 @@ enum Step {
 impl FieldPath {
     /// Reads `.a.b[*]`, `a.b[*]`, `{.a.b[*]}` and `$.a.b[*]`. A dot within a name is written `\.`.
     pub(crate) fn parse(text: &str) -> Result<Self, Error> {
-        let wrong = |what: &str| {
+        let invalid = |what: &str| {
             Error::invalid_input(format!("`{text}` is no path to a field: {what}"))
                 .with_hint("write it like `.hostname` or `.interface_set[*].mac_address`")
         };
@@ -37,60 +37,60 @@ impl FieldPath {
         let inner = match trimmed.strip_prefix('{') {
             Some(rest) => rest
                 .strip_suffix('}')
-                .ok_or_else(|| wrong("`}` is missing"))?,
+                .ok_or_else(|| invalid("`}` is missing"))?,
             None => trimmed,
         };
         let mut rest = inner.strip_prefix('$').unwrap_or(inner);
         let mut steps = Vec::new();
         while !rest.is_empty() {
             if let Some(after) = rest.strip_prefix('[') {
-                let end = closing(after).ok_or_else(|| wrong("`]` is missing"))?;
-                steps.push(bracket(&after[..end]).ok_or_else(|| wrong(&rest[..end + 2]))?);
+                let end = find_closing_bracket(after).ok_or_else(|| invalid("`]` is missing"))?;
+                steps.push(parse_bracket(&after[..end]).ok_or_else(|| invalid(&rest[..end + 2]))?);
                 rest = &after[end + 1..];
                 continue;
             }
             let after = rest.strip_prefix('.').unwrap_or(rest);
-            let (name, after) = name(after);
+            let (name, after) = split_field_name(after);
             match name.as_str() {
                 // As in `.metadata.labels.*`.
                 "*" => steps.push(Step::Each),
-                "" => return Err(wrong("a name is missing")),
+                "" => return Err(invalid("a name is missing")),
                 _ => steps.push(Step::Field(name)),
             }
             rest = after;
         }
         if steps.is_empty() {
-            return Err(wrong("it is empty"));
+            return Err(invalid("it is empty"));
         }
         Ok(Self(steps))
     }
 
     /// The same with the names that answers have here, also where the server's own were written. A name that there is not is refused.
-    pub(crate) fn within(mut self, kind: &Type) -> Result<Self, Error> {
+    pub(crate) fn resolve(mut self, kind: &Type) -> Result<Self, Error> {
         let mut kinds = vec![*kind];
         for step in &mut self.0 {
             // A name after a list means that of each element.
             if let Step::Field(name) = step {
-                kinds = kinds.iter().map(|kind| *element(kind)).collect();
-                let fields = fields(&kinds, name);
-                if fields.is_empty() && kinds.iter().all(is_closed) {
-                    return Err(unknown(name, &kinds));
+                kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
+                let fields = matching_fields(&kinds, name);
+                if fields.is_empty() && kinds.iter().all(has_fixed_fields) {
+                    return Err(unknown_field_error(name, &kinds));
                 }
                 if let Some((known, _)) = fields.first() {
                     *name = (*known).to_owned();
                 }
                 kinds = fields.into_iter().map(|(_, kind)| kind).collect();
             } else {
-                if let Step::Where { path, .. } = step {
+                if let Step::Filter { path, .. } = step {
                     for kind in &kinds {
-                        *path = path.clone().within(element(kind))?;
+                        *path = path.clone().resolve(element_type(kind))?;
                     }
                 }
-                if let Step::Exactly(name) = step {
-                    let fields = fields(&kinds, name);
+                if let Step::QuotedField(name) = step {
+                    let fields = matching_fields(&kinds, name);
                     kinds = fields.into_iter().map(|(_, kind)| kind).collect();
                 } else {
-                    kinds = kinds.iter().map(|kind| *element(kind)).collect();
+                    kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
                 }
             }
             if kinds.is_empty() {
@@ -101,9 +101,9 @@ impl FieldPath {
     }
 
     /// The field of the object with which it begins; nothing if it begins with any.
-    pub(crate) fn first(&self) -> Option<&str> {
+    pub(crate) fn first_field(&self) -> Option<&str> {
         match self.0.first()? {
-            Step::Field(name) | Step::Exactly(name) => Some(name),
+            Step::Field(name) | Step::QuotedField(name) => Some(name),
             _ => None,
         }
     }
@@ -114,7 +114,7 @@ impl FieldPath {
         for step in &self.0 {
             found = found
                 .into_iter()
-                .flat_map(|value| step.take(value))
+                .flat_map(|value| step.select(value))
                 .collect();
         }
         found.retain(|value| !value.is_null());
@@ -123,17 +123,17 @@ impl FieldPath {
 }
 
 impl Step {
-    fn take<'a>(&self, value: &'a Value) -> Vec<&'a Value> {
+    fn select<'a>(&self, value: &'a Value) -> Vec<&'a Value> {
         match (self, value) {
             (Self::Field(_), Value::Array(items)) => {
-                items.iter().flat_map(|item| self.take(item)).collect()
+                items.iter().flat_map(|item| self.select(item)).collect()
             }
-            (Self::Field(name) | Self::Exactly(name), value) => {
+            (Self::Field(name) | Self::QuotedField(name), value) => {
                 value.get(name).into_iter().collect()
             }
             (Self::Each, Value::Array(items)) => items.iter().collect(),
             (Self::Each, Value::Object(fields)) => fields.values().collect(),
-            (Self::At(index), Value::Array(items)) => {
+            (Self::Index(index), Value::Array(items)) => {
                 let index = match usize::try_from(*index) {
                     Ok(index) => Some(index),
                     Err(_) => usize::try_from(index.unsigned_abs())
@@ -146,25 +146,25 @@ impl Step {
                     .collect()
             }
             (
-                Self::Where {
+                Self::Filter {
                     path,
                     is_equal,
                     value,
                 },
                 Value::Array(items),
             ) => {
-                let is_it = |item: &&Value| {
+                let is_match = |item: &&Value| {
                     let found = path.find(item);
-                    found.iter().any(|found| plain(found) == *value) == *is_equal
+                    found.iter().any(|found| scalar_text(found) == *value) == *is_equal
                 };
-                items.iter().filter(is_it).collect()
+                items.iter().filter(is_match).collect()
             }
             _ => Vec::new(),
         }
     }
 }
 
-fn plain(value: &Value) -> String {
+fn scalar_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         other => other.to_string(),
@@ -172,30 +172,30 @@ fn plain(value: &Value) -> String {
 }
 
 /// The letters that stand in no quotes, with their places.
-pub(crate) fn outside_quotes(text: &str) -> impl Iterator<Item = (usize, char)> + '_ {
+pub(crate) fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> + '_ {
     let mut quote = None;
-    text.char_indices().filter(move |(_, letter)| {
+    text.char_indices().filter(move |(_, character)| {
         if quote.is_some() {
-            quote = quote.filter(|open| open != letter);
+            quote = quote.filter(|open| open != character);
             return false;
         }
-        quote = Some(*letter).filter(|letter| ['\'', '"'].contains(letter));
+        quote = Some(*character).filter(|character| ['\'', '"'].contains(character));
         quote.is_none()
     })
 }
 
 /// The place of the bracket that closes this one, past quotes and other brackets.
-fn closing(text: &str) -> Option<usize> {
+fn find_closing_bracket(text: &str) -> Option<usize> {
     let mut depth = 0;
-    let mut letters = outside_quotes(text);
-    let closing = letters.find(|(_, letter)| {
-        depth += i32::from(*letter == '[') - i32::from(*letter == ']');
+    let mut letters = unquoted_chars(text);
+    let closing = letters.find(|(_, character)| {
+        depth += i32::from(*character == '[') - i32::from(*character == ']');
         depth < 0
     });
     closing.map(|(at, _)| at)
 }
 
-fn bracket(text: &str) -> Option<Step> {
+fn parse_bracket(text: &str) -> Option<Step> {
     let text = text.trim();
     if text == "*" || text.is_empty() {
         return Some(Step::Each);
@@ -214,47 +214,47 @@ fn bracket(text: &str) -> Option<Step> {
         };
         let path = FieldPath::parse(path.trim().strip_prefix('@')?).ok()?;
         let value = value.trim();
-        let value = unquoted(value).unwrap_or(value).to_owned();
-        return Some(Step::Where {
+        let value = strip_quotes(value).unwrap_or(value).to_owned();
+        return Some(Step::Filter {
             path,
             is_equal,
             value,
         });
     }
-    match unquoted(text) {
-        Some(name) => Some(Step::Exactly(name.to_owned())),
-        None => text.parse().ok().map(Step::At),
+    match strip_quotes(text) {
+        Some(name) => Some(Step::QuotedField(name.to_owned())),
+        None => text.parse().ok().map(Step::Index),
     }
 }
 
-fn unquoted(text: &str) -> Option<&str> {
+fn strip_quotes(text: &str) -> Option<&str> {
     let within = |quote: char| text.strip_prefix(quote)?.strip_suffix(quote);
     within('\'').or_else(|| within('"'))
 }
 
 /// The name at the beginning, and what follows it.
-fn name(text: &str) -> (String, &str) {
+fn split_field_name(text: &str) -> (String, &str) {
     let mut name = String::new();
     let mut letters = text.char_indices();
-    while let Some((at, letter)) = letters.next() {
-        match letter {
+    while let Some((at, character)) = letters.next() {
+        match character {
             '.' | '[' => return (name, &text[at..]),
-            '\\' => name.extend(letters.next().map(|(_, letter)| letter)),
-            _ => name.push(letter),
+            '\\' => name.extend(letters.next().map(|(_, character)| character)),
+            _ => name.push(character),
         }
     }
     (name, "")
 }
 
 /// What a list or names with values hold; else the type itself.
-fn element(kind: &Type) -> &Type {
+fn element_type(kind: &Type) -> &Type {
     match kind.required().0 {
         Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => inner.required().0,
         other => other,
     }
 }
 
-fn records(kind: &Type) -> Vec<&'static Record> {
+fn record_types(kind: &Type) -> Vec<&'static Record> {
     match kind.required().0 {
         Type::Record(record) => vec![record()],
         Type::OneOf(records) => records.iter().map(|(_, record)| record()).collect(),
@@ -263,12 +263,12 @@ fn records(kind: &Type) -> Vec<&'static Record> {
 }
 
 /// Whether all names are known that there can be.
-fn is_closed(kind: &Type) -> bool {
+fn has_fixed_fields(kind: &Type) -> bool {
     !matches!(kind.required().0, Type::Map(_) | Type::Json | Type::Secrets)
 }
 
-fn fields(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
-    let records = kinds.iter().flat_map(records);
+fn matching_fields(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
+    let records = kinds.iter().flat_map(record_types);
     let known = records.filter_map(|record| {
         let field = record.fields.get(record.place(name)?)?;
         Some((field.name, *field.kind.required().0))
@@ -276,8 +276,8 @@ fn fields(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
     known.collect()
 }
 
-fn unknown(name: &str, kinds: &[Type]) -> Error {
-    let records: Vec<_> = kinds.iter().flat_map(records).collect();
+fn unknown_field_error(name: &str, kinds: &[Type]) -> Error {
+    let records: Vec<_> = kinds.iter().flat_map(record_types).collect();
     let known = records.iter().flat_map(|record| record.fields);
     let known: Vec<&str> = known.map(|field| field.name).collect();
     let error = input::unknown(name, &known);
@@ -298,13 +298,13 @@ mod tests {
 
     use super::*;
 
-    fn found(path: &str, value: &Value) -> Vec<Value> {
+    fn select_values(path: &str, value: &Value) -> Vec<Value> {
         let path = FieldPath::parse(path).unwrap();
         path.find(value).into_iter().cloned().collect()
     }
 
     #[test]
-    fn paths_lead_where_those_of_kubectl_lead() {
+    fn paths_select_the_same_values_as_kubectl() {
         let node = json!({"metadata": {"name": "a", "labels": {"kubernetes.io/arch": "amd64"}},
             "nics": [{"mac": "x", "up": true}, {"mac": "y", "up": false}]});
         for (path, expected) in [
@@ -328,7 +328,7 @@ mod tests {
             (".nics[?(@.up!=true)].mac", vec![json!("y")]),
             (".nothing.here", vec![]),
         ] {
-            assert_eq!(found(path, &node), expected, "{path}");
+            assert_eq!(select_values(path, &node), expected, "{path}");
         }
         for wrong in ["", ".", "{.a", ".a[", ".a[b]", ".a..b", ".a[?(b)]"] {
             assert!(FieldPath::parse(wrong).is_err(), "{wrong}");
@@ -336,25 +336,28 @@ mod tests {
     }
 
     #[test]
-    fn names_are_checked_and_may_be_those_of_the_server() {
+    fn field_names_are_validated_and_accept_wire_names() {
         let (_, entry) =
             sdk_transport::definition::find::<maas_client::Client>("Machines.list").unwrap();
         let Type::Elements(machine) = entry.definition.answer else {
             panic!("a list");
         };
-        let within = |path: &str| FieldPath::parse(path).unwrap().within(machine);
-        let theirs = within(".interface_set[*].type").unwrap();
-        assert_eq!(theirs, FieldPath::parse(".interface_set[*].kind").unwrap());
+        let resolve = |path: &str| FieldPath::parse(path).unwrap().resolve(machine);
+        let wire_path = resolve(".interface_set[*].type").unwrap();
+        assert_eq!(
+            wire_path,
+            FieldPath::parse(".interface_set[*].kind").unwrap()
+        );
         for known in [
             ".zone.name",
             ".owner_data.anything",
             ".interface_set.links[0].subnet.cidr",
             "['of a later version']",
         ] {
-            assert!(within(known).is_ok(), "{known}");
+            assert!(resolve(known).is_ok(), "{known}");
         }
-        let error = within(".hostnme").unwrap_err().to_string();
+        let error = resolve(".hostnme").unwrap_err().to_string();
         assert!(error.contains("`hostname`"), "{error}");
-        assert!(within(".hostname.first").is_err());
+        assert!(resolve(".hostname.first").is_err());
     }
 }

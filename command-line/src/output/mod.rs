@@ -30,31 +30,31 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use crate::input::secret_arguments;
-use crate::session::Stop;
-use format::{Format, Writing};
-pub(crate) use hints::as_commands;
-use secrets::without_passwords;
-use table::{Listing, name};
+use crate::session::ExitReason;
+use format::{Format, OutputArgs};
+pub(crate) use hints::render_hints;
+use secrets::mask_url_passwords;
+use table::{TableWriter, object_name};
 
 pub(crate) struct Output {
     pub(crate) format: Option<Format>,
-    pub(crate) writing: Writing,
+    pub(crate) output_args: OutputArgs,
 }
 
 impl Output {
-    pub(crate) fn new(writing: Writing) -> Self {
+    pub(crate) fn new(output_args: OutputArgs) -> Self {
         Self {
-            format: writing.format(),
-            writing,
+            format: output_args.format(),
+            output_args,
         }
     }
 
     /// Writes the bytes. Whoever reads them may go away: then the rest is not wanted.
-    pub(crate) fn write(&self, bytes: &[u8]) -> Result<(), Stop> {
+    pub(crate) fn write(&self, bytes: &[u8]) -> Result<(), ExitReason> {
         let mut out = std::io::stdout().lock();
         match out.write_all(bytes).and_then(|()| out.flush()) {
             Ok(()) => Ok(()),
-            Err(error) if error.kind() == ErrorKind::BrokenPipe => Err(Stop::Exit(0)),
+            Err(error) if error.kind() == ErrorKind::BrokenPipe => Err(ExitReason::Exit(0)),
             Err(error) => {
                 let message = format!("cannot write to standard output: {error}");
                 let hint = "make room there, or write to another place";
@@ -64,30 +64,38 @@ impl Output {
     }
 
     /// Writes text as it is, with a line break at its end.
-    pub(crate) fn text(&self, text: &str) -> Result<(), Stop> {
+    pub(crate) fn print_text(&self, text: &str) -> Result<(), ExitReason> {
         let text = format!("{}\n", text.trim_end_matches('\n'));
-        self.write(for_reader(&text).as_bytes())
+        self.write(escape_if_terminal(&text).as_bytes())
     }
 
     /// Writes each item as exactly one line, with line breaks and control characters escaped.
-    pub(crate) fn lines(&self, lines: impl Iterator<Item = String>) -> Result<(), Stop> {
+    pub(crate) fn print_lines(
+        &self,
+        lines: impl Iterator<Item = String>,
+    ) -> Result<(), ExitReason> {
         let text: String = lines.map(|line| into_one_line(line) + "\n").collect();
         self.write(text.as_bytes())
     }
 
     /// Writes a list that was made here, in columns such as `NAME:.name,STATE:.state`; programs get its rows.
-    pub(crate) fn list(&self, columns: &str, mut rows: Vec<Value>) -> Result<(), Stop> {
-        let mut listing = Listing::new(&self.writing, &columns::parse(columns)?, &Type::Json)?;
-        listing.sort(&mut rows);
+    pub(crate) fn print_table(
+        &self,
+        columns: &str,
+        mut rows: Vec<Value>,
+    ) -> Result<(), ExitReason> {
+        let mut table_writer =
+            TableWriter::new(&self.output_args, &columns::parse(columns)?, &Type::Json)?;
+        table_writer.sort(&mut rows);
         match self.format {
-            Some(format) if format.is_data() => self.data(format, &rows),
-            Some(Format::Name) => self.lines(rows.iter().filter_map(name)),
-            _ => self.text(&listing.text(&rows)),
+            Some(format) if format.is_structured() => self.print_data(format, &rows),
+            Some(Format::Name) => self.print_lines(rows.iter().filter_map(object_name)),
+            _ => self.print_text(&table_writer.render(&rows)),
         }
     }
 
     /// The words of a value; with `-o wide` also what they leave out where there is much.
-    pub(crate) fn words(&self, value: &impl Display) -> String {
+    pub(crate) fn format_display(&self, value: &impl Display) -> String {
         match self.format {
             Some(Format::Wide) => format!("{value:#}"),
             _ => value.to_string(),
@@ -95,27 +103,35 @@ impl Output {
     }
 
     /// Writes a value: its words for people, else its fields or its name.
-    pub(crate) fn value<T: Serialize + Display>(&self, name: &str, value: &T) -> Result<(), Stop> {
+    pub(crate) fn print_value<T: Serialize + Display>(
+        &self,
+        name: &str,
+        value: &T,
+    ) -> Result<(), ExitReason> {
         match self.format {
             None | Some(Format::Table | Format::Wide) => {
-                self.text(&as_commands(&self.words(value)))
+                self.print_text(&render_hints(&self.format_display(value)))
             }
-            Some(Format::Name) => self.text(&one_line(name)),
-            Some(format) => self.data(format, value),
+            Some(Format::Name) => self.print_text(&one_line(name)),
+            Some(format) => self.print_data(format, value),
         }
     }
 
     /// Writes the fields of a value.
-    pub(crate) fn data(&self, format: Format, value: &impl Serialize) -> Result<(), Stop> {
-        let refused = |error: serde_json::Error| Error::decode(error.to_string());
+    pub(crate) fn print_data(
+        &self,
+        format: Format,
+        value: &impl Serialize,
+    ) -> Result<(), ExitReason> {
+        let encode_error = |error: serde_json::Error| Error::decode(error.to_string());
         match format {
-            Format::Yaml => self.text(&document::write(value)?),
+            Format::Yaml => self.print_text(&document::write(value)?),
             Format::Html => {
                 let error = Error::invalid_input("only `palette-maas plan` writes HTML");
                 Err(error.with_hint("take json, yaml, name or table").into())
             }
             Format::Wide | Format::Csv | Format::CustomColumns => {
-                let rows = match serde_json::to_value(value).map_err(refused)? {
+                let rows = match serde_json::to_value(value).map_err(encode_error)? {
                     Value::Array(rows) => rows,
                     row => vec![row],
                 };
@@ -125,107 +141,107 @@ impl Output {
                     .into_iter()
                     .flatten();
                 let fields: Vec<String> = fields.map(|(name, _)| format!("['{name}']")).collect();
-                self.list(&fields.join(","), rows)
+                self.print_table(&fields.join(","), rows)
             }
             Format::Table | Format::Name | Format::Json => {
-                self.text(&serde_json::to_string_pretty(value).map_err(refused)?)
+                self.print_text(&serde_json::to_string_pretty(value).map_err(encode_error)?)
             }
         }
     }
 }
 
 /// Whether each message is an object: what a program writes into a log belongs to the whole process.
-static JSON: AtomicBool = AtomicBool::new(false);
+static JSON_LOGS: AtomicBool = AtomicBool::new(false);
 
 /// Writes messages as JSON from now on.
-pub(crate) fn say_json() {
-    JSON.store(true, Ordering::Relaxed);
+pub(crate) fn enable_json_logs() {
+    JSON_LOGS.store(true, Ordering::Relaxed);
 }
 
-pub(crate) fn is_json() -> bool {
-    JSON.load(Ordering::Relaxed)
+pub(crate) fn has_json_logs() -> bool {
+    JSON_LOGS.load(Ordering::Relaxed)
 }
 
 /// Writes a line to standard error, if anybody listens there.
-pub(crate) fn say(text: &str) {
+pub(crate) fn write_log(text: &str) {
     let text = &secret_arguments::mask(text);
-    let shown = without_passwords(text);
-    let shown = as_commands(shown.as_deref().unwrap_or(text));
-    let shown = match is_json() {
+    let shown = mask_url_passwords(text);
+    let shown = render_hints(shown.as_deref().unwrap_or(text));
+    let shown = match has_json_logs() {
         true if shown.trim().is_empty() => return,
         true => json!({"time": Timestamp::now(), "message": shown.trim()}).to_string(),
-        false => harmless(&shown),
+        false => escape_control_chars(&shown),
     };
     drop(writeln!(std::io::stderr(), "{shown}"));
 }
 
 /// Writes an event with its fields, beside the words that people read.
-pub(crate) fn say_event(event: &Event) {
+pub(crate) fn log_event(event: &Event) {
     let mut fields = serde_json::to_value(event).unwrap_or_default();
     let at = Timestamp::from_millisecond(event.at_ms).unwrap_or_default();
     fields["time"] = json!(at);
-    fields["message"] = as_commands(&event.kind.to_string()).into();
+    fields["message"] = render_hints(&event.kind.to_string()).into();
     drop(writeln!(std::io::stderr(), "{fields}"));
 }
 
 /// Text as it is for programs, and without characters that steer a terminal for people.
-fn for_reader(text: &str) -> String {
+fn escape_if_terminal(text: &str) -> String {
     if std::io::stdout().is_terminal() {
-        harmless(text)
+        escape_control_chars(text)
     } else {
         text.to_owned()
     }
 }
 
 /// Whether there is a terminal to ask on.
-pub(crate) fn can_ask() -> bool {
+pub(crate) fn can_prompt() -> bool {
     std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
 /// Asks on the terminal; everything but yes is no.
-pub(crate) async fn confirm(question: &str) -> Result<(), Stop> {
-    if !can_ask() {
+pub(crate) async fn confirm(question: &str) -> Result<(), ExitReason> {
+    if !can_prompt() {
         let error = Error::invalid_input("there is no terminal to ask on");
         return Err(error.with_hint("add --yes if this is what you want").into());
     }
-    let answer = line(&format!("{question} [y/N] ")).await?;
+    let answer = prompt_line(&format!("{question} [y/N] ")).await?;
     match answer.trim().to_ascii_lowercase().as_str() {
         "y" | "yes" => Ok(()),
         _ => {
-            say!("Nothing was changed.");
-            Err(Stop::Exit(1))
+            log!("Nothing was changed.");
+            Err(ExitReason::Exit(1))
         }
     }
 }
 
 /// So long a question stands that comes after an answered one: whoever said yes may have left.
-const AGAIN: Duration = Duration::from_secs(300);
+const RECONFIRM_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Asks; `is_again` if things are no longer as they were shown before an earlier question.
-pub(crate) async fn confirm_now(question: &str, is_again: bool) -> Result<(), Stop> {
-    if !is_again {
+pub(crate) async fn confirm_plan(question: &str, is_repeat: bool) -> Result<(), ExitReason> {
+    if !is_repeat {
         return confirm(question).await;
     }
-    match timeout(AGAIN, confirm(question)).await {
+    match timeout(RECONFIRM_TIMEOUT, confirm(question)).await {
         Ok(answered) => answered,
         Err(_) => {
-            say_lines!("\nNobody has answered: nothing more is changed.");
-            Err(Stop::Exit(1))
+            log_lines!("\nNobody has answered: nothing more is changed.");
+            Err(ExitReason::Exit(1))
         }
     }
 }
 
 /// Maximum length of the reply to a prompt.
-const MAX_ANSWER_BYTES: usize = 1 << 20;
+const MAX_REPLY_BYTES: usize = 1 << 20;
 
 /// Asks for a line on the terminal.
-pub(crate) async fn line(question: &str) -> Result<String, Stop> {
+pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{}", one_line(question));
-    read(|| {
+    read_on_thread(|| {
         let mut answer = String::new();
-        let mut input = std::io::stdin().lock().take(MAX_ANSWER_BYTES as u64);
+        let mut input = std::io::stdin().lock().take(MAX_REPLY_BYTES as u64);
         match input.read_line(&mut answer)? {
-            MAX_ANSWER_BYTES => Err(sdk_transport::file::too_large(MAX_ANSWER_BYTES)),
+            MAX_REPLY_BYTES => Err(sdk_transport::file::too_large(MAX_REPLY_BYTES)),
             _ => Ok(answer),
         }
     })
@@ -233,33 +249,33 @@ pub(crate) async fn line(question: &str) -> Result<String, Stop> {
 }
 
 /// Asks for a secret, which does not appear.
-pub(crate) async fn secret(question: &str) -> Result<String, Stop> {
+pub(crate) async fn prompt_secret(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{question}");
-    read(|| console::Term::stderr().read_secure_line()).await
+    read_on_thread(|| console::Term::stderr().read_secure_line()).await
 }
 
 /// Reads on a thread of its own: the program can end while it waits for the answer.
-async fn read(
+async fn read_on_thread(
     answer: impl FnOnce() -> std::io::Result<String> + Send + 'static,
-) -> Result<String, Stop> {
-    let (sender, asked) = tokio::sync::oneshot::channel();
+) -> Result<String, ExitReason> {
+    let (sender, receiver) = tokio::sync::oneshot::channel();
     std::thread::spawn(move || sender.send(answer()));
-    match asked.await {
+    match receiver.await {
         Ok(Ok(answer)) => Ok(answer),
         Ok(Err(error)) => {
             Err(Error::invalid_input(format!("cannot read the answer: {error}")).into())
         }
-        Err(_) => Err(Stop::Exit(1)),
+        Err(_) => Err(ExitReason::Exit(1)),
     }
 }
 
 /// Text of servers and users for a terminal, without characters that would steer it.
-pub(crate) fn harmless(text: &str) -> String {
-    let visible = |letter: char| {
-        if needs_escape(letter) && letter != '\n' {
-            letter.escape_default().collect()
+pub(crate) fn escape_control_chars(text: &str) -> String {
+    let visible = |character: char| {
+        if needs_escape(character) && character != '\n' {
+            character.escape_default().collect()
         } else {
-            letter.to_string()
+            character.to_string()
         }
     };
     text.chars().map(visible).collect()

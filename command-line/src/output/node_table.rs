@@ -8,34 +8,42 @@ use sdk_transport::text::into_one_line;
 use serde_json::{Value, json};
 
 use crate::output::columns;
-use crate::output::format::Writing;
-use crate::output::table::Listing;
+use crate::output::format::OutputArgs;
+use crate::output::table::TableWriter;
 
-const OF_CLUSTERS: &str = "NODE:.name,POOL:.pool,STATE:.state,READY:.ready,ZONE:.zone,MACHINE:.machine,ADDRESSES:.addresses";
-const OF_POOLS: &str =
+const CLUSTER_COLUMNS: &str = "NODE:.name,POOL:.pool,STATE:.state,READY:.ready,ZONE:.zone,MACHINE:.machine,ADDRESSES:.addresses";
+const POOL_COLUMNS: &str =
     "MACHINE:.name,POOL:.pool,STATUS:.state,ZONE:.zone,ID:.uid,ADDRESSES:.addresses";
 
-pub(crate) struct Nodes {
+pub(crate) struct NodeTable {
     /// What is to be said of all together.
     headline: Option<String>,
     pub(crate) columns: &'static str,
     pub(crate) rows: Vec<Value>,
 }
 
-impl Nodes {
-    pub(crate) fn of(driver: &AnyDriver, name: &str, look: &Look) -> Self {
-        let rows = look.nodes.iter().map(|node| row(node, look)).collect();
-        let is_of_pools = matches!(driver, AnyDriver::Pools(_));
-        let headline = match is_of_pools {
-            false => Some(format!("{name}: {}", look.describe())),
-            true if look.nodes.is_empty() => Some(format!("{name} has no machines")),
-            true => look.is("Paused").then(|| {
+impl NodeTable {
+    pub(crate) fn new(driver: &AnyDriver, name: &str, snapshot: &Look) -> Self {
+        let rows = snapshot
+            .nodes
+            .iter()
+            .map(|node| node_row(node, snapshot))
+            .collect();
+        let is_machine_pools = matches!(driver, AnyDriver::Pools(_));
+        let headline = match is_machine_pools {
+            false => Some(format!("{name}: {}", snapshot.describe())),
+            true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
+            true => snapshot.is("Paused").then(|| {
                 format!(
                     "{name} is paused: nobody changes it until `palette-maas pools resume {name}`"
                 )
             }),
         };
-        let columns = if is_of_pools { OF_POOLS } else { OF_CLUSTERS };
+        let columns = if is_machine_pools {
+            POOL_COLUMNS
+        } else {
+            CLUSTER_COLUMNS
+        };
         Self {
             headline,
             columns,
@@ -44,20 +52,21 @@ impl Nodes {
     }
 
     /// For people, sorted as they want it.
-    pub(crate) fn text(mut self, writing: &Writing) -> Result<String, Error> {
-        let mut listing = Listing::new(writing, &columns::parse(self.columns)?, &Type::Json)?;
-        listing.sort(&mut self.rows);
-        let headline = self.headline.filter(|_| !writing.no_headers);
+    pub(crate) fn render(mut self, output_args: &OutputArgs) -> Result<String, Error> {
+        let mut table_writer =
+            TableWriter::new(output_args, &columns::parse(self.columns)?, &Type::Json)?;
+        table_writer.sort(&mut self.rows);
+        let headline = self.headline.filter(|_| !output_args.no_headers);
         let headline = headline.map(into_one_line);
-        let table = (!self.rows.is_empty()).then(|| listing.text(&self.rows));
+        let table = (!self.rows.is_empty()).then(|| table_writer.render(&self.rows));
         let parts: Vec<String> = headline.into_iter().chain(table).collect();
         Ok(parts.join("\n\n"))
     }
 }
 
-fn row(node: &NodeSeen, look: &Look) -> Value {
-    let mut machines = look.machines.iter();
-    let machine = machines.find(|it| it.hostname == node.name);
+fn node_row(node: &NodeSeen, snapshot: &Look) -> Value {
+    let mut machines = snapshot.machines.iter();
+    let machine = machines.find(|machine| machine.hostname == node.name);
     let cordoned = if node.cordoned { ", cordoned" } else { "" };
     json!({
         "name": node.name,
@@ -66,7 +75,7 @@ fn row(node: &NodeSeen, look: &Look) -> Value {
         "state": format!("{}{cordoned}", node.state),
         "ready": if node.ready { "yes" } else { "no" },
         "zone": node.zone,
-        "machine": machine.map(|it| &it.system_id),
+        "machine": machine.map(|machine| &machine.system_id),
         "addresses": node.addresses,
     })
 }

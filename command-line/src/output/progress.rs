@@ -13,12 +13,12 @@ use sdk_transport::text::into_one_line;
 use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
 
-use crate::output::{self, as_commands, harmless};
+use crate::output::{self, escape_control_chars, render_hints};
 use crate::session::Session;
 
 /// How much is told of an operation.
 #[derive(Args, Clone, Copy, Debug, Default)]
-pub(crate) struct Telling {
+pub(crate) struct LogArgs {
     /// Tell every change of every machine, not only when a node is ready or gone
     #[arg(short, long)]
     pub(crate) verbose: bool,
@@ -36,24 +36,27 @@ pub(crate) enum LogFormat {
 }
 
 /// Carries an operation out and tells what happens; an interruption names what it leaves.
-pub(crate) async fn follow<T>(session: &Session, operation: Operation<T>) -> Result<T, Error> {
-    follow_into(session, operation, |_| ()).await
+pub(crate) async fn run_with_progress<T>(
+    session: &Session,
+    operation: Operation<T>,
+) -> Result<T, Error> {
+    run_with_listener(session, operation, |_| ()).await
 }
 
 /// The same; `also` gets each event too.
-pub(crate) async fn follow_into<T>(
+pub(crate) async fn run_with_listener<T>(
     session: &Session,
     mut operation: Operation<T>,
-    mut also: impl FnMut(Event),
+    mut on_event: impl FnMut(Event),
 ) -> Result<T, Error> {
-    let left = operation.ledger();
-    session.leaves(move || in_commands(&left()));
-    let is_json = output::is_json();
-    let bar = (can_draw() && !is_json).then(bar);
+    let remainder = operation.ledger();
+    session.set_interrupt_report(move || describe_remainder(&remainder()));
+    let is_json = output::has_json_logs();
+    let bar = (supports_progress_bar() && !is_json).then(new_progress_bar);
     let metrics = session.metrics();
     let calls = metrics.map(|metrics| {
         let metrics = Arc::clone(metrics);
-        record::tell(move |record| metrics.trace(&record))
+        record::tell(move |record| metrics.record_call(&record))
     });
     let mut tenths = 0;
     loop {
@@ -64,23 +67,23 @@ pub(crate) async fn follow_into<T>(
         };
         let Some(event) = next else { break };
         if let Some(metrics) = metrics {
-            metrics.hear(&event);
+            metrics.record_event(&event);
         }
         match (&bar, &event.kind) {
-            (_, kind) if !session.is_verbose && is_detail(kind) => {}
-            _ if is_json => output::say_event(&event),
+            (_, kind) if !session.is_verbose && is_verbose_event(kind) => {}
+            _ if is_json => output::log_event(&event),
             (_, EventKind::Warning { problem }) if session.take_printed(problem) => {}
-            (Some(bar), _) => show(bar, &event),
+            (Some(bar), _) => show_on_bar(bar, &event),
             // A log needs no line for each of a hundred steps.
             (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}
             (None, kind) => {
                 if let EventKind::Progress { percent, .. } = kind {
                     tenths = percent / 10;
                 }
-                say_lines!("{event}");
+                log_lines!("{event}");
             }
         }
-        also(event);
+        on_event(event);
     }
     if let Some(bar) = bar {
         bar.finish_and_clear();
@@ -89,10 +92,10 @@ pub(crate) async fn follow_into<T>(
 }
 
 /// How the steps begin that are about one machine, whose end has a line.
-const ON_THE_WAY: [&str; 3] = ["taking ", "deploying ", "calling "];
+const INTERMEDIATE_STEP_PREFIXES: [&str; 3] = ["taking ", "deploying ", "calling "];
 
 /// Whether the event lies on the way to one that is told: a node that is ready or gone.
-fn is_detail(event: &EventKind) -> bool {
+fn is_verbose_event(event: &EventKind) -> bool {
     match event {
         EventKind::Machine { reason, .. } => reason.is_none(),
         EventKind::Node { state, ready, .. } => !ready && state != "Gone",
@@ -105,19 +108,22 @@ fn is_detail(event: &EventKind) -> bool {
         }
         EventKind::Step { message } => {
             let is_return = message.starts_with("giving ") && message.ends_with(" back");
-            is_return || ON_THE_WAY.iter().any(|begin| message.starts_with(begin))
+            is_return
+                || INTERMEDIATE_STEP_PREFIXES
+                    .iter()
+                    .any(|begin| message.starts_with(begin))
         }
         _ => false,
     }
 }
 
 /// Whether there is a terminal that can draw a line anew.
-fn can_draw() -> bool {
+fn supports_progress_bar() -> bool {
     let is_dumb = std::env::var_os("TERM").is_some_and(|terminal| terminal == "dumb");
     std::io::stderr().is_terminal() && !is_dumb
 }
 
-fn bar() -> ProgressBar {
+fn new_progress_bar() -> ProgressBar {
     let bar = ProgressBar::new(100);
     let template = "{spinner:.cyan} {bar:24.cyan/dim} {percent:>3} %  {wide_msg}";
     if let Ok(style) = ProgressStyle::with_template(template) {
@@ -128,7 +134,7 @@ fn bar() -> ProgressBar {
 }
 
 /// Moves the bar, or writes a line above it.
-fn show(bar: &ProgressBar, event: &Event) {
+fn show_on_bar(bar: &ProgressBar, event: &Event) {
     if let EventKind::Progress {
         percent,
         done,
@@ -141,7 +147,7 @@ fn show(bar: &ProgressBar, event: &Event) {
         });
         return bar.set_message(format!("{done} of {total}{left}"));
     }
-    let text = harmless(&as_commands(&event.to_string()));
+    let text = escape_control_chars(&render_hints(&event.to_string()));
     let Some((time, rest)) = text.split_once(' ') else {
         return bar.println(text);
     };
@@ -158,17 +164,17 @@ fn show(bar: &ProgressBar, event: &Event) {
 }
 
 /// A line for each thing, and one for what the servers go on with; nothing if nothing is left.
-pub(crate) fn in_commands(left: &Left) -> Option<String> {
-    let there = left.created.resources().iter();
-    let there = there.map(|resource| format!("{resource}: {}", way_on(resource)));
-    let lines: Vec<String> = there
-        .chain(left.goes_on.clone())
+pub(crate) fn describe_remainder(remainder: &Left) -> Option<String> {
+    let resources = remainder.created.resources().iter();
+    let resources = resources.map(|resource| format!("{resource}: {}", next_step_hint(resource)));
+    let lines: Vec<String> = resources
+        .chain(remainder.goes_on.clone())
         .map(into_one_line)
         .collect();
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-fn way_on(resource: &Resource) -> String {
+fn next_step_hint(resource: &Resource) -> String {
     let Resource { name, uid, .. } = resource;
     let through = match resource.namespace {
         Some(_) => " --through cluster-api",

@@ -9,58 +9,58 @@ use sdk_transport::text::{OneLine, into_one_line};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use crate::input::documents::kind;
+use crate::input::documents::kind_name;
 use crate::output::format::Format;
-use crate::output::{as_commands, harmless};
-use crate::session::{Session, Stop};
+use crate::output::{escape_control_chars, render_hints};
+use crate::session::{ExitReason, Session};
 
 /// What came of one document: its answer, or why there is none.
-pub(crate) struct Answer<T> {
+pub(crate) struct DocumentResult<T> {
     pub(crate) name: String,
     /// What was asked about, where several answers of many lines stand one below the other.
     pub(crate) heading: String,
     pub(crate) result: Result<T, Error>,
 }
 
-impl<T> Answer<T> {
-    pub(crate) fn of(document: &AnyDocument, result: Result<T, Error>) -> Self {
+impl<T> DocumentResult<T> {
+    pub(crate) fn new(document: &AnyDocument, result: Result<T, Error>) -> Self {
         Self {
             name: document.name().to_owned(),
-            heading: heading(document),
+            heading: document_heading(document),
             result,
         }
     }
 }
 
 /// Whether something was left undone because it is no longer what somebody was shown. Says what, before the new plan.
-pub(crate) fn say_changed<T: Display>(answers: &[Answer<T>]) -> bool {
+pub(crate) fn report_changed_plans<T: Display>(results: &[DocumentResult<T>]) -> bool {
     let mut is_changed = false;
-    for answer in answers {
-        if matches!(&answer.result, Err(error) if error.code() == PLAN_CHANGED) {
-            say_lines!("{answer}");
+    for outcome in results {
+        if matches!(&outcome.result, Err(error) if error.code() == PLAN_CHANGED) {
+            log_lines!("{outcome}");
             is_changed = true;
         }
     }
     if is_changed {
-        say_lines!("\nThis is how it is now.");
+        log_lines!("\nThis is how it is now.");
     }
     is_changed
 }
 
 /// What a document describes and where it stands.
-pub(crate) fn heading(document: &AnyDocument) -> String {
+pub(crate) fn document_heading(document: &AnyDocument) -> String {
     into_one_line(format!(
         "{}: {} {}",
         document.file,
-        kind(document),
+        kind_name(document),
         document.name()
     ))
 }
 
-impl<T: Serialize> Serialize for Answer<T> {
+impl<T: Serialize> Serialize for DocumentResult<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut value = match &self.result {
-            Ok(answer) => serde_json::to_value(answer).map_err(serde::ser::Error::custom)?,
+            Ok(outcome) => serde_json::to_value(outcome).map_err(serde::ser::Error::custom)?,
             Err(error) => {
                 let (code, message, hint) = (error.code(), error.message(), error.hint());
                 json!({"error": {"code": code, "message": message, "hint": hint}})
@@ -74,10 +74,10 @@ impl<T: Serialize> Serialize for Answer<T> {
     }
 }
 
-impl<T: Display> Display for Answer<T> {
+impl<T: Display> Display for DocumentResult<T> {
     fn fmt(&self, f: &mut Formatter<'_>) -> FormatResult {
         match &self.result {
-            Ok(answer) => answer.fmt(f),
+            Ok(outcome) => outcome.fmt(f),
             Err(error) => write!(f, "✗ {}: {error}", OneLine(&self.name)),
         }
     }
@@ -87,55 +87,58 @@ impl<T: Display> Display for Answer<T> {
 ///
 /// # Errors
 /// A single failure as it is; [`Stop::Exit`] with the code.
-pub(crate) fn write<T: Serialize + Display>(
+pub(crate) fn print_results<T: Serialize + Display>(
     session: &Session,
-    mut answers: Vec<Answer<T>>,
+    mut results: Vec<DocumentResult<T>>,
     code: u8,
-) -> Result<(), Stop> {
-    if answers.len() == 1 {
-        let Answer { name, result, .. } = answers.remove(0);
-        return ended(session.output.value(&name, &result?), code);
+) -> Result<(), ExitReason> {
+    if results.len() == 1 {
+        let DocumentResult { name, result, .. } = results.remove(0);
+        return with_exit_code(session.output.print_value(&name, &result?), code);
     }
-    let has_failed = answers.iter().any(|answer| answer.result.is_err());
-    let written = write_all(session, &answers);
-    ended(written, if has_failed { 1 } else { code })
+    let has_failed = results.iter().any(|outcome| outcome.result.is_err());
+    let written = print_all(session, &results);
+    with_exit_code(written, if has_failed { 1 } else { code })
 }
 
 /// The end of a command whose answer was written.
-pub(crate) fn ended(written: Result<(), Stop>, code: u8) -> Result<(), Stop> {
+pub(crate) fn with_exit_code(written: Result<(), ExitReason>, code: u8) -> Result<(), ExitReason> {
     match written {
-        Ok(()) | Err(Stop::Exit(_)) if code != 0 => Err(Stop::Exit(code)),
+        Ok(()) | Err(ExitReason::Exit(_)) if code != 0 => Err(ExitReason::Exit(code)),
         written => written,
     }
 }
 
-fn write_all<T: Serialize + Display>(session: &Session, answers: &[Answer<T>]) -> Result<(), Stop> {
+fn print_all<T: Serialize + Display>(
+    session: &Session,
+    results: &[DocumentResult<T>],
+) -> Result<(), ExitReason> {
     let output = &session.output;
     match output.format {
         None | Some(Format::Table | Format::Wide) => {
-            let texts = answers
+            let texts = results
                 .iter()
-                .map(|it| harmless(output.words(it).trim_end()));
+                .map(|entry| escape_control_chars(output.format_display(entry).trim_end()));
             let mut texts: Vec<String> = texts.collect();
-            let is_long = texts.iter().any(|text| text.contains('\n'));
-            if is_long {
-                for (text, answer) in texts.iter_mut().zip(answers) {
-                    *text = format!("{}\n{text}", answer.heading);
+            let is_multiline = texts.iter().any(|text| text.contains('\n'));
+            if is_multiline {
+                for (text, outcome) in texts.iter_mut().zip(results) {
+                    *text = format!("{}\n{text}", outcome.heading);
                 }
             }
-            let gap = if is_long { "\n\n" } else { "\n" };
-            output.text(&as_commands(&texts.join(gap)))
+            let gap = if is_multiline { "\n\n" } else { "\n" };
+            output.print_text(&render_hints(&texts.join(gap)))
         }
         Some(Format::Name) => {
-            let done = answers.iter().filter(|answer| answer.result.is_ok());
-            output.lines(done.map(|answer| answer.name.clone()))
+            let done = results.iter().filter(|outcome| outcome.result.is_ok());
+            output.print_lines(done.map(|outcome| outcome.name.clone()))
         }
-        Some(format) => output.data(format, &answers),
+        Some(format) => output.print_data(format, &results),
     }
 }
 
 /// Whether the answer is read by people, not by a program.
-pub(crate) fn is_for_people(session: &Session) -> bool {
+pub(crate) fn is_human_readable(session: &Session) -> bool {
     matches!(
         session.output.format,
         None | Some(Format::Table | Format::Wide)

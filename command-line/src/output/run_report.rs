@@ -6,45 +6,45 @@ use lifecycle_driver::stored_file::{self, Readers};
 use lifecycle_driver::{Event, Look};
 use sdk_transport::Error;
 
-use crate::output::html::{Chapter, Timeline, page};
+use crate::output::html::{Section, Timeline, render_page};
 
-pub(crate) struct Report {
+pub(crate) struct RunReport {
     file: Option<PathBuf>,
-    parts: Vec<Part>,
+    runs: Vec<DocumentRun>,
 }
 
 /// What happened to one document.
-struct Part {
+struct DocumentRun {
     name: String,
     before: Option<Look>,
     events: Vec<Event>,
     summary: Option<String>,
 }
 
-impl Report {
+impl RunReport {
     /// Begins the page, if one is wanted.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if it cannot be written: nothing should begin then.
-    pub(crate) fn begin(file: Option<PathBuf>) -> Result<Self, Error> {
-        let parts = Vec::new();
+    pub(crate) fn create(file: Option<PathBuf>) -> Result<Self, Error> {
+        let runs = Vec::new();
         // What cannot be written now is not tried again at the end. A pipe gets one page.
         if let Some(file) = file
             .as_ref()
-            .filter(|it| stored_file::is_regular(it) || !it.exists())
+            .filter(|path| stored_file::is_regular(path) || !path.exists())
         {
-            write(file, &parts)?;
+            write_report(file, &runs)?;
         }
-        Ok(Self { file, parts })
+        Ok(Self { file, runs })
     }
 
-    pub(crate) fn is_wanted(&self) -> bool {
+    pub(crate) fn is_enabled(&self) -> bool {
         self.file.is_some()
     }
 
     /// Begins with the next document.
-    pub(crate) fn next(&mut self, name: &str, before: Option<Look>) {
-        self.parts.push(Part {
+    pub(crate) fn start_document(&mut self, name: &str, before: Option<Look>) {
+        self.runs.push(DocumentRun {
             name: name.to_owned(),
             before,
             events: Vec::new(),
@@ -52,29 +52,29 @@ impl Report {
         });
     }
 
-    pub(crate) fn heard(&mut self, event: Event) {
-        if let (Some(_), Some(part)) = (&self.file, self.parts.last_mut()) {
-            part.events.push(event);
+    pub(crate) fn record_event(&mut self, event: Event) {
+        if let (Some(_), Some(run)) = (&self.file, self.runs.last_mut()) {
+            run.events.push(event);
         }
     }
 
-    pub(crate) fn ended(&mut self, summary: String) {
-        if let Some(part) = self.parts.last_mut() {
-            part.summary = Some(summary);
+    pub(crate) fn finish_document(&mut self, summary: String) {
+        if let Some(run) = self.runs.last_mut() {
+            run.summary = Some(summary);
         }
     }
 }
 
-fn write(file: &Path, parts: &[Part]) -> Result<(), Error> {
-    let chapters = parts.iter().map(|part| Chapter {
-        title: part.name.clone(),
-        summary: match &part.summary {
+fn write_report(file: &Path, runs: &[DocumentRun]) -> Result<(), Error> {
+    let sections = runs.iter().map(|run| Section {
+        title: run.name.clone(),
+        summary: match &run.summary {
             Some(summary) => summary.clone(),
             None => "Stopped before its end".to_owned(),
         },
-        timeline: Timeline::of_events(&part.events, part.before.as_ref()),
+        timeline: Timeline::from_events(&run.events, run.before.as_ref()),
     });
-    let page = page(&chapters.collect::<Vec<_>>());
+    let page = render_page(&sections.collect::<Vec<_>>());
     stored_file::replace(file, page.as_bytes(), Readers::Usual).map_err(|error| {
         let message = format!(
             "the report cannot be written to {}: {error}",
@@ -85,12 +85,12 @@ fn write(file: &Path, parts: &[Part]) -> Result<(), Error> {
 }
 
 /// Whatever ends the run, also a signal, drops it.
-impl Drop for Report {
+impl Drop for RunReport {
     fn drop(&mut self) {
         if let Some(file) = &self.file
-            && let Err(error) = write(file, &self.parts)
+            && let Err(error) = write_report(file, &self.runs)
         {
-            say!("palette-maas: {error}");
+            log!("palette-maas: {error}");
         }
     }
 }

@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 const MASK: &str = "***";
 
 /// Puts asterisks in the place of secrets.
-pub(crate) fn hide(kind: &Type, value: &mut Value) {
+pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
     let by_record = |record: &Record, value: &mut Value| {
         for field in record.fields {
             if let Some(value) = value.get_mut(field.name) {
-                hide(&field.kind, value);
+                mask_secrets(&field.kind, value);
             }
         }
     };
@@ -22,18 +22,22 @@ pub(crate) fn hide(kind: &Type, value: &mut Value) {
             for (name, value) in parameters {
                 // Those of several machines, by their ids.
                 if value.is_object() {
-                    hide(kind, value);
+                    mask_secrets(kind, value);
                 } else if PowerParameters::is_secret(name) {
                     *value = json!(MASK);
                 }
-                hide_passwords(value);
+                mask_passwords_in_value(value);
             }
         }
         (Type::List(kind) | Type::Elements(kind) | Type::Pages(kind), Value::Array(values)) => {
-            values.iter_mut().for_each(|value| hide(kind, value));
+            values
+                .iter_mut()
+                .for_each(|value| mask_secrets(kind, value));
         }
         (Type::Map(kind), Value::Object(values)) => {
-            values.values_mut().for_each(|value| hide(kind, value));
+            values
+                .values_mut()
+                .for_each(|value| mask_secrets(kind, value));
         }
         (Type::Record(record), value) => by_record(record(), value),
         (Type::OneOf(records), value) => {
@@ -41,33 +45,34 @@ pub(crate) fn hide(kind: &Type, value: &mut Value) {
                 by_record(record(), value);
             }
         }
-        (_, value) => hide_passwords(value),
+        (_, value) => mask_passwords_in_value(value),
     }
 }
 
 /// The same with those in addresses, wherever one stands.
-fn hide_passwords(value: &mut Value) {
+fn mask_passwords_in_value(value: &mut Value) {
     match value {
         Value::String(text) => {
-            if let Some(hidden) = without_passwords(text) {
+            if let Some(hidden) = mask_url_passwords(text) {
                 *text = hidden;
             }
         }
-        Value::Array(values) => values.iter_mut().for_each(hide_passwords),
-        Value::Object(fields) => fields.values_mut().for_each(hide_passwords),
+        Value::Array(values) => values.iter_mut().for_each(mask_passwords_in_value),
+        Value::Object(fields) => fields.values_mut().for_each(mask_passwords_in_value),
         _ => {}
     }
 }
 
 /// Text whose addresses have no password, such as `http://user:***@proxy`; `None` if nothing was to hide.
-pub(crate) fn without_passwords(text: &str) -> Option<String> {
+pub(crate) fn mask_url_passwords(text: &str) -> Option<String> {
     let mut hidden = String::new();
     let mut rest = text;
     while let Some(at) = rest.find("://") {
         let (before, after) = rest.split_at(at + 3);
         hidden.push_str(before);
         // A password may hold anything but what ends the host.
-        let end = after.find(|letter: char| letter.is_whitespace() || "/?#\"'<>`".contains(letter));
+        let end = after
+            .find(|character: char| character.is_whitespace() || "/?#\"'<>`".contains(character));
         let (authority, after) = after.split_at(end.unwrap_or(after.len()));
         let password = authority.rsplit_once('@').and_then(|(user, host)| {
             let (user, _) = user.split_once(':')?;
@@ -85,17 +90,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn secrets_within_an_answer_stay_hidden() {
+    fn secrets_in_responses_are_masked() {
         let (_, entry) =
             sdk_transport::definition::find::<palette_client::Client>("CloudAccounts.list")
                 .expect("it is known");
         let mut listed = json!([{"metadata": {"name": "lab"}, "spec": {"api_key": "a:b:c"}}]);
-        hide(&entry.definition.answer, &mut listed);
+        mask_secrets(&entry.definition.answer, &mut listed);
         assert!(!listed.to_string().contains("a:b:c"), "{listed}");
     }
 
     #[test]
-    fn addresses_are_shown_without_their_password() {
+    fn passwords_in_urls_are_masked() {
         for (text, shown) in [
             (
                 "http://eve:pa:ss@proxy:3128/",
@@ -108,7 +113,7 @@ mod tests {
             ("http://proxy:3128/a@b", None),
             ("https://eve@host/", None),
         ] {
-            assert_eq!(without_passwords(text).as_deref(), shown, "{text}");
+            assert_eq!(mask_url_passwords(text).as_deref(), shown, "{text}");
         }
     }
 }

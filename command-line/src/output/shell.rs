@@ -21,7 +21,7 @@ pub(crate) enum Shell {
 
 impl Shell {
     /// The one that people most likely use here. Git Bash and MSYS2 set `SHELL` on Windows, too.
-    pub(crate) fn usual() -> Self {
+    pub(crate) fn platform_default() -> Self {
         match cfg!(windows) && std::env::var_os("SHELL").is_none() {
             true => Self::Powershell,
             false => Self::Sh,
@@ -29,13 +29,13 @@ impl Shell {
     }
 
     /// The one that `--shell` names among words that cannot be understood as a whole.
-    pub(crate) fn among(words: &[OsString]) -> Self {
+    pub(crate) fn from_raw_args(words: &[OsString]) -> Self {
         let named = words.iter().skip_while(|word| *word != "--shell").nth(1);
         let named = named.and_then(|name| Self::from_str(name.to_str()?, true).ok());
-        named.unwrap_or_else(Self::usual)
+        named.unwrap_or_else(Self::platform_default)
     }
 
-    pub(crate) fn set(self, name: &str, value: &str) -> String {
+    pub(crate) fn format_export(self, name: &str, value: &str) -> String {
         match self {
             Self::Sh => format!("export {name}='{}'", value.replace('\'', r"'\''")),
             Self::Powershell => format!("$env:{name} = '{}'", value.replace('\'', "''")),
@@ -44,10 +44,13 @@ impl Shell {
     }
 
     /// One line after which these variables name nothing, and the last one is gone.
-    pub(crate) fn forget(self, emptied: &[&str], removed: &str) -> String {
+    pub(crate) fn format_reset(self, emptied: &[&str], removed: &str) -> String {
         // Windows takes an empty variable for none, and stored servers would count then: a blank is a value.
         let blank = |between: &str| {
-            let blank: Vec<String> = emptied.iter().map(|name| self.set(name, " ")).collect();
+            let blank: Vec<String> = emptied
+                .iter()
+                .map(|name| self.format_export(name, " "))
+                .collect();
             blank.join(between)
         };
         match self {
@@ -59,12 +62,12 @@ impl Shell {
                 format!("export {}; {unset}", empty.join(" "))
             }
             Self::Powershell => format!("{}; $env:{removed} = $null", blank("; ")),
-            Self::Cmd => format!("{} & {}", blank(" & "), self.set(removed, "")),
+            Self::Cmd => format!("{} & {}", blank(" & "), self.format_export(removed, "")),
         }
     }
 
     /// What begins a line that it skips.
-    pub(crate) const fn comment(self) -> &'static str {
+    pub(crate) const fn comment_prefix(self) -> &'static str {
         match self {
             Self::Sh | Self::Powershell => "#",
             Self::Cmd => "rem",
@@ -74,7 +77,7 @@ impl Shell {
 
 /// What runs a user's command in the shell that every machine of this kind has.
 #[cfg(unix)]
-pub(crate) fn running(command: &str) -> Command {
+pub(crate) fn shell_command(command: &str) -> Command {
     let mut shell = Command::new("sh");
     shell.args(["-c", command]);
     shell
@@ -82,7 +85,7 @@ pub(crate) fn running(command: &str) -> Command {
 
 /// `cmd` knows no `\"`: with `/S` it takes all between the first and the last quote as it is.
 #[cfg(windows)]
-pub(crate) fn running(command: &str) -> Command {
+pub(crate) fn shell_command(command: &str) -> Command {
     use std::os::windows::process::CommandExt;
 
     let mut shell = Command::new("cmd");
@@ -91,8 +94,8 @@ pub(crate) fn running(command: &str) -> Command {
 }
 
 /// Runs a command and returns its status with the end of its standard error. All other output is discarded.
-pub(crate) fn status_and_last_errors(mut command: Command) -> io::Result<(ExitStatus, Vec<u8>)> {
-    const KEPT_BYTES: usize = 64 << 10;
+pub(crate) fn run_with_stderr_tail(mut command: Command) -> io::Result<(ExitStatus, Vec<u8>)> {
+    const MAX_TAIL_BYTES: usize = 64 << 10;
     let mut child = command
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
@@ -100,11 +103,11 @@ pub(crate) fn status_and_last_errors(mut command: Command) -> io::Result<(ExitSt
     let mut tail = Vec::new();
     if let Some(mut errors) = child.stderr.take() {
         while (&mut errors)
-            .take(KEPT_BYTES as u64)
+            .take(MAX_TAIL_BYTES as u64)
             .read_to_end(&mut tail)?
             > 0
         {
-            tail.drain(..tail.len().saturating_sub(KEPT_BYTES));
+            tail.drain(..tail.len().saturating_sub(MAX_TAIL_BYTES));
         }
     }
     Ok((child.wait()?, tail))
@@ -117,15 +120,20 @@ mod tests {
     #[cfg(unix)]
     #[test]
     fn only_the_end_of_long_hook_output_is_kept() {
-        let command = running("yes | head -c 1000000 >&2; echo last >&2; exit 3");
-        let (status, errors) = status_and_last_errors(command).unwrap();
+        let command = shell_command("yes | head -c 1000000 >&2; echo last >&2; exit 3");
+        let (status, errors) = run_with_stderr_tail(command).unwrap();
         assert_eq!((status.code(), errors.len()), (Some(3), 64 << 10));
         assert!(errors.ends_with(b"last\n"));
     }
 
     #[test]
-    fn each_shell_gets_its_own_words() {
-        let lines = |shell: Shell| [shell.set("A", "it's $x"), shell.forget(&["A"], "B")];
+    fn variable_assignments_use_the_syntax_of_each_shell() {
+        let lines = |shell: Shell| {
+            [
+                shell.format_export("A", "it's $x"),
+                shell.format_reset(&["A"], "B"),
+            ]
+        };
         assert_eq!(
             lines(Shell::Powershell),
             ["$env:A = 'it''s $x'", "$env:A = ' '; $env:B = $null"]
@@ -135,6 +143,6 @@ mod tests {
             ["set \"A=it's $x\"", "set \"A= \" & set \"B=\""]
         );
         let words = ["simulate", "--shell", "pwsh", "--speeed"].map(OsString::from);
-        assert_eq!(Shell::among(&words), Shell::Powershell);
+        assert_eq!(Shell::from_raw_args(&words), Shell::Powershell);
     }
 }

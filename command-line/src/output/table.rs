@@ -9,53 +9,66 @@ use sdk_transport::definition::Type;
 use serde_json::Value;
 
 use crate::output::columns::{self, Column, Unit};
-use crate::output::format::{Format, Writing};
-use crate::output::harmless;
+use crate::output::escape_control_chars;
+use crate::output::format::{Format, OutputArgs};
 use crate::output::jsonpath::FieldPath;
 
 /// How the rows of a list are written.
-pub(crate) struct Listing {
+pub(crate) struct TableWriter {
     format: Format,
     columns: Vec<Column>,
-    sort_by: Vec<(FieldPath, IsBackwards)>,
-    has_titles: bool,
+    sort_by: Vec<(FieldPath, IsDescending)>,
+    has_headers: bool,
     /// Those of the lines that were written already.
     widths: Vec<usize>,
 }
 
-type IsBackwards = bool;
+type IsDescending = bool;
 
-impl Listing {
+impl TableWriter {
     /// For rows of this type, whose usual columns these are. What is not there is refused before anything is asked of a server.
-    pub(crate) fn new(writing: &Writing, usual: &[Column], row: &Type) -> Result<Self, Error> {
-        let format = writing.format().unwrap_or(Format::Table);
-        let chosen = writing.output.as_ref().and_then(|it| it.columns.as_deref());
+    pub(crate) fn new(
+        output_args: &OutputArgs,
+        defaults: &[Column],
+        row: &Type,
+    ) -> Result<Self, Error> {
+        let format = output_args.format().unwrap_or(Format::Table);
+        let chosen = output_args
+            .output
+            .as_ref()
+            .and_then(|choice| choice.columns.as_deref());
         let columns = match chosen {
-            Some(chosen) => chosen_columns(chosen, usual, row)?,
-            None => usual.to_vec(),
+            Some(chosen) => parse_custom_columns(chosen, defaults, row)?,
+            None => defaults.to_vec(),
         };
-        let sort_by = writing.sort_by.iter().flat_map(|names| names.split(','));
+        let sort_by = output_args
+            .sort_by
+            .iter()
+            .flat_map(|names| names.split(','));
         let sort_by = sort_by.map(|name| {
-            let (name, is_backwards) = match name.strip_prefix('-') {
+            let (name, is_descending) = match name.strip_prefix('-') {
                 Some(name) => (name, true),
                 None => (name, false),
             };
-            let known = columns.iter().chain(usual);
-            Ok((column(name, known, row)?.path, is_backwards))
+            let known = columns.iter().chain(defaults);
+            Ok((find_column(name, known, row)?.path, is_descending))
         });
         let sort_by = sort_by.collect::<Result<_, Error>>()?;
         Ok(Self {
             format,
             columns,
             sort_by,
-            has_titles: !writing.no_headers
-                && !writing.output.as_ref().is_some_and(|it| it.is_bare),
+            has_headers: !output_args.no_headers
+                && !output_args
+                    .output
+                    .as_ref()
+                    .is_some_and(|choice| choice.omits_headers),
             widths: Vec::new(),
         })
     }
 
     /// The fields of a row of which anything is written, or by which rows are sorted; nothing if any can be.
-    pub(crate) fn fields_read(&self) -> Option<BTreeSet<String>> {
+    pub(crate) fn required_fields(&self) -> Option<BTreeSet<String>> {
         let columns = self.columns.iter();
         let columns = columns.filter(|column| match self.format {
             Format::Name => false,
@@ -64,8 +77,12 @@ impl Listing {
         });
         let paths = columns.map(|column| &column.path);
         let paths = paths.chain(self.sort_by.iter().map(|(path, _)| path));
-        let read: Option<BTreeSet<_>> = paths.map(|path| Some(path.first()?.to_owned())).collect();
-        let names = NAMES.iter().filter_map(|place| place.split('/').nth(1));
+        let read: Option<BTreeSet<_>> = paths
+            .map(|path| Some(path.first_field()?.to_owned()))
+            .collect();
+        let names = NAME_POINTERS
+            .iter()
+            .filter_map(|place| place.split('/').nth(1));
         Some(read?.into_iter().chain(names.map(str::to_owned)).collect())
     }
 
@@ -75,14 +92,14 @@ impl Listing {
             return;
         }
         rows.sort_by(|a, b| {
-            let orders = self.sort_by.iter().map(|(path, is_backwards)| {
+            let orders = self.sort_by.iter().map(|(path, is_descending)| {
                 match (path.find(a).first(), path.find(b).first()) {
                     // What has no value stands at the end in either direction.
                     (None, None) => Ordering::Equal,
                     (None, _) => Ordering::Greater,
                     (_, None) => Ordering::Less,
-                    (Some(a), Some(b)) if *is_backwards => order(b, a),
-                    (Some(a), Some(b)) => order(a, b),
+                    (Some(a), Some(b)) if *is_descending => natural_order(b, a),
+                    (Some(a), Some(b)) => natural_order(a, b),
                 }
             });
             orders.fold(Ordering::Equal, Ordering::then)
@@ -90,41 +107,41 @@ impl Listing {
     }
 
     /// The text of some rows; the first ones have the titles above them.
-    pub(crate) fn text(&mut self, rows: &[Value]) -> String {
-        let has_titles = std::mem::take(&mut self.has_titles);
+    pub(crate) fn render(&mut self, rows: &[Value]) -> String {
+        let has_headers = std::mem::take(&mut self.has_headers);
         let columns = self.columns.iter();
         let columns = columns.filter(|column| !column.is_wide || self.format != Format::Table);
         let cells = rows.iter().map(|row| {
-            let cells = columns.clone().map(|column| self.cell(column, row));
+            let cells = columns.clone().map(|column| self.format_cell(column, row));
             cells.collect::<Vec<_>>()
         });
         let titles = columns.clone().map(|column| column.title.clone());
-        let titles = has_titles.then(|| titles.collect());
+        let titles = has_headers.then(|| titles.collect());
         let lines: Vec<Vec<String>> = titles.into_iter().chain(cells).collect();
         if self.format == Format::Csv {
             let lines = lines.iter().map(|line| {
-                let cells = line.iter().map(|cell| quoted(&without_formula(cell)));
+                let cells = line.iter().map(|cell| quote_csv(&escape_formula(cell)));
                 cells.collect::<Vec<_>>().join(",")
             });
             return lines.collect::<Vec<_>>().join("\n");
         }
-        aligned(&lines, &mut self.widths)
+        align_columns(&lines, &mut self.widths)
     }
 
     /// The text of one object: a line for each column, also for those of wide tables.
-    pub(crate) fn fields(&self, row: &Value) -> String {
+    pub(crate) fn render_record(&self, row: &Value) -> String {
         let lines = self.columns.iter().map(|column| {
-            let cell = self.cell(column, row);
+            let cell = self.format_cell(column, row);
             vec![column.title.clone(), cell]
         });
-        aligned(&lines.collect::<Vec<_>>(), &mut Vec::new())
+        align_columns(&lines.collect::<Vec<_>>(), &mut Vec::new())
     }
 
-    fn cell(&self, column: &Column, row: &Value) -> String {
+    fn format_cell(&self, column: &Column, row: &Value) -> String {
         let found = column.path.find(row);
         let cells = found.into_iter().map(|value| match column.unit {
-            Some(unit) if self.format != Format::Csv => in_unit(value, unit),
-            _ => plain(value),
+            Some(unit) if self.format != Format::Csv => format_size(value, unit),
+            _ => format_value(value),
         });
         let cell = cells
             .filter(|cell| !cell.is_empty())
@@ -141,10 +158,10 @@ impl Listing {
 }
 
 /// The columns that somebody chose: by their usual titles or by paths.
-fn chosen_columns(text: &str, usual: &[Column], row: &Type) -> Result<Vec<Column>, Error> {
-    let chosen = columns::separate(text).into_iter().map(|text| {
-        let (title, path) = columns::titled(text);
-        let Column { path, .. } = column(path, usual.iter(), row)?;
+fn parse_custom_columns(text: &str, defaults: &[Column], row: &Type) -> Result<Vec<Column>, Error> {
+    let chosen = columns::split_columns(text).into_iter().map(|text| {
+        let (title, path) = columns::split_title(text);
+        let Column { path, .. } = find_column(path, defaults.iter(), row)?;
         Ok(Column {
             title,
             path,
@@ -156,15 +173,15 @@ fn chosen_columns(text: &str, usual: &[Column], row: &Type) -> Result<Vec<Column
 }
 
 /// The column of this title, or that of a path.
-fn column<'a>(
+fn find_column<'a>(
     name: &str,
     mut known: impl Iterator<Item = &'a Column>,
     row: &Type,
 ) -> Result<Column, Error> {
-    if let Some(known) = known.find(|column| column.is_called(name)) {
+    if let Some(known) = known.find(|column| column.has_title(name)) {
         return Ok(known.clone());
     }
-    let path = FieldPath::parse(name)?.within(row)?;
+    let path = FieldPath::parse(name)?.resolve(row)?;
     Ok(Column {
         title: name.to_owned(),
         path,
@@ -174,13 +191,13 @@ fn column<'a>(
 }
 
 /// A value in a few words: objects by their names.
-pub(crate) fn plain(value: &Value) -> String {
+pub(crate) fn format_value(value: &Value) -> String {
     let joined = |cells: Vec<String>| cells.join(",");
     match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
-        Value::Array(items) => joined(items.iter().map(plain).collect()),
-        Value::Object(fields) => match name(value) {
+        Value::Array(items) => joined(items.iter().map(format_value).collect()),
+        Value::Object(fields) => match object_name(value) {
             Some(name) => name,
             None if fields
                 .values()
@@ -190,7 +207,7 @@ pub(crate) fn plain(value: &Value) -> String {
             }
             None => {
                 let pairs = fields.iter();
-                let pairs = pairs.map(|(name, value)| format!("{name}={}", plain(value)));
+                let pairs = pairs.map(|(name, value)| format!("{name}={}", format_value(value)));
                 joined(pairs.collect())
             }
         },
@@ -199,7 +216,7 @@ pub(crate) fn plain(value: &Value) -> String {
 }
 
 /// Where the name of an object stands, the best first.
-const NAMES: [&str; 12] = [
+const NAME_POINTERS: [&str; 12] = [
     "/hostname",
     "/name",
     "/metadata/name",
@@ -215,14 +232,16 @@ const NAMES: [&str; 12] = [
 ];
 
 /// What people call an object, and the next call takes.
-pub(crate) fn name(value: &Value) -> Option<String> {
-    let found = NAMES.iter().filter_map(|place| value.pointer(place));
-    found.map(plain).find(|name| !name.is_empty())
+pub(crate) fn object_name(value: &Value) -> Option<String> {
+    let found = NAME_POINTERS
+        .iter()
+        .filter_map(|place| value.pointer(place));
+    found.map(format_value).find(|name| !name.is_empty())
 }
 
-fn in_unit(value: &Value, unit: Unit) -> String {
+fn format_size(value: &Value, unit: Unit) -> String {
     let Some(number) = value.as_f64() else {
-        return plain(value);
+        return format_value(value);
     };
     let (number, step, units) = match unit {
         Unit::Bytes => (number, 1000.0, ["B", "kB", "MB", "GB", "TB", "PB"]),
@@ -245,7 +264,7 @@ fn in_unit(value: &Value, unit: Unit) -> String {
 }
 
 /// Prefixes a cell with `'` if a spreadsheet could evaluate it. Numbers such as `-1.5` are not changed.
-fn without_formula(cell: &str) -> String {
+fn escape_formula(cell: &str) -> String {
     const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     let is_number = cell.parse::<f64>().is_ok_and(f64::is_finite);
     // Some spreadsheets skip leading whitespace.
@@ -259,7 +278,7 @@ fn without_formula(cell: &str) -> String {
 }
 
 /// A cell of a CSV file, as RFC 4180 has it.
-fn quoted(cell: &str) -> String {
+fn quote_csv(cell: &str) -> String {
     if cell.contains([',', '"', '\n', '\r']) {
         format!("\"{}\"", cell.replace('"', "\"\""))
     } else {
@@ -268,45 +287,45 @@ fn quoted(cell: &str) -> String {
 }
 
 /// Numbers by their size, also within text: `node9` stands before `node10`.
-fn order(a: &Value, b: &Value) -> Ordering {
+fn natural_order(a: &Value, b: &Value) -> Ordering {
     if let (Some(a), Some(b)) = (a.as_f64(), b.as_f64()) {
         return a.total_cmp(&b);
     }
-    let (a, b) = (plain(a), plain(b));
-    parts(&a).cmp(parts(&b)).then_with(|| a.cmp(&b))
+    let (a, b) = (format_value(a), format_value(b));
+    sort_tokens(&a).cmp(sort_tokens(&b)).then_with(|| a.cmp(&b))
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Part {
+enum SortToken {
     /// The digits without leading zeros, the shorter first.
     Number(usize, String),
     Letter(char),
 }
 
-fn parts(text: &str) -> impl Iterator<Item = Part> + '_ {
+fn sort_tokens(text: &str) -> impl Iterator<Item = SortToken> + '_ {
     let mut rest = text;
     std::iter::from_fn(move || {
-        let letter = rest.chars().next()?;
+        let character = rest.chars().next()?;
         let digits = rest.len()
             - rest
-                .trim_start_matches(|it: char| it.is_ascii_digit())
+                .trim_start_matches(|character: char| character.is_ascii_digit())
                 .len();
-        let (part, after) = rest.split_at(digits.max(letter.len_utf8()));
+        let (part, after) = rest.split_at(digits.max(character.len_utf8()));
         rest = after;
         Some(if digits == 0 {
-            Part::Letter(letter.to_lowercase().next().unwrap_or(letter))
+            SortToken::Letter(character.to_lowercase().next().unwrap_or(character))
         } else {
             let number = part.trim_start_matches('0');
-            Part::Number(number.len(), number.to_owned())
+            SortToken::Number(number.len(), number.to_owned())
         })
     })
 }
 
 /// These lines with their cells below each other. The widths count for lines that follow later.
-pub(crate) fn aligned(lines: &[Vec<String>], widths: &mut Vec<usize>) -> String {
+pub(crate) fn align_columns(lines: &[Vec<String>], widths: &mut Vec<usize>) -> String {
     let lines: Vec<Vec<String>> = lines
         .iter()
-        .map(|line| line.iter().map(|cell| in_a_line(cell)).collect())
+        .map(|line| line.iter().map(|cell| escape_cell(cell)).collect())
         .collect();
     for line in &lines {
         widths.resize(widths.len().max(line.len()), 0);
@@ -324,8 +343,8 @@ pub(crate) fn aligned(lines: &[Vec<String>], widths: &mut Vec<usize>) -> String 
     text.collect::<Vec<_>>().join("\n")
 }
 
-fn in_a_line(text: &str) -> String {
-    harmless(&text.replace(['\n', '\t'], " "))
+fn escape_cell(text: &str) -> String {
+    escape_control_chars(&text.replace(['\n', '\t'], " "))
 }
 
 #[cfg(test)]
@@ -335,7 +354,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_with_numbers_stand_in_their_order() {
+    fn numbers_in_names_are_sorted_numerically() {
         let mut names = [
             "node10",
             "Node9",
@@ -344,7 +363,7 @@ mod tests {
             "10.0.0.9",
             "10.0.0.10",
         ];
-        names.sort_by(|a, b| order(&json!(a), &json!(b)));
+        names.sort_by(|a, b| natural_order(&json!(a), &json!(b)));
         assert_eq!(
             names,
             [
@@ -359,13 +378,13 @@ mod tests {
     }
 
     #[test]
-    fn sizes_are_read_by_people() {
+    fn sizes_are_formatted_with_units() {
         assert_eq!(
-            in_unit(&json!(480_103_981_056_i64), Unit::Bytes),
+            format_size(&json!(480_103_981_056_i64), Unit::Bytes),
             "480.1 GB"
         );
-        assert_eq!(in_unit(&json!(8192), Unit::Mebibytes), "8 GiB");
-        assert_eq!(in_unit(&json!(0), Unit::Bytes), "0 B");
+        assert_eq!(format_size(&json!(8192), Unit::Mebibytes), "8 GiB");
+        assert_eq!(format_size(&json!(0), Unit::Bytes), "0 B");
     }
 
     #[test]
@@ -373,21 +392,21 @@ mod tests {
         for cell in [
             "=1+1", "+1+1", "-2+3", "@SUM(1)", "\tx", "\rx", " =1", "\n=1", "-inf", "＝1",
         ] {
-            assert_eq!(without_formula(cell), format!("'{cell}"));
+            assert_eq!(escape_formula(cell), format!("'{cell}"));
         }
         for cell in ["-1", "+1.5", "-1e3", "a=1", ""] {
-            assert_eq!(without_formula(cell), cell);
+            assert_eq!(escape_formula(cell), cell);
         }
     }
 
     #[test]
-    fn cells_of_csv_survive_whatever_stands_in_them() {
-        assert_eq!(quoted("a \"b\", c"), "\"a \"\"b\"\", c\"");
-        assert_eq!(quoted("größer"), "größer");
+    fn csv_cells_with_commas_or_quotes_are_quoted() {
+        assert_eq!(quote_csv("a \"b\", c"), "\"a \"\"b\"\", c\"");
+        assert_eq!(quote_csv("größer"), "größer");
     }
 
     #[test]
-    fn columns_are_as_wide_as_their_cells_and_letters_steer_no_terminal() {
+    fn columns_are_aligned_and_control_characters_escaped() {
         let lines = [
             ["NAME", "STATE"],
             ["node09", "größer"],
@@ -395,6 +414,6 @@ mod tests {
         ];
         let lines = lines.map(|line| line.map(str::to_owned).to_vec());
         let text = "NAME           STATE\nnode09         größer\n\\u{1b}[31mred  -";
-        assert_eq!(aligned(&lines, &mut Vec::new()), text);
+        assert_eq!(align_columns(&lines, &mut Vec::new()), text);
     }
 }

@@ -10,21 +10,24 @@ use sdk_transport::{Clock, Error};
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::output::escape_control_chars;
 use crate::output::format::Format;
-use crate::output::harmless;
-use crate::session::{Session, Stop};
+use crate::session::{ExitReason, Session};
 
 /// The time between two looks at a list, on the servers' clock.
-const PAUSE: Duration = Duration::from_secs(20);
+const POLL_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Writes what happens until the operation ends, or nobody reads it.
-pub(crate) async fn watch_one(session: &Session, following: Operation<()>) -> Result<(), Stop> {
-    while_read(write_events(session, following)).await
+pub(crate) async fn watch_events(
+    session: &Session,
+    operation: Operation<()>,
+) -> Result<(), ExitReason> {
+    until_stdout_closed(write_events(session, operation)).await
 }
 
-async fn write_events(session: &Session, mut following: Operation<()>) -> Result<(), Stop> {
+async fn write_events(session: &Session, mut operation: Operation<()>) -> Result<(), ExitReason> {
     let mut last_failure = None;
-    while let Some(event) = following.next().await {
+    while let Some(event) = operation.next().await {
         // An outage is one change, however often it is asked.
         if let EventKind::LookFailed { message, .. } = &event.kind {
             if last_failure.replace(message.clone()).as_ref() == Some(message) {
@@ -33,19 +36,19 @@ async fn write_events(session: &Session, mut following: Operation<()>) -> Result
         } else {
             last_failure = None;
         }
-        write(session, &event.to_string(), &event)?;
+        print_change(session, &event.to_string(), &event)?;
     }
-    Ok(following.finish().await?)
+    Ok(operation.finish().await?)
 }
 
 /// Something in a list that is watched.
-pub(crate) struct Line {
+pub(crate) struct WatchLine {
     name: String,
     text: String,
     value: Value,
 }
 
-impl Line {
+impl WatchLine {
     pub(crate) fn new(name: &str, text: String, value: &impl Serialize) -> Self {
         Self {
             name: name.to_owned(),
@@ -56,19 +59,19 @@ impl Line {
 }
 
 /// Writes each line of a list, and again when it changes, until the program is stopped or nobody reads it.
-pub(crate) async fn watch_lines(
+pub(crate) async fn watch_list(
     session: &Session,
     clock: &Clock,
-    lines: impl AsyncFn() -> Result<Vec<Line>, Error>,
-) -> Result<(), Stop> {
-    while_read(write_changes(session, clock, lines)).await
+    lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
+) -> Result<(), ExitReason> {
+    until_stdout_closed(write_changes(session, clock, lines)).await
 }
 
 async fn write_changes(
     session: &Session,
     clock: &Clock,
-    lines: impl AsyncFn() -> Result<Vec<Line>, Error>,
-) -> Result<(), Stop> {
+    lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
+) -> Result<(), ExitReason> {
     let mut known: BTreeMap<String, Value> = BTreeMap::new();
     let mut has_failed = false;
     loop {
@@ -78,9 +81,9 @@ async fn write_changes(
             Ok(lines) => {
                 has_failed = false;
                 let mut before = std::mem::take(&mut known);
-                for Line { name, text, value } in lines {
+                for WatchLine { name, text, value } in lines {
                     if before.remove(&name).as_ref() != Some(&value) {
-                        write(
+                        print_change(
                             session,
                             &one_line(&format!("{time} {name}: {text}")),
                             &value,
@@ -90,7 +93,7 @@ async fn write_changes(
                 }
                 for (name, mut value) in before {
                     value["state"] = json!("Gone");
-                    write(
+                    print_change(
                         session,
                         &one_line(&format!("{time} {name} is gone")),
                         &value,
@@ -100,26 +103,28 @@ async fn write_changes(
             Err(error) if !error.is_retryable() => return Err(error.into()),
             Err(error) => {
                 if !std::mem::replace(&mut has_failed, true) {
-                    say_lines!("{time} {error}; it is tried again");
+                    log_lines!("{time} {error}; it is tried again");
                 }
             }
         }
-        clock.sleep(PAUSE).await;
+        clock.sleep(POLL_INTERVAL).await;
     }
 }
 
 /// Writes one change: a line of words, or its fields on one line of JSON.
-fn write(session: &Session, text: &str, value: &impl Serialize) -> Result<(), Stop> {
+fn print_change(session: &Session, text: &str, value: &impl Serialize) -> Result<(), ExitReason> {
     match session.output.format {
         Some(Format::Json) => {
             let line = serde_json::to_string(value);
             let line = line.map_err(|error| Error::decode(error.to_string()))?;
-            session.output.text(&line)
+            session.output.print_text(&line)
         }
-        None | Some(Format::Table | Format::Wide) => session.output.text(&harmless(text)),
+        None | Some(Format::Table | Format::Wide) => {
+            session.output.print_text(&escape_control_chars(text))
+        }
         Some(Format::Yaml) => {
-            session.output.text("---")?;
-            session.output.data(Format::Yaml, value)
+            session.output.print_text("---")?;
+            session.output.print_data(Format::Yaml, value)
         }
         Some(_) => {
             let error = Error::invalid_input("changes are written as text, JSON or YAML");
@@ -129,16 +134,18 @@ fn write(session: &Session, text: &str, value: &impl Serialize) -> Result<(), St
 }
 
 /// Works until the end, or until nobody reads standard output any more.
-pub(crate) async fn while_read(work: impl Future<Output = Result<(), Stop>>) -> Result<(), Stop> {
+pub(crate) async fn until_stdout_closed(
+    work: impl Future<Output = Result<(), ExitReason>>,
+) -> Result<(), ExitReason> {
     tokio::select! {
-        ended = work => ended,
-        () = gone() => Ok(()),
+        result = work => result,
+        () = stdout_closed() => Ok(()),
     }
 }
 
 /// Never ends where the system does not tell, as for files.
 #[cfg(unix)]
-async fn gone() {
+async fn stdout_closed() {
     use std::os::fd::AsFd;
 
     use tokio::io::{Interest, unix::AsyncFd};
@@ -161,6 +168,6 @@ async fn gone() {
 }
 
 #[cfg(not(unix))]
-async fn gone() {
+async fn stdout_closed() {
     std::future::pending::<()>().await;
 }

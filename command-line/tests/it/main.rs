@@ -9,4 +9,5 @@ mod input;
 mod manual_examples;
 mod metrics;
 mod output;
+mod shell_examples;
 mod support;

@@ -5,7 +5,7 @@ use std::iter::Peekable;
 use std::path::{Path, PathBuf};
 use std::str::Chars;
 
-use crate::support::{command, said};
+use crate::support::{cli, parse_output};
 
 /// Words that can precede the program's name in a command.
 const PREFIXES: &[&str] = &[
@@ -13,19 +13,19 @@ const PREFIXES: &[&str] = &[
     "while",
 ];
 
-fn pages(folder: &Path) -> Vec<PathBuf> {
+fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     let files = paths.flat_map(|path| match path.is_dir() {
-        true => pages(&path),
+        true => markdown_files(&path),
         false => vec![path],
     });
-    let is_page = |path: &PathBuf| path.extension().is_some_and(|it| it == "md");
+    let is_page = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "md");
     files.filter(is_page).collect()
 }
 
 /// Splits shell text into commands and their words, up to the end of the text or an unmatched `)`.
-fn split(text: &mut Peekable<Chars>, commands: &mut Vec<Vec<String>>) {
+fn split_shell_commands(text: &mut Peekable<Chars>, commands: &mut Vec<Vec<String>>) {
     let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
     while let Some(next) = text.next() {
         match (quote, next) {
@@ -34,9 +34,11 @@ fn split(text: &mut Peekable<Chars>, commands: &mut Vec<Vec<String>>) {
             // An expansion becomes `1`, which is valid as a name and as a number.
             (None | Some('"'), '$') => {
                 if text.next_if_eq(&'(').is_some() {
-                    split(text, commands);
+                    split_shell_commands(text, commands);
                 } else {
-                    let is_name = |it: &char| it.is_alphanumeric() || "_{}".contains(*it);
+                    let is_name = |character: &char| {
+                        character.is_alphanumeric() || "_{}".contains(*character)
+                    };
                     while text.next_if(is_name).is_some() {}
                 }
                 word.get_or_insert_default().push('1');
@@ -53,7 +55,7 @@ fn split(text: &mut Peekable<Chars>, commands: &mut Vec<Vec<String>>) {
                 words.extend(word.take().filter(|word| !is_descriptor(word)));
                 commands.push(std::mem::take(&mut words));
                 if next == '(' {
-                    split(text, commands);
+                    split_shell_commands(text, commands);
                 }
             }
             _ => word.get_or_insert_default().push(next),
@@ -64,13 +66,13 @@ fn split(text: &mut Peekable<Chars>, commands: &mut Vec<Vec<String>>) {
 }
 
 /// Returns the arguments of each `palette-maas` command in the `sh` blocks of a page.
-fn commands(page: &str) -> Vec<Vec<String>> {
+fn find_cli_commands(page: &str) -> Vec<Vec<String>> {
     let page = page.replace("\\\n", " ");
     let (mut all, mut is_shell) = (Vec::new(), false);
     for line in page.lines().map(str::trim) {
         match line.strip_prefix("```") {
             Some(info) => is_shell = info.split(' ').next() == Some("sh"),
-            None if is_shell => split(&mut line.chars().peekable(), &mut all),
+            None if is_shell => split_shell_commands(&mut line.chars().peekable(), &mut all),
             None => {}
         }
     }
@@ -97,7 +99,7 @@ fn commands_are_found_wherever_a_shell_runs_them() {
         vec!["status", "a | b", "-o", "json"],
         vec!["check", "-"],
     ];
-    assert_eq!(commands(page), expected);
+    assert_eq!(find_cli_commands(page), expected);
 }
 
 #[test]
@@ -113,11 +115,11 @@ fn each_command_in_the_manual_parses() {
     let readmes = packages.map(|folder| root.join(folder).join("README.md"));
     let folder = tempfile::tempdir().unwrap();
     let (mut checked, mut failures) = (0, Vec::new());
-    for page in pages(&root.join("docs")).iter().chain(&readmes) {
-        for words in commands(&fs::read_to_string(page).unwrap()) {
+    for page in markdown_files(&root.join("docs")).iter().chain(&readmes) {
+        for words in find_cli_commands(&fs::read_to_string(page).unwrap()) {
             // Unknown commands, options and values are rejected before the help is printed, and nothing runs.
             let words: Vec<&str> = words.iter().map(String::as_str).chain(["--help"]).collect();
-            let (code, _, err) = said(&command(folder.path(), &words).output().unwrap());
+            let (code, _, err) = parse_output(&cli(folder.path(), &words).output().unwrap());
             if code != 0 {
                 failures.push(format!("{}: {}: {err}", page.display(), words.join(" ")));
             }

@@ -11,10 +11,10 @@ use serde_json::Value;
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 /// Asks as Prometheus and Kubernetes do; nothing while nobody listens.
-fn get(port: u16, path: &str) -> Option<String> {
+fn http_get(port: u16, path: &str) -> Option<String> {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).ok()?;
     write!(
         stream,
@@ -27,7 +27,7 @@ fn get(port: u16, path: &str) -> Option<String> {
 }
 
 /// Servers, a folder with `pools.yaml`, and a free port.
-async fn bench() -> (Testbed, TempDir, u16) {
+async fn setup() -> (Testbed, TempDir, u16) {
     let testbed = Testbed::builder().speed(2000.0).healthy(true);
     let folder = tempfile::tempdir().unwrap();
     let document =
@@ -39,8 +39,8 @@ async fn bench() -> (Testbed, TempDir, u16) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn metrics_are_served_while_maas_does_not_answer() {
-    let (testbed, folder, port) = bench().await;
+async fn metrics_are_served_while_maas_is_unresponsive() {
+    let (testbed, folder, port) = setup().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",
@@ -50,7 +50,7 @@ async fn metrics_are_served_while_maas_does_not_answer() {
         "--listen",
         &address,
     ];
-    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = cli_for(&testbed, folder.path(), &watch);
     let mut watching = watching
         .stderr(Stdio::null())
         .stdout(Stdio::null())
@@ -58,16 +58,19 @@ async fn metrics_are_served_while_maas_does_not_answer() {
         .unwrap();
     for _ in 0..600 {
         let requests = testbed.history().requests();
-        if requests.iter().any(|it| it.query.contains("op=deploy")) {
+        if requests
+            .iter()
+            .any(|request| request.query.contains("op=deploy"))
+        {
             break;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     let silent = Fault::new("GET", "/MAAS/*", FaultKind::Delay { ms: 60_000 });
     testbed.faults().order(silent.times(100));
-    let asked = Instant::now();
-    let metrics = get(port, "/metrics").unwrap_or_default();
-    let took = asked.elapsed();
+    let requested_at = Instant::now();
+    let metrics = http_get(port, "/metrics").unwrap_or_default();
+    let took = requested_at.elapsed();
     watching.kill().unwrap();
     watching.wait().unwrap();
     assert!(metrics.contains("last_good_answer_age"), "{metrics}");
@@ -75,8 +78,8 @@ async fn metrics_are_served_while_maas_does_not_answer() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_watch_serves_metrics_without_the_name_of_a_server() {
-    let (testbed, folder, port) = bench().await;
+async fn watch_serves_metrics_without_hostnames() {
+    let (testbed, folder, port) = setup().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",
@@ -88,12 +91,12 @@ async fn a_watch_serves_metrics_without_the_name_of_a_server() {
         "--listen",
         &address,
     ];
-    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = cli_for(&testbed, folder.path(), &watch);
     let log = std::fs::File::create(folder.path().join("log")).unwrap();
     let mut watching = watching.stderr(log).stdout(Stdio::null()).spawn().unwrap();
     let mut metrics = String::new();
     for _ in 0..600 {
-        metrics = get(port, "/metrics").unwrap_or_default();
+        metrics = http_get(port, "/metrics").unwrap_or_default();
         let log = std::fs::read_to_string(folder.path().join("log")).unwrap();
         let is_there =
             metrics.contains("palette_maas_machines{pool=\"storage\",state=\"Running\"} 2");
@@ -113,11 +116,15 @@ async fn a_watch_serves_metrics_without_the_name_of_a_server() {
         !metrics.contains("node0") && metrics.contains("# TYPE palette_maas_calls_total counter"),
         "{metrics}"
     );
-    assert!(get(port, "/healthz").unwrap().starts_with("HTTP/1.1 200"));
-    assert!(get(port, "/").unwrap().starts_with("HTTP/1.1 404"));
+    assert!(
+        http_get(port, "/healthz")
+            .unwrap()
+            .starts_with("HTTP/1.1 200")
+    );
+    assert!(http_get(port, "/").unwrap().starts_with("HTTP/1.1 404"));
 
     // The same port once more ends the command before it has done anything.
-    let (code, _, err) = run(at(&testbed, folder.path(), &watch[..])).await;
+    let (code, _, err) = run(cli_for(&testbed, folder.path(), &watch[..])).await;
     assert!(code == 1 && err.contains("cannot listen at"), "{err}");
 
     watching.kill().unwrap();
@@ -141,7 +148,7 @@ async fn a_watch_serves_metrics_without_the_name_of_a_server() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn idle_clients_are_disconnected_and_do_not_block_health_checks() {
-    let (testbed, folder, port) = bench().await;
+    let (testbed, folder, port) = setup().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",
@@ -151,19 +158,19 @@ async fn idle_clients_are_disconnected_and_do_not_block_health_checks() {
         "--listen",
         &address,
     ];
-    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = cli_for(&testbed, folder.path(), &watch);
     let mut watching = watching
         .stderr(Stdio::null())
         .stdout(Stdio::null())
         .spawn()
         .unwrap();
     let started = Instant::now();
-    while get(port, "/healthz").is_none() && started.elapsed() < Duration::from_secs(60) {
+    while http_get(port, "/healthz").is_none() && started.elapsed() < Duration::from_secs(60) {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     let idle = (0..100).filter_map(|_| TcpStream::connect(&address).ok());
     let idle: Vec<TcpStream> = idle.collect();
-    let health = get(port, "/healthz").unwrap_or_default();
+    let health = http_get(port, "/healthz").unwrap_or_default();
     let is_open = |mut stream: &TcpStream| {
         stream.set_nonblocking(true).unwrap();
         stream

@@ -16,11 +16,11 @@ use sdk_transport::text::one_line;
 use serde_json::Map;
 use tokio::time::Instant;
 
-use crate::api::{self, Begun};
+use crate::api::{self, PartialCommand};
 use crate::args::Arguments;
-use crate::session::{Session, Stop};
-use object_names::{PATIENCE, Typed};
-use shell_line::Line;
+use crate::session::{ExitReason, Session};
+use object_names::{CompletionContext, LOOKUP_TIMEOUT};
+use shell_line::ShellLine;
 
 #[derive(Args, Debug)]
 pub(crate) struct CompletionArguments {
@@ -32,50 +32,54 @@ pub(crate) struct CompletionArguments {
 }
 
 /// Writes what a shell has to know, or answers what can stand at the end of a line.
-pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(), Stop> {
+pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(), ExitReason> {
     let CompletionArguments { shell, typed } = arguments;
     if typed.is_empty() {
-        return session.output.write(&registration(shell));
+        return session.output.write(&completion_script(shell));
     }
-    let line = Line::new(shell, typed);
-    let lines = candidates(&line.words).into_iter().filter_map(|candidate| {
-        let help = candidate.get_help().map(ToString::to_string);
-        let help = help.unwrap_or_default().replace(['\n', '\t'], " ");
-        line.answer(
-            shell,
-            &candidate.get_value().to_string_lossy(),
-            &one_line(&help),
-        )
-    });
+    let line = ShellLine::new(shell, typed);
+    let lines = complete_last_word(&line.words)
+        .into_iter()
+        .filter_map(|candidate| {
+            let help = candidate.get_help().map(ToString::to_string);
+            let help = help.unwrap_or_default().replace(['\n', '\t'], " ");
+            line.format_candidate(
+                shell,
+                &candidate.get_value().to_string_lossy(),
+                &one_line(&help),
+            )
+        });
     let text: String = lines.map(|line| line + "\n").collect();
     session.output.write(text.as_bytes())
 }
 
 /// What a shell reads once. It may be kept in a file: later versions answer what it asks.
-fn registration(shell: Shell) -> Vec<u8> {
+fn completion_script(shell: Shell) -> Vec<u8> {
     match shell {
         Shell::Bash => include_bytes!("bash.sh").to_vec(),
         Shell::Zsh => include_bytes!("zsh.zsh").to_vec(),
         Shell::Fish => include_bytes!("fish.fish").to_vec(),
         other => {
             let mut text = Vec::new();
-            clap_complete::generate(other, &mut whole(), "palette-maas", &mut text);
+            clap_complete::generate(other, &mut full_command(), "palette-maas", &mut text);
             text
         }
     }
 }
 
 /// The command with every call of MAAS and Palette.
-pub(crate) fn whole() -> Command {
+pub(crate) fn full_command() -> Command {
     Arguments::command()
-        .mut_subcommand("maas", |_| api::command::<maas_client::Client>("maas"))
+        .mut_subcommand("maas", |_| {
+            api::build_command::<maas_client::Client>("maas")
+        })
         .mut_subcommand("palette", |_| {
-            api::command::<palette_client::Client>("palette")
+            api::build_command::<palette_client::Client>("palette")
         })
 }
 
 /// What can stand in the place of the last word.
-fn candidates(words: &[String]) -> Vec<CompletionCandidate> {
+fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
     let Some((current, before)) = words.split_last() else {
         return Vec::new();
     };
@@ -87,27 +91,35 @@ fn candidates(words: &[String]) -> Vec<CompletionCandidate> {
     };
     let profile = matches.get_one::<String>("profile").cloned();
     let mut command = match matches.subcommand() {
-        Some(("maas", call)) => {
-            with_call::<maas_client::Client>("maas", profile, call, &mut before, &mut current)
-        }
-        Some(("palette", call)) => {
-            with_call::<palette_client::Client>("palette", profile, call, &mut before, &mut current)
-        }
+        Some(("maas", call)) => with_api_completers::<maas_client::Client>(
+            "maas",
+            profile,
+            call,
+            &mut before,
+            &mut current,
+        ),
+        Some(("palette", call)) => with_api_completers::<palette_client::Client>(
+            "palette",
+            profile,
+            call,
+            &mut before,
+            &mut current,
+        ),
         _ => {
-            let is_without_palette = before.iter().any(|word| {
+            let uses_cluster_api = before.iter().any(|word| {
                 let word = word.to_string_lossy();
                 ["cluster-api", "--management", "--context"]
                     .iter()
                     .any(|sign| word.contains(sign))
             });
-            let typed = Arc::new(Typed {
-                until: Instant::now() + PATIENCE,
+            let context = Arc::new(CompletionContext {
+                deadline: Instant::now() + LOOKUP_TIMEOUT,
                 profile,
                 keys: Map::new(),
-                is_without_palette,
+                uses_cluster_api,
             });
-            let has_page = matches.subcommand_name() == Some("plan");
-            values::of_command(Arguments::command(), "", has_page, &typed)
+            let supports_html = matches.subcommand_name() == Some("plan");
+            values::add_command_completers(Arguments::command(), "", supports_html, &context)
         }
     };
     // Where a word names no command, nothing can follow.
@@ -130,7 +142,7 @@ fn candidates(words: &[String]) -> Vec<CompletionCandidate> {
 }
 
 /// The command with the calls of this client, and with what can stand in the arguments of the one that is typed.
-fn with_call<A: Api>(
+fn with_api_completers<A: Api>(
     name: &'static str,
     profile: Option<String>,
     call: &ArgMatches,
@@ -140,27 +152,31 @@ fn with_call<A: Api>(
     let words = call.get_many::<OsString>("words");
     let words = words.map_or(0, |words| words.len());
     let words = before.split_off(before.len().saturating_sub(words));
-    let (begun, words) = Begun::read::<A>(name, words);
+    let (partial, words) = PartialCommand::parse::<A>(name, words);
     before.extend(words);
-    let calls = api::command::<A>(name);
-    let calls = match begun {
+    let calls = api::build_command::<A>(name);
+    let calls = match partial {
         None => {
             // Names of calls may be typed with underscores.
             *current = current.replace('_', "-");
             calls
         }
-        Some(begun) => {
-            let typed = Arc::new(Typed {
-                until: Instant::now() + PATIENCE,
-                profile: begun.profile.clone().or(profile),
-                keys: begun.keys.clone(),
-                is_without_palette: false,
+        Some(partial) => {
+            let context = Arc::new(CompletionContext {
+                deadline: Instant::now() + LOOKUP_TIMEOUT,
+                profile: partial.profile.clone().or(profile),
+                keys: partial.keys.clone(),
+                uses_cluster_api: false,
             });
-            at(calls, &begun.place, &mut |call| {
+            modify_subcommand(calls, &partial.path, &mut |call| {
                 call.mut_args(
-                    |argument| match begun.fields.get(argument.get_id().as_str()) {
-                        Some(field) => values::of_field(argument, field, name == "maas", &typed),
-                        None => values::of_option(argument, begun.answer, false, &typed),
+                    |argument| match partial.fields.get(argument.get_id().as_str()) {
+                        Some(field) => {
+                            values::add_field_completer(argument, field, name == "maas", &context)
+                        }
+                        None => {
+                            values::add_option_completer(argument, partial.answer, false, &context)
+                        }
                     },
                 )
             })
@@ -170,9 +186,15 @@ fn with_call<A: Api>(
 }
 
 /// Changes the command at this place below another one.
-fn at(command: Command, place: &[String], change: &mut dyn FnMut(Command) -> Command) -> Command {
-    match place {
+fn modify_subcommand(
+    command: Command,
+    path: &[String],
+    change: &mut dyn FnMut(Command) -> Command,
+) -> Command {
+    match path {
         [] => change(command),
-        [first, rest @ ..] => command.mut_subcommand(first, |inner| at(inner, rest, change)),
+        [first, rest @ ..] => {
+            command.mut_subcommand(first, |inner| modify_subcommand(inner, rest, change))
+        }
     }
 }

@@ -9,29 +9,29 @@ use serde_json::{Map, Value};
 use tokio::time::Instant;
 
 use crate::context::kubeconfig;
-use crate::context::servers::Servers;
+use crate::context::servers::ApiServers;
 use crate::output::columns;
-use crate::output::table::plain;
+use crate::output::table::format_value;
 
 /// So long a shell waits for names at most; the program has to start as well.
-pub(super) const PATIENCE: Duration = Duration::from_millis(1500);
+pub(super) const LOOKUP_TIMEOUT: Duration = Duration::from_millis(1500);
 
 /// The workload annotation of a machine that says to which pools it belongs: `lab/workers/3`.
-const MEMBER: &str = "palette-maas.node";
+const NODE_ANNOTATION: &str = "palette-maas.node";
 
 /// What stands before the word that is being typed.
-pub(super) struct Typed {
+pub(super) struct CompletionContext {
     /// When the shell gets what has come by then.
-    pub(super) until: Instant,
+    pub(super) deadline: Instant,
     pub(super) profile: Option<String>,
     /// What names the object that the call is about.
     pub(super) keys: Map<String, Value>,
     /// Whether Cluster API is meant, of which Palette knows nothing.
-    pub(super) is_without_palette: bool,
+    pub(super) uses_cluster_api: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Server {
+pub(super) enum ApiScope {
     Maas,
     Palette,
     /// Palette, for what belongs to no project.
@@ -40,42 +40,43 @@ pub(super) enum Server {
 
 /// The objects of a kind.
 #[derive(Clone, Copy)]
-pub(super) struct Objects {
-    server: Server,
+pub(super) struct ObjectKind {
+    server: ApiScope,
     kind: RecordOf,
     /// The place of what names an object that has no name.
     key: &'static str,
 }
 
-impl Objects {
-    pub(super) fn of<T: Recorded>(server: Server) -> Self {
-        Self::of_field(server, T::record, &Type::Text)
+impl ObjectKind {
+    pub(super) fn new<T: Recorded>(server: ApiScope) -> Self {
+        Self::for_field(server, T::record, &Type::Text)
     }
 
     /// Those whose keys a field of this type takes.
-    pub(super) fn of_field(server: Server, kind: RecordOf, taken: &Type) -> Self {
+    pub(super) fn for_field(server: ApiScope, kind: RecordOf, key_type: &Type) -> Self {
         Self {
             server,
             kind,
-            key: kind().key_for(taken),
+            key: kind().key_for(key_type),
         }
     }
 
     /// Their names, with a word on each.
-    pub(super) fn names(self, typed: &Typed) -> Vec<CompletionCandidate> {
-        let columns = columns::of(&Type::Record(self.kind)).unwrap_or_default();
+    pub(super) fn names(self, context: &CompletionContext) -> Vec<CompletionCandidate> {
+        let columns = columns::default_columns(&Type::Record(self.kind)).unwrap_or_default();
         let help = |object: &Value| {
-            let telling = columns
+            let detail_columns = columns
                 .iter()
                 .filter(|column| !["NAME", "ID"].contains(&&*column.title));
-            let cells = telling.flat_map(|column| column.path.find(object).into_iter().take(1));
+            let cells =
+                detail_columns.flat_map(|column| column.path.find(object).into_iter().take(1));
             let cells = cells.filter(|cell| !cell.is_object() && !cell.is_array());
-            let cells = cells.map(plain).filter(|cell| !cell.is_empty());
+            let cells = cells.map(format_value).filter(|cell| !cell.is_empty());
             cells.take(2).collect::<Vec<_>>().join(", ")
         };
-        let listed = self.list(typed);
+        let listed = self.list(context);
         let named = listed.iter().filter_map(|object| {
-            let key = || object.pointer(&format!("/{}", self.key)).map(plain);
+            let key = || object.pointer(&format!("/{}", self.key)).map(format_value);
             let name = name_of(object).map(str::to_owned).or_else(key)?;
             // So a call takes an image that somebody has uploaded.
             let is_uploaded = object.get("kind").is_some_and(|kind| kind == "Uploaded");
@@ -92,10 +93,13 @@ impl Objects {
     }
 
     /// The names of the pools to which these machines belong.
-    pub(super) fn pools(self, typed: &Typed) -> Vec<String> {
-        let machines = self.list(typed);
+    pub(super) fn pool_names(self, context: &CompletionContext) -> Vec<String> {
+        let machines = self.list(context);
         let members = machines.iter().filter_map(|machine| {
-            let member = machine.get("workload_annotations")?.get(MEMBER)?.as_str()?;
+            let member = machine
+                .get("workload_annotations")?
+                .get(NODE_ANNOTATION)?
+                .as_str()?;
             Some(member.split('/').next()?.to_owned())
         });
         let mut names: Vec<String> = members.collect();
@@ -105,32 +109,36 @@ impl Objects {
     }
 
     /// As many as one request lists; none if no server answers in time.
-    fn list(self, typed: &Typed) -> Vec<Value> {
-        if typed.is_without_palette && self.server != Server::Maas {
+    fn list(self, context: &CompletionContext) -> Vec<Value> {
+        if context.uses_cluster_api && self.server != ApiScope::Maas {
             return Vec::new();
         }
         let listed = async {
-            let servers = Servers::find(typed.profile.as_deref())?;
+            let servers = ApiServers::resolve(context.profile.as_deref())?;
             match self.server {
-                Server::Maas => self.ask(&servers.maas()?, typed).await,
-                Server::Palette => self.ask(&servers.palette()?, typed).await,
-                Server::Tenant => self.ask(&servers.palette()?.tenant(), typed).await,
+                ApiScope::Maas => self.fetch(&servers.maas()?, context).await,
+                ApiScope::Palette => self.fetch(&servers.palette()?, context).await,
+                ApiScope::Tenant => self.fetch(&servers.palette()?.tenant(), context).await,
             }
         };
         let listed = tokio::task::block_in_place(|| {
             let runtime = tokio::runtime::Handle::current();
-            runtime.block_on(async { tokio::time::timeout_at(typed.until, listed).await })
+            runtime.block_on(async { tokio::time::timeout_at(context.deadline, listed).await })
         });
         listed.ok().and_then(Result::ok).unwrap_or_default()
     }
 
-    async fn ask<A: Api>(self, client: &A, typed: &Typed) -> Result<Vec<Value>, Error> {
-        some_of(client, (self.kind)(), &typed.keys).await
+    async fn fetch<A: Api>(
+        self,
+        client: &A,
+        context: &CompletionContext,
+    ) -> Result<Vec<Value>, Error> {
+        some_of(client, (self.kind)(), &context.keys).await
     }
 }
 
 /// The contexts of the kubeconfig that `kubectl` uses.
-pub(super) fn contexts() -> Vec<String> {
+pub(super) fn kubeconfig_contexts() -> Vec<String> {
     let files = kubeconfig::read(None).into_iter();
     let contexts = files.flat_map(|file| file["contexts"].as_array().cloned().unwrap_or_default());
     contexts

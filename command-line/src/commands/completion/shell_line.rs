@@ -5,42 +5,42 @@ use sdk_transport::text::needs_escape;
 
 /// What was typed up to the cursor.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Line {
+pub(crate) struct ShellLine {
     /// Without quotes; the last one is being typed, and may be empty.
     pub(crate) words: Vec<String>,
     /// So much of the last word the shell keeps: bash replaces only what stands after `=`, `:` or `@`.
-    kept: usize,
+    prefix_len: usize,
     /// The quote within which the cursor stands.
     quote: Option<char>,
 }
 
-impl Line {
+impl ShellLine {
     /// From bash the whole line, and the part of it that an answer replaces; from other shells the words.
     pub(crate) fn new(shell: Shell, mut typed: Vec<String>) -> Self {
         if shell != Shell::Bash {
             // Other shells split the line, and leave the quotes in the last word.
             if let Some(last) = typed.last_mut() {
-                *last = split(last).0.join(" ");
+                *last = split_words(last).0.join(" ");
             }
             return Self {
                 words: typed,
-                kept: 0,
+                prefix_len: 0,
                 quote: None,
             };
         }
         let replaced = typed.drain(1..).next().unwrap_or_default();
-        let (words, quote) = split(&typed.remove(0));
-        let replaced = split(&replaced).0.join(" ");
+        let (words, quote) = split_words(&typed.remove(0));
+        let replaced = split_words(&replaced).0.join(" ");
         let last = words.last().map_or("", String::as_str);
         Self {
-            kept: last.strip_suffix(&*replaced).map_or(0, str::len),
+            prefix_len: last.strip_suffix(&*replaced).map_or(0, str::len),
             words,
             quote,
         }
     }
 
     /// Formats a candidate so that the shell inserts it as literal text. Returns `None` if that is not possible.
-    pub(crate) fn answer(&self, shell: Shell, value: &str, help: &str) -> Option<String> {
+    pub(crate) fn format_candidate(&self, shell: Shell, value: &str, help: &str) -> Option<String> {
         // A tab separates a candidate from its description.
         if value.contains(needs_escape) || value.contains('\t') {
             return None;
@@ -53,16 +53,16 @@ impl Line {
         let tab = if help.is_empty() { "" } else { "\t" };
         Some(match shell {
             Shell::Bash => {
-                let value = value.get(self.kept..).unwrap_or(value);
+                let value = value.get(self.prefix_len..).unwrap_or(value);
                 let is_whole = !value.ends_with(['/', '=']) && self.quote.is_none();
                 let value = match self.quote {
-                    Some(quote) => escaped_within(quote, value)?,
-                    None => escaped(value),
+                    Some(quote) => escape_in_quotes(quote, value)?,
+                    None => escape_unquoted(value),
                 };
                 value + if is_whole { " " } else { "" }
             }
             // It quotes by itself, and would quote this sign as well.
-            Shell::Zsh if value.starts_with('~') => escaped(value),
+            Shell::Zsh if value.starts_with('~') => escape_unquoted(value),
             _ => format!("{value}{tab}{help}"),
         })
     }
@@ -72,7 +72,7 @@ impl Line {
 ///
 /// `'` in single quotes and `!` in double quotes have no escape. Closing the quote around them is not safe, because
 /// readline drops a quote at the start of a completion.
-fn escaped_within(quote: char, value: &str) -> Option<String> {
+fn escape_in_quotes(quote: char, value: &str) -> Option<String> {
     let mut escaped = String::new();
     for character in value.chars() {
         match (quote, character) {
@@ -86,28 +86,28 @@ fn escaped_within(quote: char, value: &str) -> Option<String> {
 }
 
 /// Splits a line as shells do, without expanding anything; also answers the quote that is still open.
-fn split(line: &str) -> (Vec<String>, Option<char>) {
+fn split_words(line: &str) -> (Vec<String>, Option<char>) {
     let (mut words, mut quote, mut is_between) = (vec![String::new()], None, true);
     let mut letters = line.chars();
-    while let Some(letter) = letters.next() {
+    while let Some(character) = letters.next() {
         let word = words.last_mut();
-        match (letter, quote) {
+        match (character, quote) {
             (' ' | '\t' | '\n', None) => {
                 if !std::mem::replace(&mut is_between, true) {
                     words.push(String::new());
                 }
                 continue;
             }
-            ('\'' | '"', None) => quote = Some(letter),
-            (letter, Some(open)) if letter == open => quote = None,
+            ('\'' | '"', None) => quote = Some(character),
+            (character, Some(open)) if character == open => quote = None,
             ('\\', None | Some('"')) => {
                 if let (Some(word), Some(next)) = (word, letters.next()) {
                     word.push(next);
                 }
             }
-            (letter, _) => {
+            (character, _) => {
                 if let Some(word) = word {
-                    word.push(letter);
+                    word.push(character);
                 }
             }
         }
@@ -117,14 +117,14 @@ fn split(line: &str) -> (Vec<String>, Option<char>) {
 }
 
 /// With a backslash before each letter that means something to a shell; `~` at the beginning keeps its meaning.
-fn escaped(value: &str) -> String {
+fn escape_unquoted(value: &str) -> String {
     let mut escaped = String::new();
-    for letter in value.chars() {
-        let is_plain = letter.is_alphanumeric() || "-_./:=@%+,~^".contains(letter);
+    for character in value.chars() {
+        let is_plain = character.is_alphanumeric() || "-_./:=@%+,~^".contains(character);
         if !is_plain {
             escaped.push('\\');
         }
-        escaped.push(letter);
+        escaped.push(character);
     }
     escaped
 }
@@ -134,9 +134,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bash_replaces_what_stands_after_a_sign() {
+    fn bash_candidates_are_escaped_and_omit_the_unreplaced_prefix() {
         let line = |line: &str, replaced: &str| {
-            Line::new(Shell::Bash, vec![line.to_owned(), replaced.to_owned()])
+            ShellLine::new(Shell::Bash, vec![line.to_owned(), replaced.to_owned()])
         };
         for (typed, replaced, value, expected) in [
             ("x get no", "no", "node01", "node01 "),
@@ -149,7 +149,7 @@ mod tests {
         ] {
             let line = line(typed, replaced);
             assert_eq!(
-                line.answer(Shell::Bash, value, "help").unwrap(),
+                line.format_candidate(Shell::Bash, value, "help").unwrap(),
                 expected,
                 "{typed}"
             );
@@ -161,14 +161,18 @@ mod tests {
     #[test]
     fn names_that_cannot_be_inserted_safely_are_not_offered() {
         for shell in [Shell::Bash, Shell::Zsh, Shell::Fish] {
-            let line = Line::new(shell, vec!["x get ".to_owned(), String::new()]);
+            let line = ShellLine::new(shell, vec!["x get ".to_owned(), String::new()]);
             for name in ["a\nb", "a\tb", "a\u{1b}[31m", "a\u{9b}", "~root"] {
-                assert_eq!(line.answer(shell, name, ""), None, "{shell}: {name:?}");
+                assert_eq!(
+                    line.format_candidate(shell, name, ""),
+                    None,
+                    "{shell}: {name:?}"
+                );
             }
         }
         for (typed, name) in [("x get 'a", "a';b'"), ("x get \"a", "a!!")] {
-            let line = Line::new(Shell::Bash, vec![typed.to_owned(), "a".to_owned()]);
-            assert_eq!(line.answer(Shell::Bash, name, ""), None, "{name}");
+            let line = ShellLine::new(Shell::Bash, vec![typed.to_owned(), "a".to_owned()]);
+            assert_eq!(line.format_candidate(Shell::Bash, name, ""), None, "{name}");
         }
     }
 }

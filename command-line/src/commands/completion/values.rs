@@ -8,24 +8,24 @@ use clap_complete::ArgValueCompleter;
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 use sdk_transport::definition::{Choice, Field, Type};
 
-use super::object_names::{Objects, Server, Typed, contexts};
+use super::object_names::{ApiScope, CompletionContext, ObjectKind, kubeconfig_contexts};
 use crate::api::file_arguments;
 use crate::context::profiles::Profiles;
 use crate::output::columns;
 use crate::output::format::Format;
 
 /// What an argument takes.
-enum Takes {
-    Names(Objects),
+enum ValueSource {
+    Names(ObjectKind),
     /// The names of machine pools that run.
-    Pools(Objects),
+    Pools(ObjectKind),
     /// Servers that `login` has stored.
     Profiles,
     /// Contexts of a kubeconfig.
     Contexts,
     Choices(&'static [Choice]),
     /// How an answer is written, with the columns that it has.
-    Formats(Vec<String>, HasPage),
+    Formats(Vec<String>, SupportsHtml),
     /// The column by which a list is sorted.
     Columns(Vec<String>),
     /// A file in the place of a name.
@@ -38,21 +38,21 @@ enum Takes {
 }
 
 /// Whether the answer can be written as a page for a browser.
-type HasPage = bool;
+type SupportsHtml = bool;
 
-impl Takes {
+impl ValueSource {
     /// What begins with the text, or all.
-    fn candidates(&self, typed: &Typed, current: &str) -> Vec<CompletionCandidate> {
+    fn candidates(&self, context: &CompletionContext, current: &str) -> Vec<CompletionCandidate> {
         let plain = |values: Vec<String>| values.into_iter().map(CompletionCandidate::new);
         let mut candidates: Vec<CompletionCandidate> = match self {
-            Self::Names(objects) => objects.names(typed),
-            Self::Pools(machines) => plain(machines.pools(typed)).collect(),
+            Self::Names(objects) => objects.names(context),
+            Self::Pools(machines) => plain(machines.pool_names(context)).collect(),
             Self::Profiles => {
                 let profiles = Profiles::read().ok();
                 let names = profiles.iter().flat_map(Profiles::names).map(str::to_owned);
                 plain(names.collect()).collect()
             }
-            Self::Contexts => plain(contexts()).collect(),
+            Self::Contexts => plain(kubeconfig_contexts()).collect(),
             Self::Choices(choices) => {
                 let choices = choices.iter().map(|choice| {
                     let help = (!choice.doc.is_empty()).then(|| choice.doc.into());
@@ -60,18 +60,20 @@ impl Takes {
                 });
                 choices.collect()
             }
-            Self::Formats(columns, has_page) => return formats(columns, *has_page, current),
+            Self::Formats(columns, supports_html) => {
+                return format_candidates(columns, *supports_html, current);
+            }
             Self::Columns(columns) => {
-                let sign = if current.starts_with('-') { "-" } else { "" };
-                let columns = columns.iter().map(|column| format!("{sign}{column}"));
+                let prefix = if current.starts_with('-') { "-" } else { "" };
+                let columns = columns.iter().map(|column| format!("{prefix}{column}"));
                 plain(columns.collect()).collect()
             }
-            Self::Document => documents(current),
+            Self::Document => document_candidates(current),
             Self::File => return PathCompleter::file().complete(OsStr::new(current)),
-            Self::FileAfter(sign) => match current.strip_prefix(sign) {
+            Self::FileAfter(prefix) => match current.strip_prefix(prefix) {
                 Some(path) => {
                     let files = PathCompleter::file().complete(OsStr::new(path)).into_iter();
-                    return files.map(|file| file.add_prefix(*sign)).collect();
+                    return files.map(|file| file.add_prefix(*prefix)).collect();
                 }
                 None => return Vec::new(),
             },
@@ -86,7 +88,11 @@ impl Takes {
 }
 
 /// Formats, and after `csv=` the columns.
-fn formats(columns: &[String], has_page: HasPage, current: &str) -> Vec<CompletionCandidate> {
+fn format_candidates(
+    columns: &[String],
+    supports_html: SupportsHtml,
+    current: &str,
+) -> Vec<CompletionCandidate> {
     if let Some((format, chosen)) = current.split_once('=') {
         let (before, last) = match chosen.rsplit_once(',') {
             Some((before, last)) => (format!("{format}={before},"), last),
@@ -98,15 +104,15 @@ fn formats(columns: &[String], has_page: HasPage, current: &str) -> Vec<Completi
             .collect();
     }
     let formats = Format::value_variants().iter();
-    let formats = formats.filter(|format| has_page || **format != Format::Html);
+    let formats = formats.filter(|format| supports_html || **format != Format::Html);
     let formats = formats.filter_map(|format| {
         let value = format.to_possible_value()?;
-        let sign = if *format == Format::CustomColumns {
+        let prefix = if *format == Format::CustomColumns {
             "="
         } else {
             ""
         };
-        let name = format!("{}{sign}", value.get_name());
+        let name = format!("{}{prefix}", value.get_name());
         let candidate = CompletionCandidate::new(name).help(value.get_help().cloned());
         Some(candidate).filter(|_| value.get_name().starts_with(current))
     });
@@ -114,10 +120,11 @@ fn formats(columns: &[String], has_page: HasPage, current: &str) -> Vec<Completi
 }
 
 /// Files that can be documents. Folders come where one was begun to be typed: most people want a name.
-fn documents(current: &str) -> Vec<CompletionCandidate> {
+fn document_candidates(current: &str) -> Vec<CompletionCandidate> {
     let is_document = |path: &std::path::Path| {
         let extension = path.extension().and_then(OsStr::to_str);
-        path.is_file() && extension.is_some_and(|it| ["yaml", "yml", "json"].contains(&it))
+        path.is_file()
+            && extension.is_some_and(|extension| ["yaml", "yml", "json"].contains(&extension))
     };
     let files = PathCompleter::any().filter(is_document);
     let mut files = files.complete(OsStr::new(current));
@@ -128,48 +135,60 @@ fn documents(current: &str) -> Vec<CompletionCandidate> {
 }
 
 /// Has the argument complete what it takes.
-fn with(argument: Arg, takes: Vec<Takes>, typed: &Arc<Typed>) -> Arg {
-    if takes.is_empty() {
+fn with_completer(
+    argument: Arg,
+    sources: Vec<ValueSource>,
+    context: &Arc<CompletionContext>,
+) -> Arg {
+    if sources.is_empty() {
         return argument;
     }
-    let typed = Arc::clone(typed);
+    let context = Arc::clone(context);
     argument.add(ArgValueCompleter::new(move |current: &OsStr| {
         let current = current.to_string_lossy();
-        let candidates = takes.iter().flat_map(|it| it.candidates(&typed, &current));
+        let candidates = sources
+            .iter()
+            .flat_map(|source| source.candidates(&context, &current));
         candidates.collect::<Vec<_>>()
     }))
 }
 
 /// An argument of a call.
-pub(super) fn of_field(
+pub(super) fn add_field_completer(
     argument: Arg,
     field: &'static Field,
-    is_of_maas: bool,
-    typed: &Arc<Typed>,
+    is_maas: bool,
+    context: &Arc<CompletionContext>,
 ) -> Arg {
-    let server = if is_of_maas {
-        Server::Maas
+    let server = if is_maas {
+        ApiScope::Maas
     } else {
-        Server::Palette
+        ApiScope::Palette
     };
     let kind = match field.kind.required().0 {
         Type::List(element) => element.required().0,
         kind => kind,
     };
-    let takes = match (field.name, kind) {
-        (_, Type::Choice(choices)) => vec![Takes::Choices(choices().values)],
+    let sources = match (field.name, kind) {
+        (_, Type::Choice(choices)) => vec![ValueSource::Choices(choices().values)],
         (_, kind) if !field.of.is_empty() => {
-            vec![Takes::Names(Objects::of_field(server, field.of[0], kind))]
+            vec![ValueSource::Names(ObjectKind::for_field(
+                server,
+                field.of[0],
+                kind,
+            ))]
         }
-        ("tag" | "tags" | "not_tags", _) if is_of_maas => {
-            vec![Takes::Names(Objects::of::<maas_client::Tag>(server))]
-        }
-        ("distro_series", _) if is_of_maas => {
-            vec![Takes::Names(Objects::of::<maas_client::BootResource>(
+        ("tag" | "tags" | "not_tags", _) if is_maas => {
+            vec![ValueSource::Names(ObjectKind::new::<maas_client::Tag>(
                 server,
             ))]
         }
-        (_, Type::Secret) => vec![Takes::Variable, Takes::FileAfter("@")],
+        ("distro_series", _) if is_maas => {
+            vec![ValueSource::Names(ObjectKind::new::<
+                maas_client::BootResource,
+            >(server))]
+        }
+        (_, Type::Secret) => vec![ValueSource::Variable, ValueSource::FileAfter("@")],
         (
             _,
             Type::Bytes
@@ -179,88 +198,104 @@ pub(super) fn of_field(
             | Type::Map(_)
             | Type::Secrets,
         ) => {
-            vec![Takes::FileAfter("@")]
+            vec![ValueSource::FileAfter("@")]
         }
-        (_, Type::Text) if file_arguments::has_files(field) => vec![Takes::FileAfter("@")],
+        (_, Type::Text) if file_arguments::accepts_file(field) => vec![ValueSource::FileAfter("@")],
         _ => Vec::new(),
     };
-    with(argument, takes, typed)
+    with_completer(argument, sources, context)
 }
 
 /// An option that all commands have, and the columns of what this one answers.
-pub(super) fn of_option(
+pub(super) fn add_option_completer(
     argument: Arg,
     answer: &Type,
-    has_page: HasPage,
-    typed: &Arc<Typed>,
+    supports_html: SupportsHtml,
+    context: &Arc<CompletionContext>,
 ) -> Arg {
     let columns = || {
-        let columns = columns::of(answer).unwrap_or_default().into_iter();
+        let columns = columns::default_columns(answer)
+            .unwrap_or_default()
+            .into_iter();
         columns.map(|column| column.title.to_lowercase()).collect()
     };
-    let takes = match argument.get_id().as_str() {
-        "profile" => vec![Takes::Profiles],
-        "output" => vec![Takes::Formats(columns(), has_page)],
-        "sort_by" => vec![Takes::Columns(columns())],
-        _ if argument.get_value_hint() == ValueHint::AnyPath => vec![Takes::File],
+    let sources = match argument.get_id().as_str() {
+        "profile" => vec![ValueSource::Profiles],
+        "output" => vec![ValueSource::Formats(columns(), supports_html)],
+        "sort_by" => vec![ValueSource::Columns(columns())],
+        _ if argument.get_value_hint() == ValueHint::AnyPath => vec![ValueSource::File],
         _ => Vec::new(),
     };
-    with(argument, takes, typed)
+    with_completer(argument, sources, context)
 }
 
 /// A command that is no single call, and those below it; `place` is what stands before its name.
-pub(super) fn of_command(
+pub(super) fn add_command_completers(
     command: Command,
-    place: &str,
-    has_page: HasPage,
-    typed: &Arc<Typed>,
+    command_path: &str,
+    supports_html: SupportsHtml,
+    context: &Arc<CompletionContext>,
 ) -> Command {
-    let place = match command.get_name() {
+    let command_path = match command.get_name() {
         "palette-maas" => String::new(),
-        name => format!("{place}{name} "),
+        name => format!("{command_path}{name} "),
     };
     let command = command.mut_args(|argument| {
-        let takes = named(&place, argument.get_id().as_str());
-        if takes.is_empty() {
-            return of_option(argument, &Type::Nothing, has_page, typed);
+        let sources = name_sources(&command_path, argument.get_id().as_str());
+        if sources.is_empty() {
+            return add_option_completer(argument, &Type::Nothing, supports_html, context);
         }
-        with(argument, takes, typed)
+        with_completer(argument, sources, context)
     });
-    command.mut_subcommands(|inner| of_command(inner, &place, has_page, typed))
+    command.mut_subcommands(|inner| {
+        add_command_completers(inner, &command_path, supports_html, context)
+    })
 }
 
 /// The names that an argument of such a command takes.
-fn named(place: &str, argument: &str) -> Vec<Takes> {
-    let machines = || Objects::of::<maas_client::Machine>(Server::Maas);
-    let clusters = || Takes::Names(Objects::of::<palette_client::Cluster>(Server::Palette));
-    match (place.trim_end(), argument) {
+fn name_sources(command_path: &str, argument: &str) -> Vec<ValueSource> {
+    let machines = || ObjectKind::new::<maas_client::Machine>(ApiScope::Maas);
+    let clusters = || {
+        ValueSource::Names(ObjectKind::new::<palette_client::Cluster>(
+            ApiScope::Palette,
+        ))
+    };
+    match (command_path.trim_end(), argument) {
         ("describe" | "kubeconfig", "name") => vec![clusters()],
-        ("manifests", "file") => vec![clusters(), Takes::Document],
+        ("manifests", "file") => vec![clusters(), ValueSource::Document],
         ("status" | "delete", "name") => {
-            vec![clusters(), Takes::Document, Takes::Pools(machines())]
+            vec![
+                clusters(),
+                ValueSource::Document,
+                ValueSource::Pools(machines()),
+            ]
         }
         ("gateway upgrade" | "gateway delete", "name") => {
-            vec![Takes::Names(Objects::of::<palette_client::Gateway>(
-                Server::Tenant,
-            ))]
+            vec![ValueSource::Names(
+                ObjectKind::new::<palette_client::Gateway>(ApiScope::Tenant),
+            )]
         }
         (
             "pools remove" | "pools readmit" | "pools pause" | "pools resume" | "pools scale",
             "name",
-        ) => vec![Takes::Pools(machines()), Takes::Document],
-        (_, "machine") | ("inventory", "host") => vec![Takes::Names(machines())],
+        ) => vec![ValueSource::Pools(machines()), ValueSource::Document],
+        (_, "machine") | ("inventory", "host") => vec![ValueSource::Names(machines())],
         ("pools maintenance", "zone") => {
-            vec![Takes::Names(Objects::of::<maas_client::Zone>(Server::Maas))]
-        }
-        ("pools maintenance", "tag") => {
-            vec![Takes::Names(Objects::of::<maas_client::Tag>(Server::Maas))]
-        }
-        ("service", "test") => {
-            vec![Takes::Names(Objects::of::<maas_client::Script>(
-                Server::Maas,
+            vec![ValueSource::Names(ObjectKind::new::<maas_client::Zone>(
+                ApiScope::Maas,
             ))]
         }
-        (_, "context") => vec![Takes::Contexts],
+        ("pools maintenance", "tag") => {
+            vec![ValueSource::Names(ObjectKind::new::<maas_client::Tag>(
+                ApiScope::Maas,
+            ))]
+        }
+        ("service", "test") => {
+            vec![ValueSource::Names(ObjectKind::new::<maas_client::Script>(
+                ApiScope::Maas,
+            ))]
+        }
+        (_, "context") => vec![ValueSource::Contexts],
         _ => Vec::new(),
     }
 }

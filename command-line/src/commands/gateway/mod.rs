@@ -11,15 +11,15 @@ use sdk_transport::{Error, ErrorKind, WaitOptions};
 use serde_json::json;
 
 use crate::args::GatewayCommand;
-use crate::commands::init::save;
+use crate::commands::init::write_new_file;
 use crate::output::confirm;
-use crate::output::progress::follow;
-use crate::output::results::is_for_people;
-use crate::output::watch::{Line, watch_lines};
-use crate::session::{Session, Stop};
-use prompts::ask;
+use crate::output::progress::run_with_progress;
+use crate::output::results::is_human_readable;
+use crate::output::watch::{WatchLine, watch_list};
+use crate::session::{ExitReason, Session};
+use prompts::prompt_for_reply;
 
-pub(crate) async fn run(session: &Session, command: GatewayCommand) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, command: GatewayCommand) -> Result<(), ExitReason> {
     match command {
         GatewayCommand::Init { write } => init(session, &write).await,
         GatewayCommand::Status { watch } => status(session, watch).await,
@@ -28,17 +28,17 @@ pub(crate) async fn run(session: &Session, command: GatewayCommand) -> Result<()
     }
 }
 
-pub(crate) async fn delete(session: &Session, name: &str, yes: bool) -> Result<(), Stop> {
+pub(crate) async fn delete(session: &Session, name: &str, yes: bool) -> Result<(), ExitReason> {
     if !yes {
         let question = "Delete the gateway {}, and give its machines back to MAAS?";
         confirm(&question.replace("{}", name)).await?;
     }
     let driver = session.servers()?.driver()?;
-    let deleted = follow(session, driver.delete_gateway(name)).await?;
-    session.output.value(name, &deleted)
+    let deleted = run_with_progress(session, driver.delete_gateway(name)).await?;
+    session.output.print_value(name, &deleted)
 }
 
-async fn init(session: &Session, file: &Path) -> Result<(), Stop> {
+async fn init(session: &Session, file: &Path) -> Result<(), ExitReason> {
     if !std::io::stdin().is_terminal() {
         let error = Error::invalid_input("there is no terminal to ask on");
         return Err(error
@@ -46,31 +46,31 @@ async fn init(session: &Session, file: &Path) -> Result<(), Stop> {
             .into());
     }
     let driver = session.servers()?.driver()?;
-    say!("An empty line takes what stands in brackets, `<` goes back.");
-    let gateway = driver.guide_gateway(ask).await?;
-    save(session, file, &format!("---\n{}", write(&gateway)?))?;
-    say!("Next: palette-maas apply {}", file.display());
+    log!("An empty line takes what stands in brackets, `<` goes back.");
+    let gateway = driver.guide_gateway(prompt_for_reply).await?;
+    write_new_file(session, file, &format!("---\n{}", write(&gateway)?))?;
+    log!("Next: palette-maas apply {}", file.display());
     Ok(())
 }
 
-pub(crate) async fn status(session: &Session, watch: bool) -> Result<(), Stop> {
+pub(crate) async fn status(session: &Session, watch: bool) -> Result<(), ExitReason> {
     let palette = session.servers()?.palette()?.tenant();
     let gateways = async || palette.gateways().list().await?.complete();
     if watch {
-        let lines = async || Ok(gateways().await?.iter().map(line_of).collect());
-        return watch_lines(session, palette.clock(), lines).await;
+        let lines = async || Ok(gateways().await?.iter().map(to_watch_line).collect());
+        return watch_list(session, palette.clock(), lines).await;
     }
     let gateways = gateways().await?;
-    if gateways.is_empty() && is_for_people(session) {
-        say!("There are no gateways. `palette-maas gateway init` begins with one.");
+    if gateways.is_empty() && is_human_readable(session) {
+        log!("There are no gateways. `palette-maas gateway init` begins with one.");
         return Ok(());
     }
     let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid";
     let rows = gateways.iter().map(|gateway| json!(gateway));
-    session.output.list(columns, rows.collect())
+    session.output.print_table(columns, rows.collect())
 }
 
-fn line_of(gateway: &Gateway) -> Line {
+fn to_watch_line(gateway: &Gateway) -> WatchLine {
     let status = &gateway.status;
     let is = |is: bool| if is { "" } else { "not " };
     let state = format!(
@@ -84,30 +84,30 @@ fn line_of(gateway: &Gateway) -> Line {
         "name": name, "uid": uid, "state": status.state,
         "connected": status.is_active, "ready": status.is_ready,
     });
-    Line::new(name, state, &value)
+    WatchLine::new(name, state, &value)
 }
 
-async fn upgrade(session: &Session, name: &str, yes: bool) -> Result<(), Stop> {
+async fn upgrade(session: &Session, name: &str, yes: bool) -> Result<(), ExitReason> {
     let palette = session.servers()?.palette()?.tenant();
     let gateway = palette.gateways().find(name).await?;
     let handle = palette.gateway(&gateway.metadata.uid);
     let updates = handle.updates().await?;
     if updates.is_empty() {
-        say!("{name} is up to date.");
+        log!("{name} is up to date.");
         return Ok(());
     }
     for update in &updates {
         let (name, version) = (&update.name, &update.profile_version);
-        say!("{name} {version}");
+        log!("{name} {version}");
     }
     if !yes {
         confirm("Install these? Palette may replace the gateway's nodes.").await?;
     }
     handle.apply_updates().await?;
-    session.leaves(|| Some("Palette goes on with the upgrade by itself".to_owned()));
+    session.set_interrupt_report(|| Some("Palette goes on with the upgrade by itself".to_owned()));
     match handle.wait_running(&WaitOptions::default()).await {
         Ok(_) => {
-            say!("{name} runs.");
+            log!("{name} runs.");
             Ok(())
         }
         Err(error) if error.kind() == ErrorKind::Timeout => Err(error

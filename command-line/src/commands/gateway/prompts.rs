@@ -5,53 +5,56 @@ use sdk_transport::Error;
 use sdk_transport::text::OneLine;
 use serde_json::{Value, json};
 
-use crate::output::{harmless, line};
-use crate::session::Stop;
+use crate::output::{escape_control_chars, prompt_line};
+use crate::session::ExitReason;
 
 /// Shows a question with what there is to choose from, and reads the answer.
-pub(crate) async fn ask(question: GatewayQuestion) -> Result<Reply, Error> {
-    say_lines!(
+pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply, Error> {
+    log_lines!(
         "\n{}\n  {}",
         OneLine(&question.text),
         OneLine(&question.explanation)
     );
     for problem in &question.problems {
-        say!("  ! {problem}");
+        log!("  ! {problem}");
     }
     let is_numbered = is_numbered(&question);
     for (number, choice) in (1..).zip(&question.choices) {
-        let sign = if is_numbered {
+        let marker = if is_numbered {
             format!("{number})")
         } else {
             "-".to_owned()
         };
-        say!(
-            "  {sign} {}  {}",
-            harmless(&shown(&choice.value)),
+        log!(
+            "  {marker} {}  {}",
+            escape_control_chars(&format_answer(&choice.value)),
             choice.detail
         );
     }
-    let prompt = format!("[{}] > ", harmless(&shown(&question.proposal)));
-    let answer = match line(&prompt).await {
+    let prompt = format!(
+        "[{}] > ",
+        escape_control_chars(&format_answer(&question.proposal))
+    );
+    let answer = match prompt_line(&prompt).await {
         Ok(answer) => answer,
-        Err(Stop::Failed(error)) => return Err(error),
-        Err(Stop::Exit(_)) => String::new(),
+        Err(ExitReason::Failed(error)) => return Err(error),
+        Err(ExitReason::Exit(_)) => String::new(),
     };
     // Ctrl-D ends the line without a break.
     if !answer.ends_with('\n') {
         let message = "the answers ended before the questions";
         return Err(Error::invalid_input(message));
     }
-    Ok(reply(&question, answer.trim()))
+    Ok(parse_reply(&question, answer.trim()))
 }
 
 /// Whether choices can be named by their place. Where one is a number itself, that would mean two things; and text is taken as it is.
 fn is_numbered(question: &GatewayQuestion) -> bool {
-    let is_number = |choice: &Choice| shown(&choice.value).parse::<f64>().is_ok();
+    let is_number = |choice: &Choice| format_answer(&choice.value).parse::<f64>().is_ok();
     question.kind != AnswerKind::Text && !question.choices.iter().any(is_number)
 }
 
-fn reply(question: &GatewayQuestion, answer: &str) -> Reply {
+fn parse_reply(question: &GatewayQuestion, answer: &str) -> Reply {
     match answer {
         "<" => return Reply::Back,
         "" => return Reply::Answer(question.proposal.clone()),
@@ -62,7 +65,9 @@ fn reply(question: &GatewayQuestion, answer: &str) -> Reply {
         let choices = &question.choices;
         let choice = match place.and_then(|place| place.checked_sub(1)) {
             Some(place) => choices.get(place),
-            None => choices.iter().find(|choice| shown(&choice.value) == word),
+            None => choices
+                .iter()
+                .find(|choice| format_answer(&choice.value) == word),
         };
         choice.map_or_else(|| json!(word), |choice| choice.value.clone())
     };
@@ -86,7 +91,7 @@ fn reply(question: &GatewayQuestion, answer: &str) -> Reply {
 }
 
 /// As it is typed: a secret by its place, like everywhere in this command.
-fn shown(value: &Value) -> String {
+fn format_answer(value: &Value) -> String {
     match value {
         Value::Object(place) => match (&place.get("env"), &place.get("file")) {
             (Some(Value::String(name)), _) => format!("env:{name}"),
@@ -96,7 +101,11 @@ fn shown(value: &Value) -> String {
         Value::Null => String::new(),
         Value::Bool(value) => if *value { "y" } else { "n" }.to_owned(),
         Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(shown).collect::<Vec<_>>().join(", "),
+        Value::Array(items) => items
+            .iter()
+            .map(format_answer)
+            .collect::<Vec<_>>()
+            .join(", "),
         other => other.to_string(),
     }
 }
@@ -105,35 +114,38 @@ fn shown(value: &Value) -> String {
 mod tests {
     use super::*;
 
-    fn answer(kind: &str, choices: &Value, typed: &str) -> Value {
+    fn parsed_answer(kind: &str, choices: &Value, typed: &str) -> Value {
         let choices = choices.as_array().unwrap().iter();
         let choices: Vec<Value> = choices.map(|value| json!({"value": value})).collect();
         let question =
             json!({"path": "/x", "text": "", "explanation": "", "kind": kind, "choices": choices});
-        match reply(&serde_json::from_value(question).unwrap(), typed) {
+        match parse_reply(&serde_json::from_value(question).unwrap(), typed) {
             Reply::Answer(answer) => answer,
             Reply::Back => panic!("nobody goes back"),
         }
     }
 
     #[test]
-    fn a_number_means_what_is_shown_beside_it() {
+    fn choices_are_selected_by_number_unless_they_are_numeric() {
         let pools = json!(["default", "storage"]);
-        assert_eq!(answer("one", &pools, "2"), "storage");
-        assert_eq!(answer("one", &pools, "storage"), "storage");
-        assert_eq!(answer("one", &pools, "3"), "3");
+        assert_eq!(parsed_answer("one", &pools, "2"), "storage");
+        assert_eq!(parsed_answer("one", &pools, "storage"), "storage");
+        assert_eq!(parsed_answer("one", &pools, "3"), "3");
         assert_eq!(
-            answer("several", &pools, "2, default"),
+            parsed_answer("several", &pools, "2, default"),
             json!(["storage", "default"])
         );
-        assert_eq!(answer("text", &json!([]), "2"), "2");
-        assert_eq!(answer("yes_no", &json!([]), "Yes"), true);
+        assert_eq!(parsed_answer("text", &json!([]), "2"), "2");
+        assert_eq!(parsed_answer("yes_no", &json!([]), "Yes"), true);
         let places = json!([{"env": "KEY"}, "prompt"]);
-        assert_eq!(answer("secret", &places, "1"), json!({"env": "KEY"}));
-        assert_eq!(answer("secret", &places, "@key"), json!({"file": "key"}));
+        assert_eq!(parsed_answer("secret", &places, "1"), json!({"env": "KEY"}));
+        assert_eq!(
+            parsed_answer("secret", &places, "@key"),
+            json!({"file": "key"})
+        );
         // Sizes are numbers themselves, and a pool may be called like one.
-        assert_eq!(answer("one", &json!([1, 3]), "3"), 3);
-        assert_eq!(answer("one", &json!([1, 3]), "2"), "2");
-        assert_eq!(answer("one", &json!(["default", "1"]), "1"), "1");
+        assert_eq!(parsed_answer("one", &json!([1, 3]), "3"), 3);
+        assert_eq!(parsed_answer("one", &json!([1, 3]), "2"), "2");
+        assert_eq!(parsed_answer("one", &json!(["default", "1"]), "1"), "1");
     }
 }

@@ -12,49 +12,49 @@ use maas_client::{BootResource, BootResourceFilter, Subnet};
 use palette_client::{CloudAccountFilter, ClusterProfileFilter};
 use sdk_transport::Error;
 
-use crate::args::{InitArguments, Kind};
-use crate::context::servers::Servers;
-use crate::session::{Session, Stop};
-use unique_name::{choose, taken};
+use crate::args::{DocumentKind, InitArguments};
+use crate::context::servers::ApiServers;
+use crate::session::{ExitReason, Session};
+use unique_name::{choose_name, existing_names};
 
 /// What there is of each kind, the best first.
-type Offers = BTreeMap<&'static str, Vec<String>>;
+type TemplateValues = BTreeMap<&'static str, Vec<String>>;
 
-pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(), ExitReason> {
     let (template, name, file) = match arguments.kind {
-        Kind::Cluster => (include_str!("cluster.yaml"), "edge-lab", "cluster.yaml"),
-        Kind::Gateway => (include_str!("gateway.yaml"), "maas-gateway", "gateway.yaml"),
-        Kind::Pools => (include_str!("pools.yaml"), "lab", "pools.yaml"),
+        DocumentKind::Cluster => (include_str!("cluster.yaml"), "edge-lab", "cluster.yaml"),
+        DocumentKind::Gateway => (include_str!("gateway.yaml"), "maas-gateway", "gateway.yaml"),
+        DocumentKind::Pools => (include_str!("pools.yaml"), "lab", "pools.yaml"),
     };
     let file = arguments.write.unwrap_or_else(|| PathBuf::from(file));
     let given = arguments.name.as_deref();
     let wanted = given.unwrap_or(name);
     let known = match session.servers() {
         Ok(servers) => {
-            let asked = tokio::try_join!(
-                offers(&servers, arguments.kind),
-                taken(&servers, arguments.kind, wanted)
+            let fetched = tokio::try_join!(
+                fetch_template_values(&servers, arguments.kind),
+                existing_names(&servers, arguments.kind, wanted)
             );
-            asked.unwrap_or_else(|error| {
-                say!("The servers were not asked what they have: {error}");
+            fetched.unwrap_or_else(|error| {
+                log!("The servers were not asked what they have: {error}");
                 Default::default()
             })
         }
         Err(_) => {
-            say!(
+            log!(
                 "No servers are known, so that the document has examples in it. `palette-maas login` changes that."
             );
             Default::default()
         }
     };
-    let (mut offers, taken) = known;
-    let name = choose(arguments.kind, given, name, &taken)?;
-    offers.insert("name", vec![name]);
-    let text = filled(template, &offers);
+    let (mut values, existing) = known;
+    let name = choose_name(arguments.kind, given, name, &existing)?;
+    values.insert("name", vec![name]);
+    let text = render_template(template, &values);
     check_name(&text)?;
-    save(session, &file, &text)?;
+    write_new_file(session, &file, &text)?;
     if file.as_os_str() != "-" {
-        say!("Wrote {0}. Next: palette-maas check {0}", file.display());
+        log!("Wrote {0}. Next: palette-maas check {0}", file.display());
     }
     Ok(())
 }
@@ -64,7 +64,9 @@ fn check_name(text: &str) -> Result<(), Error> {
     let Err(error) = AnyDocument::parse(text, "") else {
         return Ok(());
     };
-    let problems = error.details().and_then(|it| it["problems"].as_array());
+    let problems = error
+        .details()
+        .and_then(|details| details["problems"].as_array());
     let mut problems = problems.into_iter().flatten();
     let Some(problem) = problems.find(|problem| problem["path"] == "/name") else {
         return Ok(());
@@ -74,9 +76,9 @@ fn check_name(text: &str) -> Result<(), Error> {
 }
 
 /// Writes a new file; what is there already stays.
-pub(crate) fn save(session: &Session, file: &Path, text: &str) -> Result<(), Stop> {
+pub(crate) fn write_new_file(session: &Session, file: &Path, text: &str) -> Result<(), ExitReason> {
     if file.as_os_str() == "-" {
-        return session.output.text(text);
+        return session.output.print_text(text);
     }
     stored_file::create(file, text.as_bytes()).map_err(|error| {
         let shown = file.display();
@@ -85,11 +87,14 @@ pub(crate) fn save(session: &Session, file: &Path, text: &str) -> Result<(), Sto
                 .with_hint("name another file with --write, or remove this one"),
             _ => Error::invalid_input(format!("cannot write {shown}: {error}")),
         };
-        Stop::Failed(error)
+        ExitReason::Failed(error)
     })
 }
 
-async fn offers(servers: &Servers, kind: Kind) -> Result<Offers, Error> {
+async fn fetch_template_values(
+    servers: &ApiServers,
+    kind: DocumentKind,
+) -> Result<TemplateValues, Error> {
     let maas = servers.maas()?;
     let images = BootResourceFilter::new();
     let (zones, pools, domains, subnets, images, keys) = tokio::try_join!(
@@ -103,13 +108,13 @@ async fn offers(servers: &Servers, kind: Kind) -> Result<Offers, Error> {
     let mut domains = domains;
     domains.sort_by_key(|domain| !domain.is_default);
     let mut subnets = subnets;
-    subnets.sort_by_key(rank);
+    subnets.sort_by_key(subnet_rank);
     let mut images: Vec<String> = images.iter().map(BootResource::deployed_as).collect();
     // Releases of Ubuntu follow the alphabet: the newest comes first.
     images.sort_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
     images.reverse();
     images.dedup();
-    let mut offers = Offers::from([
+    let mut values = TemplateValues::from([
         ("zone", zones.into_iter().map(|zone| zone.name).collect()),
         ("pool", pools.into_iter().map(|pool| pool.name).collect()),
         (
@@ -135,7 +140,7 @@ async fn offers(servers: &Servers, kind: Kind) -> Result<Offers, Error> {
             ],
         ),
     ]);
-    if kind != Kind::Pools && servers.has_palette() {
+    if kind != DocumentKind::Pools && servers.has_palette() {
         let palette = servers.palette()?;
         let filter = ClusterProfileFilter::new().clouds(["maas".to_owned()]);
         let tenant = palette.tenant();
@@ -161,21 +166,21 @@ async fn offers(servers: &Servers, kind: Kind) -> Result<Offers, Error> {
         let names = profiles.into_iter().map(|profile| profile.metadata.name);
         let mut names: Vec<String> = names.collect();
         names.dedup();
-        offers.insert("profile", names);
+        values.insert("profile", names);
         let names = accounts.into_iter().map(|account| account.metadata.name);
-        offers.insert("account", names.collect());
+        values.insert("account", names.collect());
         let names = gateways.into_iter().map(|gateway| gateway.metadata.name);
-        offers.insert("gateway", names.collect());
-        offers.insert(
+        values.insert("gateway", names.collect());
+        values.insert(
             "palette_url",
             vec![palette.base_url().as_str().trim_end_matches('/').to_owned()],
         );
     }
-    Ok(offers)
+    Ok(values)
 }
 
 /// Machines are mostly in managed IPv4 subnets with a router.
-fn rank(subnet: &Subnet) -> (bool, bool, bool) {
+fn subnet_rank(subnet: &Subnet) -> (bool, bool, bool) {
     (
         subnet.cidr.contains(':'),
         !subnet.managed,
@@ -184,7 +189,7 @@ fn rank(subnet: &Subnet) -> (bool, bool, bool) {
 }
 
 /// What stands in a document where the servers say nothing.
-const EXAMPLES: [(&str, &str); 10] = [
+const FALLBACK_VALUES: [(&str, &str); 10] = [
     ("profile", "maas-infra"),
     ("account", "maas"),
     ("gateway", "maas-gateway"),
@@ -198,58 +203,59 @@ const EXAMPLES: [(&str, &str); 10] = [
 ];
 
 /// Begins a comment that lists what there is of a kind.
-const LIST: &str = "# There are: @";
+const LIST_MARKER: &str = "# There are: @";
 
 /// Puts the first of each kind in its place, and all of them into the comment beside it. What is put in is not looked at again.
-fn filled(template: &str, offers: &Offers) -> String {
+fn render_template(template: &str, values: &TemplateValues) -> String {
     let lines = template.split_inclusive('\n');
-    let lines = lines.filter_map(|line| match line.split_once(LIST) {
+    let lines = lines.filter_map(|line| match line.split_once(LIST_MARKER) {
         Some((indent, kinds)) => {
-            let offered = offers.get(kinds.trim_end().trim_end_matches('s'));
-            let offered = offered.filter(|offered| offered.len() > 1)?;
-            let listed = offered.join(", ").replace(char::is_control, " ");
+            let choices = values.get(kinds.trim_end().trim_end_matches('s'));
+            let choices = choices.filter(|choices| choices.len() > 1)?;
+            let listed = choices.join(", ").replace(char::is_control, " ");
             Some(format!("{indent}# There are: {listed}\n"))
         }
-        None => Some(filled_line(line, offers)),
+        None => Some(render_line(line, values)),
     });
     lines.collect()
 }
 
-fn filled_line(line: &str, offers: &Offers) -> String {
+fn render_line(line: &str, values: &TemplateValues) -> String {
     let mut parts = line.split('@');
     let mut filled = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let is_other = |letter: char| !letter.is_ascii_lowercase() && letter != '_';
+        let is_other = |character: char| !character.is_ascii_lowercase() && character != '_';
         let (kind, rest) = part.split_at(part.find(is_other).unwrap_or(part.len()));
-        filled.push_str(&value(kind, offers));
+        filled.push_str(&placeholder_value(kind, values));
         filled.push_str(rest);
     }
     filled
 }
 
 /// What a document says of a kind, as YAML.
-fn value(kind: &str, offers: &Offers) -> String {
-    match (kind, offers.get(kind).and_then(|offered| offered.first())) {
-        ("keys", Some(key)) => format!("[{}]", quoted(key)),
+fn placeholder_value(kind: &str, values: &TemplateValues) -> String {
+    match (kind, values.get(kind).and_then(|choices| choices.first())) {
+        ("keys", Some(key)) => format!("[{}]", quote_yaml(key)),
         ("keys", None) => "[]".to_owned(),
-        (_, Some(value)) => quoted(value),
+        (_, Some(value)) => quote_yaml(value),
         (_, None) => {
-            let example = EXAMPLES.iter().find(|(known, _)| *known == kind);
+            let example = FALLBACK_VALUES.iter().find(|(known, _)| *known == kind);
             example.map_or(kind, |(_, example)| example).to_owned()
         }
     }
 }
 
 /// A name as YAML, in quotes where it would be something else without.
-fn quoted(text: &str) -> String {
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./:".contains(letter);
-    let begins_plain = text.starts_with(|letter: char| letter.is_ascii_alphabetic());
-    let is_word = ["true", "false", "yes", "no", "null", "on", "off", "y", "n"];
+fn quote_yaml(text: &str) -> String {
+    let is_plain =
+        |character: char| character.is_ascii_alphanumeric() || "-_./:".contains(character);
+    let begins_plain = text.starts_with(|character: char| character.is_ascii_alphabetic());
+    let keywords = ["true", "false", "yes", "no", "null", "on", "off", "y", "n"];
     if text.contains('/') && text.chars().all(is_plain) && !text.ends_with(':')
         || begins_plain
             && text.chars().all(is_plain)
             && !text.ends_with(':')
-            && !is_word.contains(&&*text.to_ascii_lowercase())
+            && !keywords.contains(&&*text.to_ascii_lowercase())
     {
         text.to_owned()
     } else {
@@ -266,23 +272,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn documents_can_be_read_whatever_the_servers_have() {
+    fn rendered_templates_are_valid_with_missing_or_unusual_values() {
         let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAbcdefghijklmnopqrstuvwxyz0123456789ABCDEF admin@nameserver";
-        let odd = Offers::from([
+        let odd = TemplateValues::from([
             ("pool", vec!["true".to_owned(), "a\n- b".to_owned()]),
             ("zone", vec!["# b: \"c\"".to_owned()]),
             ("keys", vec![key.to_owned()]),
             ("name", vec!["edge-lab".to_owned()]),
         ]);
-        for offers in [Offers::from([("name", vec!["edge-lab".to_owned()])]), odd] {
-            let cluster_text = filled(include_str!("cluster.yaml"), &offers);
+        for values in [
+            TemplateValues::from([("name", vec!["edge-lab".to_owned()])]),
+            odd,
+        ] {
+            let cluster_text = render_template(include_str!("cluster.yaml"), &values);
             let (cluster, _, _) = read_checked_cluster(&cluster_text).expect(&cluster_text);
             assert_eq!(cluster.name, "edge-lab");
-            let keys = offers.get("keys").cloned();
+            let keys = values.get("keys").cloned();
             assert_eq!(cluster.ssh_keys, keys.unwrap_or_default());
-            let gateway = filled(include_str!("gateway.yaml"), &offers);
+            let gateway = render_template(include_str!("gateway.yaml"), &values);
             read_checked_gateway(&gateway).expect(&gateway);
-            let pools = filled(include_str!("pools.yaml"), &offers);
+            let pools = render_template(include_str!("pools.yaml"), &values);
             read_checked_pools(&pools).expect(&pools);
             assert!(!(cluster_text + &gateway + &pools).contains("There are: @"));
         }

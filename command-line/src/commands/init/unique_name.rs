@@ -6,89 +6,101 @@ use lifecycle_driver::pools::PoolDriver;
 use palette_client::{ClusterFilter, Gateway};
 use sdk_transport::Error;
 
-use crate::args::Kind;
-use crate::context::servers::Servers;
+use crate::args::DocumentKind;
+use crate::context::servers::ApiServers;
 
 /// What servers have of a kind: under each name what that is, for people.
-pub(crate) type Taken = BTreeMap<String, String>;
+pub(crate) type ExistingNames = BTreeMap<String, String>;
 
 /// What has a name of this kind that begins with `name`.
-pub(crate) async fn taken(servers: &Servers, kind: Kind, name: &str) -> Result<Taken, Error> {
-    if kind == Kind::Pools {
-        return pools(servers.maas()?, name).await;
+pub(crate) async fn existing_names(
+    servers: &ApiServers,
+    kind: DocumentKind,
+    name: &str,
+) -> Result<ExistingNames, Error> {
+    if kind == DocumentKind::Pools {
+        return existing_pool_names(servers.maas()?, name).await;
     }
     if !servers.has_palette() {
-        return Ok(Taken::new());
+        return Ok(ExistingNames::new());
     }
     let palette = servers.palette()?;
     let filter = ClusterFilter::new().name_contains(name);
     let clusters = palette.clusters().list(&filter).collect_all().await?;
     let clusters = clusters.complete()?.into_iter().map(|cluster| {
-        let project = cluster.spec.project_meta.filter(|it| !it.name.is_empty());
-        let project = project.map_or_else(String::new, |it| format!(" in the project {}", it.name));
+        let project = cluster
+            .spec
+            .project_meta
+            .filter(|project| !project.name.is_empty());
+        let project = project.map_or_else(String::new, |project| {
+            format!(" in the project {}", project.name)
+        });
         let name = cluster.metadata.name;
-        let what = format!("there is a cluster named {name}{project}");
-        (name, what)
+        let description = format!("there is a cluster named {name}{project}");
+        (name, description)
     });
     let gateways = palette.tenant().gateways().list().await?.complete()?;
     let gateways = gateways.into_iter().map(|Gateway { metadata, .. }| {
-        let what = format!("there is a gateway named {}", metadata.name);
-        (metadata.name, what)
+        let description = format!("there is a gateway named {}", metadata.name);
+        (metadata.name, description)
     });
     Ok(clusters.chain(gateways).collect())
 }
 
-async fn pools(maas: maas_client::Client, name: &str) -> Result<Taken, Error> {
-    let mut taken = Taken::new();
-    for (found, look) in PoolDriver::new(maas.clone()).list().await? {
-        let machines = match look.machines.len() {
+async fn existing_pool_names(
+    maas: maas_client::Client,
+    name: &str,
+) -> Result<ExistingNames, Error> {
+    let mut existing = ExistingNames::new();
+    for (found, snapshot) in PoolDriver::new(maas.clone()).list().await? {
+        let machines = match snapshot.machines.len() {
             1 => "1 machine".to_owned(),
             count => format!("{count} machines"),
         };
-        let mut what = format!("machine pools named {found} have {machines}");
-        if let Some(machine) = look.machines.first().filter(|_| found == name) {
+        let mut description = format!("machine pools named {found} have {machines}");
+        if let Some(machine) = snapshot.machines.first().filter(|_| found == name) {
             let machine = maas.machine(&machine.system_id).get().await?;
             let user = machine.owner.unwrap_or_default();
             // As programs note it: since when, and host/process.
-            let program = machine.workload_annotations.get("palette-maas.by");
-            let host = program.and_then(|it| it.split_once(' ')?.1.split_once('/'));
+            let controller = machine.workload_annotations.get("palette-maas.by");
+            let host = controller.and_then(|value| value.split_once(' ')?.1.split_once('/'));
             let host = host.map_or_else(String::new, |(host, _)| format!(" from the host {host}"));
-            what = format!("{what}, which the user {user} of MAAS took{host}");
+            description = format!("{description}, which the user {user} of MAAS took{host}");
         }
-        taken.insert(found, what);
+        existing.insert(found, description);
     }
-    Ok(taken)
+    Ok(existing)
 }
 
 /// The name that was given; else the usual one, or one like it that is free.
 ///
 /// # Errors
 /// That the given name is taken.
-pub(crate) fn choose(
-    kind: Kind,
+pub(crate) fn choose_name(
+    kind: DocumentKind,
     given: Option<&str>,
-    usual: &str,
-    taken: &Taken,
+    default_name: &str,
+    existing: &ExistingNames,
 ) -> Result<String, Error> {
-    let name = given.unwrap_or(usual);
-    let Some(what) = taken.get(name) else {
+    let name = given.unwrap_or(default_name);
+    let Some(description) = existing.get(name) else {
         return Ok(name.to_owned());
     };
     let mut others = (2..).map(|number| format!("{name}-{number}"));
-    let free = others.find(|other| !taken.contains_key(other));
+    let free = others.find(|other| !existing.contains_key(other));
     let free = free.unwrap_or_default();
     match (given, kind) {
         (None, _) => {
-            say!("{what}: the new document says {free}.");
+            log!("{description}: the new document says {free}.");
             Ok(free)
         }
         // One that was installed otherwise gets its document so.
-        (Some(_), Kind::Gateway) => {
-            say!("Warning: {what}. Applied, the document would change it.");
+        (Some(_), DocumentKind::Gateway) => {
+            log!("Warning: {description}. Applied, the document would change it.");
             Ok(name.to_owned())
         }
         (Some(_), _) => {
-            let message = format!("{what}: a new document would change them");
+            let message = format!("{description}: a new document would change them");
             let hint = format!(
                 "take another name, such as {free}; `palette-maas describe {name}` writes the document of what there is"
             );

@@ -10,10 +10,10 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::groups::Group;
 use super::warn;
-use crate::context::servers::Servers;
+use crate::context::servers::ApiServers;
 
 /// Machines are listed without their clusters if Palette takes longer.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PALETTE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A node of a cluster.
 #[derive(Clone, Debug)]
@@ -36,21 +36,26 @@ pub(super) struct Clusters {
 
 impl Clusters {
     /// Asks Palette, if it is among the servers. What cannot be read is left out, with a warning.
-    pub(super) async fn find(servers: &Servers) -> Self {
+    pub(super) async fn find(servers: &ApiServers) -> Self {
         if !servers.has_palette() {
             return Self::default();
         }
-        let silent = || format!("Palette has not answered within {} s", PATIENCE.as_secs());
-        let why = match tokio::time::timeout(PATIENCE, Self::ask(servers)).await {
+        let timed_out = || {
+            format!(
+                "Palette has not answered within {} s",
+                PALETTE_TIMEOUT.as_secs()
+            )
+        };
+        let reason = match tokio::time::timeout(PALETTE_TIMEOUT, Self::fetch(servers)).await {
             Ok(Ok(clusters)) => return clusters,
             Ok(Err(error)) => error.to_string(),
-            Err(_) => silent(),
+            Err(_) => timed_out(),
         };
-        warn(&format!("no clusters are listed: {why}"));
+        warn(&format!("no clusters are listed: {reason}"));
         Self::default()
     }
 
-    async fn ask(servers: &Servers) -> Result<Self, Error> {
+    async fn fetch(servers: &ApiServers) -> Result<Self, Error> {
         let palette = servers.palette()?;
         let found = palette.clusters().list(&ClusterFilter::default());
         let found = found.collect_all().await?;
@@ -58,14 +63,19 @@ impl Clusters {
             warn(&format!("a cluster is left out: {error}"));
         }
         let on_maas: Vec<ClusterSummary> = found.into_iter().filter(is_on_maas).collect();
-        let pools = join_all(on_maas.iter().map(|cluster| pools(&palette, cluster))).await;
+        let pools = join_all(
+            on_maas
+                .iter()
+                .map(|cluster| fetch_node_pools(&palette, cluster)),
+        )
+        .await;
         let mut clusters = Self::default();
         let mut names = Vec::new();
         for (cluster, pools) in on_maas.into_iter().zip(pools) {
             let name = cluster.metadata.name;
             clusters.groups.push(Group::cluster(&name));
             match pools {
-                Ok(pools) => clusters.add(&name, pools),
+                Ok(pools) => clusters.add_node_pools(&name, pools),
                 Err(error) => warn(&format!("the nodes of {name} are not known: {error}")),
             }
             names.push(name);
@@ -74,7 +84,7 @@ impl Clusters {
         Ok(clusters)
     }
 
-    fn add(&mut self, cluster: &str, pools: Vec<Pool>) {
+    fn add_node_pools(&mut self, cluster: &str, pools: Vec<Pool>) {
         for Pool { name, machines } in pools {
             self.groups.push(Group::node_pool(cluster, &name));
             for (host, addresses) in machines {
@@ -99,7 +109,7 @@ impl Clusters {
     }
 
     #[cfg(test)]
-    pub(super) fn of(cluster: &str, pool: &str, machines: &[(&str, &str)]) -> Self {
+    pub(super) fn with_nodes(cluster: &str, pool: &str, machines: &[(&str, &str)]) -> Self {
         let machines = machines.iter();
         let machines =
             machines.map(|(host, address)| ((*host).to_owned(), vec![(*address).to_owned()]));
@@ -109,7 +119,7 @@ impl Clusters {
         };
         let mut clusters = Self::default();
         clusters.groups.push(Group::cluster(cluster));
-        clusters.add(cluster, vec![pool]);
+        clusters.add_node_pools(cluster, vec![pool]);
         clusters
     }
 }
@@ -123,17 +133,17 @@ struct Pool {
 fn is_on_maas(cluster: &ClusterSummary) -> bool {
     let config = cluster.spec.cloud_config.as_ref();
     cluster.status.state != Some(ClusterState::Deleted)
-        && config.is_some_and(|it| it.cloud_type.eq_ignore_ascii_case("maas"))
+        && config.is_some_and(|config| config.cloud_type.eq_ignore_ascii_case("maas"))
 }
 
-async fn pools(
+async fn fetch_node_pools(
     palette: &palette_client::Client,
     cluster: &ClusterSummary,
 ) -> Result<Vec<Pool>, Error> {
     // One that was created a moment ago has no pools yet.
-    let is_young = matches!(cluster.status.state, Some(ClusterState::Pending) | None);
+    let is_pending = matches!(cluster.status.state, Some(ClusterState::Pending) | None);
     let config = cluster.spec.cloud_config.as_ref();
-    let Some(config) = config.filter(|_| !is_young) else {
+    let Some(config) = config.filter(|_| !is_pending) else {
         return Ok(Vec::new());
     };
     let config = palette.cloud_config(&config.uid);
@@ -147,7 +157,10 @@ async fn pools(
                 Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
                 machines => machines?.complete()?,
             };
-            let machines = machines.into_iter().filter(is_there).map(host);
+            let machines = machines
+                .into_iter()
+                .filter(is_not_deleted)
+                .map(hostname_and_addresses);
             Ok(Pool {
                 name: pool.name,
                 machines: machines.collect(),
@@ -158,16 +171,19 @@ async fn pools(
 }
 
 /// Whether the machine still is the cluster's.
-fn is_there(machine: &palette_client::Machine) -> bool {
+fn is_not_deleted(machine: &palette_client::Machine) -> bool {
     machine.status.instance_state != Some(MachineState::Deleted)
 }
 
-fn host(machine: palette_client::Machine) -> (String, Vec<String>) {
+fn hostname_and_addresses(machine: palette_client::Machine) -> (String, Vec<String>) {
     let name = match machine.spec.hostname {
         name if name.is_empty() => machine.metadata.name,
         name => name,
     };
     let addresses = machine.status.addresses.into_iter();
     let host = name.split('.').next().unwrap_or_default();
-    (host.to_owned(), addresses.map(|it| it.address).collect())
+    (
+        host.to_owned(),
+        addresses.map(|entry| entry.address).collect(),
+    )
 }

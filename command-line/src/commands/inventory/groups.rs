@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What the names of pools of machines begin with.
-const POOLS: &str = "pools";
+const MACHINE_POOLS_PREFIX: &str = "pools";
 
 /// Machines that have something in common: a zone, a tag, a pool of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,11 +40,11 @@ impl Group {
 
     /// All machines of a document of machine pools.
     pub(super) fn machine_pools(document: &str) -> Self {
-        Self::new(POOLS, document)
+        Self::new(MACHINE_POOLS_PREFIX, document)
     }
 
     pub(super) fn machine_pool(document: &str, pool: &str) -> Self {
-        Self::new(POOLS, &format!("{document}/{pool}"))
+        Self::new(MACHINE_POOLS_PREFIX, &format!("{document}/{pool}"))
     }
 
     fn new(kind: &'static str, path: &str) -> Self {
@@ -53,12 +53,12 @@ impl Group {
     }
 
     /// The usual name, which another group may have as well.
-    fn usual(&self) -> String {
+    fn short_name(&self) -> String {
         let mut name = format!("{}_", self.kind);
-        for letter in self.path.chars() {
-            match letter {
-                '/' if self.kind == POOLS => name.push_str("__"),
-                letter if letter.is_ascii_alphanumeric() => name.push(letter),
+        for character in self.path.chars() {
+            match character {
+                '/' if self.kind == MACHINE_POOLS_PREFIX => name.push_str("__"),
+                character if character.is_ascii_alphanumeric() => name.push(character),
                 _ => name.push('_'),
             }
         }
@@ -66,44 +66,52 @@ impl Group {
     }
 
     /// A name that no other group has: the usual one with the codes of the letters that it replaces.
-    fn exact(&self) -> String {
-        let replaced = self.path.chars().filter(|it| !it.is_ascii_alphanumeric());
-        let codes: Vec<String> = replaced.map(|it| format!("{:x}", u32::from(it))).collect();
-        format!("{}___{}", self.usual(), codes.join("_"))
+    fn unique_name(&self) -> String {
+        let replaced = self
+            .path
+            .chars()
+            .filter(|character| !character.is_ascii_alphanumeric());
+        let codes: Vec<String> = replaced
+            .map(|character| format!("{:x}", u32::from(character)))
+            .collect();
+        format!("{}___{}", self.short_name(), codes.join("_"))
     }
 
     /// Whether the usual name can be another one's, whatever there is: documents of pools are in no list that could be asked.
-    fn is_unclear(&self) -> bool {
-        let looks_exact = self.usual().contains("___");
+    fn is_ambiguous(&self) -> bool {
+        let looks_exact = self.short_name().contains("___");
         let mut words = self.path.split(['/', '-']);
         let is_word = |word: &str| {
-            !word.is_empty() && word.chars().all(|letter| letter.is_ascii_alphanumeric())
+            !word.is_empty()
+                && word
+                    .chars()
+                    .all(|character| character.is_ascii_alphanumeric())
         };
-        looks_exact || (self.kind == POOLS && !words.all(is_word))
+        looks_exact || (self.kind == MACHINE_POOLS_PREFIX && !words.all(is_word))
     }
 }
 
 /// The usual names that more than one thing would have.
-pub(super) struct SharedNames(BTreeSet<String>);
+pub(super) struct GroupNamer(BTreeSet<String>);
 
-impl SharedNames {
+impl GroupNamer {
     /// Looks at all groups that there could be, also at those without machines: a name is to stay when a machine comes.
-    pub(super) fn among(groups: impl IntoIterator<Item = Group>) -> Self {
+    pub(super) fn new(groups: impl IntoIterator<Item = Group>) -> Self {
         let mut owners: BTreeMap<String, BTreeSet<Group>> = BTreeMap::new();
         // What is unclear by itself has no usual name.
-        for group in groups.into_iter().filter(|group| !group.is_unclear()) {
-            owners.entry(group.usual()).or_default().insert(group);
+        for group in groups.into_iter().filter(|group| !group.is_ambiguous()) {
+            owners.entry(group.short_name()).or_default().insert(group);
         }
         let shared = owners.into_iter().filter(|(_, groups)| groups.len() > 1);
         Self(shared.map(|(name, _)| name).collect())
     }
 
     pub(super) fn name(&self, group: &Group) -> String {
-        let usual = group.usual();
-        if group.is_unclear() || self.0.contains(&usual) {
-            group.exact()
+        let short = group.short_name();
+        if group.is_ambiguous() || self.0.contains(&short) {
+            group.unique_name()
         } else {
-            usual
+            short
         }
     }
 }
@@ -112,14 +120,14 @@ impl SharedNames {
 mod tests {
     use super::*;
 
-    fn names(groups: &[Group]) -> Vec<String> {
-        let shared = SharedNames::among(groups.iter().cloned());
+    fn group_names(groups: &[Group]) -> Vec<String> {
+        let shared = GroupNamer::new(groups.iter().cloned());
         groups.iter().map(|group| shared.name(group)).collect()
     }
 
     #[test]
-    fn usual_names_stay_and_others_say_which_letters_they_replace() {
-        let usual = [
+    fn only_colliding_group_names_get_a_suffix() {
+        let short = [
             Group::tag("a.b"),
             Group::cluster("edge-lab"),
             Group::node_pool("edge-lab", "workers"),
@@ -133,14 +141,14 @@ mod tests {
             "pools_web_lab",
             "pools_web_lab__front_end",
         ];
-        assert_eq!(names(&usual), expected);
+        assert_eq!(group_names(&short), expected);
         let same = [
             Group::node_pool("a", "b-c"),
             Group::node_pool("a-b", "c"),
             Group::zone("b"),
         ];
         let expected = ["cluster_a_b_c___2f_2d", "cluster_a_b_c___2d_2f", "zone_b"];
-        assert_eq!(names(&same), expected);
+        assert_eq!(group_names(&same), expected);
     }
 
     #[test]
@@ -163,14 +171,14 @@ mod tests {
                 ]);
             }
         }
-        let all = names(&groups);
+        let all = group_names(&groups);
         assert_eq!(all.iter().collect::<BTreeSet<_>>().len(), groups.len());
         for (group, name) in groups.iter().zip(&all) {
-            let letters = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
+            let letters = |character: char| character.is_ascii_alphanumeric() || character == '_';
             assert!(name.chars().all(letters) && name.starts_with(group.kind));
-            if group.kind == POOLS {
+            if group.kind == MACHINE_POOLS_PREFIX {
                 // Which documents there are is not known: a name depends on nothing else.
-                let alone = names(std::slice::from_ref(group));
+                let alone = group_names(std::slice::from_ref(group));
                 assert_eq!(alone.first(), Some(name));
             }
         }

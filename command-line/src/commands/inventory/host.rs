@@ -43,14 +43,14 @@ impl Host<'_> {
     /// Its variables; `user` is that of all machines, if one was given.
     pub(super) fn variables(&self, user: Option<&str>) -> Value {
         let Self { machine, node } = self;
-        let addresses = addresses(machine);
+        let addresses = ranked_addresses(machine);
         let mut variables = json!({
             "maas_addresses": addresses,
             "maas_architecture": machine.architecture,
             "maas_domain": machine.domain.as_ref().map(|domain| &domain.name),
             "maas_fqdn": machine.fqdn,
             "maas_hostname": machine.hostname,
-            "maas_image": image(machine),
+            "maas_image": image_name(machine),
             "maas_owner": machine.owner,
             "maas_pool": machine.pool.as_ref().map(|pool| &pool.name),
             "maas_status": machine.status_name,
@@ -66,11 +66,11 @@ impl Host<'_> {
             }
             None => {}
         }
-        let of_image = || match node {
+        let default_user = || match node {
             Some(_) => Some(PALETTE_USER),
             None => image_user(&machine.osystem, &machine.distro_series),
         };
-        if let Some(user) = user.or_else(of_image) {
+        if let Some(user) = user.or_else(default_user) {
             variables["ansible_user"] = json!(user);
         }
         if let Some(node) = node {
@@ -86,7 +86,7 @@ impl Host<'_> {
 }
 
 /// What runs on it, as it is deployed: `ubuntu/jammy`.
-fn image(machine: &Machine) -> Option<String> {
+fn image_name(machine: &Machine) -> Option<String> {
     let (system, series) = (&machine.osystem, &machine.distro_series);
     (!system.is_empty()).then(|| format!("{system}/{series}"))
 }
@@ -109,7 +109,7 @@ fn image_user(system: &str, series: &str) -> Option<&'static str> {
 
 /// The addresses of a machine, first the one that most people reach: in the subnet of its default route, then in others that have a router,
 /// then the rest; of the interface that it boots from first, and IPv4 before IPv6.
-fn addresses(machine: &Machine) -> Vec<String> {
+fn ranked_addresses(machine: &Machine) -> Vec<String> {
     let gateways = &machine.default_gateways;
     let boot = machine
         .boot_interface
@@ -159,13 +159,13 @@ mod tests {
         let machine =
             json!({"system_id": "a", "hostname": "node01", "workload_annotations": annotations});
         assert_eq!(
-            addresses(&serde_json::from_value(machine).unwrap()),
+            ranked_addresses(&serde_json::from_value(machine).unwrap()),
             ["10.0.0.5"]
         );
     }
 
     #[test]
-    fn the_address_that_people_reach_comes_first() {
+    fn default_route_address_is_ranked_first() {
         let link = |id: i64, address: &str, gateway: Option<&str>| json!({"id": id, "mode": "static", "ip_address": address, "subnet": {"id": id, "cidr": "0.0.0.0/0", "gateway_ip": gateway}});
         let machine = serde_json::from_value(json!({
             "system_id": "a", "hostname": "node01",
@@ -185,11 +185,11 @@ mod tests {
             "fd00::1",
             "192.168.9.9",
         ];
-        assert_eq!(addresses(&machine), order);
+        assert_eq!(ranked_addresses(&machine), order);
     }
 
     #[test]
-    fn the_user_is_that_of_the_image() {
+    fn ssh_user_depends_on_the_image() {
         for (system, series, user) in [
             ("ubuntu", "noble", Some("ubuntu")),
             ("centos", "centos70", Some("centos")),

@@ -13,18 +13,18 @@ pub(super) fn is_template(text: &str) -> bool {
 }
 
 /// Wraps every template in `{"__ansible_unsafe": …}`, the mark that Ansible reads from JSON.
-pub(super) fn marked_json(mut value: Value) -> Value {
+pub(super) fn mark_unsafe_json(mut value: Value) -> Value {
     replace_templates(&mut value, &mut |text| json!({ "__ansible_unsafe": text }));
     value
 }
 
 /// Writes YAML with the tag `!unsafe` on every template. Ansible does not recognize the JSON mark in YAML.
-pub(super) fn marked_yaml(mut value: Value) -> Result<String, Error> {
+pub(super) fn mark_unsafe_yaml(mut value: Value) -> Result<String, Error> {
     // The YAML writer has no tags, so each template is written as a placeholder first.
     let original = value.to_string();
     let mut placeholders = (0_u64..).map(|number| format!("unsafe{number}x"));
     let placeholder = placeholders
-        .find(|it| !original.contains(it))
+        .find(|candidate| !original.contains(candidate))
         .unwrap_or_default();
     let mut templates = Vec::new();
     replace_templates(&mut value, &mut |text| {
@@ -82,9 +82,9 @@ mod tests {
             "b": [{"__ansible_unsafe": "{% x %}\n"}, "{ plain }"],
             "c": "unsafe0x",
         });
-        assert_eq!(marked_json(variables.clone()), expected);
+        assert_eq!(mark_unsafe_json(variables.clone()), expected);
 
-        let yaml = marked_yaml(variables).unwrap();
+        let yaml = mark_unsafe_yaml(variables).unwrap();
         assert_eq!(yaml.matches("!unsafe").count(), 2, "{yaml}");
         for line in [
             r#"a: !unsafe "{{ 1 }}""#,

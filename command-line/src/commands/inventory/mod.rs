@@ -15,14 +15,14 @@ use maas_client::Machine;
 use sdk_transport::List;
 use serde_json::{Map, Value, json};
 
-use crate::output::as_commands;
 use crate::output::format::Format;
-use crate::session::{Session, Stop};
+use crate::output::render_hints;
+use crate::session::{ExitReason, Session};
 use clusters::Clusters;
-use groups::SharedNames;
+use groups::GroupNamer;
 use host::Host;
 use jinja::is_template;
-use selection::{Names, Selection};
+use selection::{MachineFilterArgs, RegionNames};
 
 /// What people see of each machine.
 const COLUMNS: &str = "NAME:.name,ADDRESS:.ansible_host,USER:.ansible_user,IMAGE:.maas_image,ZONE:.maas_zone,POOL:.maas_pool,CLUSTER:.cluster,+MACHINE-POOLS:.machine_pools,+OWNER:.maas_owner,+TAGS:.maas_tags,+FQDN:.maas_fqdn";
@@ -42,7 +42,7 @@ pub(crate) struct InventoryArguments {
     #[arg(long, value_name = "NAME")]
     user: Option<String>,
     #[command(flatten)]
-    selection: Selection,
+    selection: MachineFilterArgs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -53,79 +53,93 @@ enum HostNames {
     Fqdn,
 }
 
-pub(crate) async fn run(session: &Session, arguments: InventoryArguments) -> Result<(), Stop> {
-    let format = session.output.format.filter(|format| format.is_data());
+pub(crate) async fn run(
+    session: &Session,
+    arguments: InventoryArguments,
+) -> Result<(), ExitReason> {
+    let format = session
+        .output
+        .format
+        .filter(|format| format.is_structured());
     let format = format.unwrap_or(Format::Json);
     if let Some(host) = &arguments.host {
-        let variables = variables_of(session, &arguments, host).await?;
-        return write(session, format, variables);
+        let variables = host_variables(session, &arguments, host).await?;
+        return print_inventory(session, format, variables);
     }
     let servers = session.servers()?;
     let maas = servers.maas()?;
     let (list, filter) = (maas.machines(), arguments.selection.filter());
     let (names, clusters, machines) = join3(
-        Names::ask(&maas),
+        RegionNames::fetch(&maas),
         Clusters::find(&servers),
         list.list(&filter),
     )
     .await;
     let names = names?;
     arguments.selection.check(&names, &clusters)?;
-    let mut machines = readable(machines?);
-    pool_membership::drop_false_claims(&maas, &mut machines).await?;
+    let mut machines = usable_machines(machines?);
+    pool_membership::remove_foreign_pool_annotations(&maas, &mut machines).await?;
     let hosts = machines.iter().map(|machine| Host {
         machine,
         node: clusters.node_on(machine),
     });
     let is_wanted = |host: &Host| {
         let cluster = host.node.map(|node| &*node.cluster);
-        arguments.selection.has_cluster(cluster)
+        arguments.selection.includes_cluster(cluster)
     };
     let hosts: Vec<Host> = hosts.filter(is_wanted).collect();
-    let shared = SharedNames::among(names.groups().chain(clusters.groups.iter().cloned()));
-    let called = Called::among(&machines, arguments.names);
+    let shared = GroupNamer::new(names.groups().chain(clusters.groups.iter().cloned()));
+    let namer = HostNamer::new(&machines, arguments.names);
     let user = arguments.user.as_deref();
     match session.output.format {
         Some(Format::Name) => {
-            let names = hosts.iter().map(|host| called.name(host.machine));
+            let names = hosts.iter().map(|host| namer.name(host.machine));
             let names: BTreeSet<&str> = names.collect();
-            session.output.lines(names.into_iter().map(str::to_owned))
+            session
+                .output
+                .print_lines(names.into_iter().map(str::to_owned))
         }
         Some(Format::Table | Format::Wide | Format::Csv | Format::CustomColumns) => {
             let rows = hosts.iter().map(|host| {
                 let mut row = host.variables(user);
-                row["name"] = called.name(host.machine).into();
+                row["name"] = namer.name(host.machine).into();
                 row
             });
-            session.output.list(COLUMNS, rows.collect())
+            session.output.print_table(COLUMNS, rows.collect())
         }
-        _ => write(session, format, inventory(&hosts, &called, &shared, user)),
+        _ => print_inventory(
+            session,
+            format,
+            build_inventory(&hosts, &namer, &shared, user),
+        ),
     }
 }
 
 /// Writes data for Ansible, with every template marked as unsafe.
-fn write(session: &Session, format: Format, data: Value) -> Result<(), Stop> {
+fn print_inventory(session: &Session, format: Format, data: Value) -> Result<(), ExitReason> {
     match format {
-        Format::Yaml => session.output.text(&jinja::marked_yaml(data)?),
-        _ => session.output.data(format, &jinja::marked_json(data)),
+        Format::Yaml => session.output.print_text(&jinja::mark_unsafe_yaml(data)?),
+        _ => session
+            .output
+            .print_data(format, &jinja::mark_unsafe_json(data)),
     }
 }
 
 /// The variables of one machine; none if there is no such machine, as Ansible expects it.
-async fn variables_of(
+async fn host_variables(
     session: &Session,
     arguments: &InventoryArguments,
     host: &str,
-) -> Result<Value, Stop> {
+) -> Result<Value, ExitReason> {
     let servers = session.servers()?;
     let hostname = host.split('.').next().unwrap_or_default();
     let filter = arguments.selection.filter().hostname([hostname]);
     let maas = servers.maas()?;
-    let mut machines = readable(maas.machines().list(&filter).await?);
-    pool_membership::drop_false_claims(&maas, &mut machines).await?;
-    let called = Called::among(&machines, arguments.names);
-    let is_meant = |machine: &&Machine| called.name(machine) == host || machine.fqdn == host;
-    let Some(machine) = machines.iter().find(is_meant) else {
+    let mut machines = usable_machines(maas.machines().list(&filter).await?);
+    pool_membership::remove_foreign_pool_annotations(&maas, &mut machines).await?;
+    let namer = HostNamer::new(&machines, arguments.names);
+    let is_requested = |machine: &&Machine| namer.name(machine) == host || machine.fqdn == host;
+    let Some(machine) = machines.iter().find(is_requested) else {
         return Ok(json!({}));
     };
     let clusters = match lifecycle_driver::pools::owner_of(machine) {
@@ -138,7 +152,7 @@ async fn variables_of(
 }
 
 /// The machines that can be read, with a warning for each other one.
-fn readable(machines: List<Machine>) -> Vec<Machine> {
+fn usable_machines(machines: List<Machine>) -> Vec<Machine> {
     for error in machines.unreadable() {
         warn(&format!("a machine is left out: {error}"));
     }
@@ -158,16 +172,18 @@ fn readable(machines: List<Machine>) -> Vec<Machine> {
 }
 
 /// What machines are called.
-struct Called {
+struct HostNamer {
     kind: Option<HostNames>,
     /// Host names that several machines have, in different domains.
     shared: BTreeSet<String>,
 }
 
-impl Called {
-    fn among(machines: &[Machine], kind: Option<HostNames>) -> Self {
-        let mut seen = BTreeSet::new();
-        let again = machines.iter().filter(|it| !seen.insert(&it.hostname));
+impl HostNamer {
+    fn new(machines: &[Machine], kind: Option<HostNames>) -> Self {
+        let mut hostnames = BTreeSet::new();
+        let again = machines
+            .iter()
+            .filter(|machine| !hostnames.insert(&machine.hostname));
         let shared = again.map(|machine| machine.hostname.clone()).collect();
         Self { kind, shared }
     }
@@ -181,11 +197,16 @@ impl Called {
     }
 }
 
-fn inventory(hosts: &[Host], called: &Called, shared: &SharedNames, user: Option<&str>) -> Value {
+fn build_inventory(
+    hosts: &[Host],
+    namer: &HostNamer,
+    shared: &GroupNamer,
+    user: Option<&str>,
+) -> Value {
     let mut groups: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     let mut variables = Map::new();
     for host in hosts {
-        let name = called.name(host.machine);
+        let name = namer.name(host.machine);
         for group in host.groups() {
             groups.entry(shared.name(&group)).or_default().push(name);
         }
@@ -200,8 +221,8 @@ fn inventory(hosts: &[Host], called: &Called, shared: &SharedNames, user: Option
 }
 
 /// Says in one line what is missing in the inventory; the rest of it is written all the same.
-fn warn(trouble: &str) {
-    say!("Warning: {}", as_commands(trouble).replace('\n', " "));
+fn warn(message: &str) {
+    log!("Warning: {}", render_hints(message).replace('\n', " "));
 }
 
 #[cfg(test)]
@@ -209,7 +230,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn machines_of_one_name_are_told_apart_by_domain_and_address() {
+    fn duplicate_hostnames_are_distinguished_by_domain_and_address() {
         let machine = |domain: &str, address: &str| -> Machine {
             let fields = json!({
                 "system_id": domain, "hostname": "node01", "fqdn": format!("node01.{domain}"),
@@ -218,14 +239,14 @@ mod tests {
             serde_json::from_value(fields).unwrap()
         };
         let machines = [machine("lab", "10.0.0.1"), machine("home", "10.9.0.1")];
-        let clusters = Clusters::of("edge-lab", "workers", &[("node01", "10.9.0.1")]);
+        let clusters = Clusters::with_nodes("edge-lab", "workers", &[("node01", "10.9.0.1")]);
         let hosts = machines.each_ref().map(|machine| Host {
             machine,
             node: clusters.node_on(machine),
         });
-        let called = Called::among(&machines, None);
-        let shared = SharedNames::among([]);
-        let inventory = inventory(&hosts, &called, &shared, None);
+        let namer = HostNamer::new(&machines, None);
+        let shared = GroupNamer::new([]);
+        let inventory = build_inventory(&hosts, &namer, &shared, None);
         let both = json!(["node01.lab", "node01.home"]);
         assert_eq!(inventory["tag_a_b"]["hosts"], both);
         let nodes = &inventory["cluster_edge_lab_workers"]["hosts"];

@@ -9,12 +9,12 @@ use super::clusters::Clusters;
 use super::groups::Group;
 
 /// So many names are shown where one is not known.
-const SHOWN: usize = 20;
+const MAX_SUGGESTED_NAMES: usize = 20;
 
 /// Conditions for machines. Each can be given several times.
 #[derive(Args, Debug)]
 #[command(next_help_heading = "Which machines, each option as often as it takes")]
-pub(crate) struct Selection {
+pub(crate) struct MachineFilterArgs {
     /// In one of these availability zones
     #[arg(long, value_name = "NAME")]
     zone: Vec<String>,
@@ -31,35 +31,35 @@ pub(crate) struct Selection {
     #[arg(long, value_name = "NAME")]
     cluster: Vec<String>,
     /// In one of these states of MAAS [default: Deployed]
-    #[arg(long, value_name = "STATUS", value_parser = status)]
+    #[arg(long, value_name = "STATUS", value_parser = parse_status)]
     status: Vec<NodeStatus>,
 }
 
-fn status(text: &str) -> Result<NodeStatus, String> {
+fn parse_status(text: &str) -> Result<NodeStatus, String> {
     let labels = || NodeStatus::ALL.iter().map(ToString::to_string);
-    let there_are = || format!("there are: {}", labels().collect::<Vec<_>>().join(", "));
-    NodeStatus::from_name(text).ok_or_else(there_are)
+    let list_choices = || format!("there are: {}", labels().collect::<Vec<_>>().join(", "));
+    NodeStatus::from_name(text).ok_or_else(list_choices)
 }
 
 /// The names that machines of a region can be chosen by.
-pub(super) struct Names {
+pub(super) struct RegionNames {
     zones: Vec<String>,
     pools: Vec<String>,
     tags: Vec<String>,
     domains: Vec<String>,
 }
 
-impl Names {
-    pub(super) async fn ask(maas: &Client) -> Result<Self, Error> {
+impl RegionNames {
+    pub(super) async fn fetch(maas: &Client) -> Result<Self, Error> {
         let (zones, pools) = (maas.zones(), maas.resource_pools());
         let (tags, domains) = (maas.tags(), maas.domains());
         let lists = try_join4(zones.list(), pools.list(), tags.list(), domains.list());
         let (zones, pools, tags, domains) = lists.await?;
         Ok(Self {
-            zones: zones.into_iter().map(|it| it.name).collect(),
-            pools: pools.into_iter().map(|it| it.name).collect(),
-            tags: tags.into_iter().map(|it| it.name).collect(),
-            domains: domains.into_iter().map(|it| it.name).collect(),
+            zones: zones.into_iter().map(|zone| zone.name).collect(),
+            pools: pools.into_iter().map(|pool| pool.name).collect(),
+            tags: tags.into_iter().map(|tag| tag.name).collect(),
+            domains: domains.into_iter().map(|domain| domain.name).collect(),
         })
     }
 
@@ -72,7 +72,7 @@ impl Names {
     }
 }
 
-impl Selection {
+impl MachineFilterArgs {
     /// The conditions that MAAS knows.
     pub(super) fn filter(&self) -> MachineFilter {
         let mut filter = MachineFilter::new().status(match &*self.status {
@@ -89,13 +89,13 @@ impl Selection {
     }
 
     /// Refuses names that nothing has.
-    pub(super) fn check(&self, names: &Names, clusters: &Clusters) -> Result<(), Error> {
-        known("zone", &self.zone, &names.zones)?;
-        known("pool", &self.pool, &names.pools)?;
-        known("tag", &self.tag, &names.tags)?;
-        known("domain", &self.domain, &names.domains)?;
+    pub(super) fn check(&self, names: &RegionNames, clusters: &Clusters) -> Result<(), Error> {
+        check_names_exist("zone", &self.zone, &names.zones)?;
+        check_names_exist("pool", &self.pool, &names.pools)?;
+        check_names_exist("tag", &self.tag, &names.tags)?;
+        check_names_exist("domain", &self.domain, &names.domains)?;
         match &clusters.names {
-            Some(there) => known("cluster", &self.cluster, there),
+            Some(existing) => check_names_exist("cluster", &self.cluster, existing),
             None if self.cluster.is_empty() => Ok(()),
             None => {
                 let error =
@@ -106,23 +106,23 @@ impl Selection {
     }
 
     /// Whether the node of a cluster is wanted, or a machine that is none.
-    pub(super) fn has_cluster(&self, cluster: Option<&str>) -> bool {
+    pub(super) fn includes_cluster(&self, cluster: Option<&str>) -> bool {
         let is_wanted = |cluster| self.cluster.iter().any(|wanted| wanted == cluster);
         self.cluster.is_empty() || cluster.is_some_and(is_wanted)
     }
 }
 
-fn known(option: &str, wanted: &[String], there: &[String]) -> Result<(), Error> {
-    let Some(missing) = wanted.iter().find(|name| !there.contains(name)) else {
+fn check_names_exist(option: &str, wanted: &[String], existing: &[String]) -> Result<(), Error> {
+    let Some(missing) = wanted.iter().find(|name| !existing.contains(name)) else {
         return Ok(());
     };
-    let mut names: Vec<&str> = there.iter().map(|name| &**name).collect();
+    let mut names: Vec<&str> = existing.iter().map(|name| &**name).collect();
     names.sort_unstable();
-    let more = match names.len().saturating_sub(SHOWN) {
+    let more = match names.len().saturating_sub(MAX_SUGGESTED_NAMES) {
         0 => String::new(),
         more => format!(" and {more} more"),
     };
-    names.truncate(SHOWN);
+    names.truncate(MAX_SUGGESTED_NAMES);
     let error = Error::invalid_input(format!("--{option}: there is no {missing}"));
     Err(error.with_hint(match &*names {
         [] => "there is none at all".to_owned(),

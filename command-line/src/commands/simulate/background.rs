@@ -4,25 +4,25 @@ use std::ffi::OsString;
 use std::io;
 
 /// A program that is being started: whoever stops that, stops the program.
-pub(crate) struct Starting(Option<Process>);
+pub(crate) struct BackgroundProcess(Option<Process>);
 
-impl Starting {
+impl BackgroundProcess {
     /// Without input and output. A Ctrl-C in this terminal is not for it.
     pub(crate) fn new(program: &OsString, arguments: &[OsString]) -> io::Result<Self> {
         Ok(Self(Some(Process::start(program, arguments)?)))
     }
 
-    pub(crate) fn has_ended(&mut self) -> bool {
-        self.0.as_mut().is_none_or(Process::has_ended)
+    pub(crate) fn has_exited(&mut self) -> bool {
+        self.0.as_mut().is_none_or(Process::has_exited)
     }
 
     /// Leaves it running.
-    pub(crate) fn leave(mut self) {
+    pub(crate) fn detach(mut self) {
         self.0 = None;
     }
 }
 
-impl Drop for Starting {
+impl Drop for BackgroundProcess {
     fn drop(&mut self) {
         if let Some(process) = &mut self.0 {
             process.kill();
@@ -46,7 +46,7 @@ impl Process {
         command.spawn().map(Self)
     }
 
-    fn has_ended(&mut self) -> bool {
+    fn has_exited(&mut self) -> bool {
         !matches!(self.0.try_wait(), Ok(None))
     }
 
@@ -88,7 +88,7 @@ impl Process {
         started.map(Self).map_err(failed)
     }
 
-    fn has_ended(&mut self) -> bool {
+    fn has_exited(&mut self) -> bool {
         self.0.hProcess.WaitForSingleObject(Some(0)) != Ok(winsafe::co::WAIT::TIMEOUT)
     }
 

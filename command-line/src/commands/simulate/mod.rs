@@ -16,11 +16,11 @@ use testbed::maas::SavedRegion;
 use testbed::{Testbed, TestbedError};
 use url::{Host, Url};
 
-use crate::context::servers::{Servers, VARIABLES, environment};
+use crate::context::servers::{ApiServers, VARIABLES, non_empty_var};
 use crate::output::Output;
 use crate::output::shell::Shell;
-use crate::session::{Session, Stop};
-use background::Starting;
+use crate::session::{ExitReason, Session};
+use background::BackgroundProcess;
 
 #[derive(Args, Debug)]
 pub(crate) struct SimulateArguments {
@@ -48,7 +48,7 @@ pub(crate) struct SimulateArguments {
     #[arg(long)]
     tls: bool,
     /// The shell that reads the variables
-    #[arg(long, value_enum, default_value_t = Shell::usual())]
+    #[arg(long, value_enum, default_value_t = Shell::platform_default())]
     pub(crate) shell: Shell,
     /// Go on in the background, until `simulate --stop`
     #[arg(long, conflicts_with = "stop")]
@@ -68,43 +68,43 @@ const MAX_SNAPSHOT_BYTES: usize = 1 << 30;
 type Variables = Vec<(String, String)>;
 
 /// Where servers in the background are, or why they do not start.
-type Answer = Result<Variables, String>;
+type StartupResult = Result<Variables, String>;
 
 /// Writes the first line, after which a shell knows no servers: whatever ends the start, `eval` never leaves it with those that it had before.
-pub(crate) fn forget_servers(output: &Output, shell: Shell) -> Result<(), Stop> {
-    output.text(&shell.forget(&VARIABLES, "PALETTE_MAAS_PROFILE"))
+pub(crate) fn print_environment_reset(output: &Output, shell: Shell) -> Result<(), ExitReason> {
+    output.print_text(&shell.format_reset(&VARIABLES, "PALETTE_MAAS_PROFILE"))
 }
 
 /// Whether servers were to be started by what cannot be understood.
-pub(crate) fn is_meant(words: &[OsString], error: &clap::Error) -> bool {
-    let is_there = |wanted: &str| words.iter().any(|word| word == wanted);
+pub(crate) fn was_start_intended(words: &[OsString], error: &clap::Error) -> bool {
+    let has_word = |wanted: &str| words.iter().any(|word| word == wanted);
     let similar = error.get(ContextKind::SuggestedSubcommand);
     let is_similar = similar.is_some_and(|names| names.to_string().contains("simulate"));
-    error.use_stderr() && (is_there("simulate") || is_similar) && !is_there("--stop")
+    error.use_stderr() && (has_word("simulate") || is_similar) && !has_word("--stop")
 }
 
-pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Result<(), ExitReason> {
     if arguments.stop {
         return stop().await;
     }
     if arguments.background {
-        return begin(session, &arguments).await;
+        return start_in_background(session, &arguments).await;
     }
     let started = start(&arguments).await;
     if let Some(file) = &arguments.answer {
-        let answer: Answer = match &started {
+        let startup: StartupResult = match &started {
             Ok((_, variables)) => Ok(variables.clone()),
             Err(error) => Err(error.to_string()),
         };
         let written =
-            stored_file::replace(file, json!(answer).to_string().as_bytes(), Readers::Owner);
+            stored_file::replace(file, json!(startup).to_string().as_bytes(), Readers::Owner);
         written.map_err(|error| Error::invalid_input(format!("nobody waits: {error}")))?;
     }
     let (testbed, variables) = started?;
     let end = "Ctrl-C or `palette-maas simulate --stop` ends the servers";
     session
         .output
-        .text(&lines(arguments.shell, &variables, end))?;
+        .print_text(&format_environment(arguments.shell, &variables, end))?;
     testbed.asked_to_stop().await;
     testbed.stop().await;
     Ok(())
@@ -121,7 +121,7 @@ async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Er
         builder = builder.tls();
     }
     if let Some(file) = &arguments.like {
-        builder = builder.like_saved(region(file)?);
+        builder = builder.like_saved(read_snapshot(file)?);
     }
     let failed = |error: TestbedError| Error::invalid_input(error.to_string());
     let testbed = builder.start().await.map_err(failed)?;
@@ -131,16 +131,16 @@ async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Er
 }
 
 /// What a shell reads, and a comment.
-fn lines(shell: Shell, variables: &Variables, comment: &str) -> String {
-    let set = |(name, value): &(String, String)| shell.set(name, value) + "\n";
+fn format_environment(shell: Shell, variables: &Variables, comment: &str) -> String {
+    let set = |(name, value): &(String, String)| shell.format_export(name, value) + "\n";
     let lines: String = variables.iter().map(set).collect();
-    format!("{lines}{} {comment}", shell.comment())
+    format!("{lines}{} {comment}", shell.comment_prefix())
 }
 
 /// What `twin save` has written.
-fn region(file: &Path) -> Result<SavedRegion, Error> {
-    let unreadable = |why: String| {
-        let message = format!("cannot read {}: {why}", file.display());
+fn read_snapshot(file: &Path) -> Result<SavedRegion, Error> {
+    let unreadable = |reason: String| {
+        let message = format!("cannot read {}: {reason}", file.display());
         Error::invalid_input(message)
     };
     let text = sdk_transport::file::read_at_most(file, MAX_SNAPSHOT_BYTES);
@@ -164,11 +164,15 @@ fn region(file: &Path) -> Result<SavedRegion, Error> {
 }
 
 /// Starts this program again, and leaves it running once it has said where its servers are.
-async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), Stop> {
-    let Some((program, first)) = session.program.split_first() else {
+async fn start_in_background(
+    session: &Session,
+    arguments: &SimulateArguments,
+) -> Result<(), ExitReason> {
+    let Some((program, first)) = session.self_command.split_first() else {
         return Err(Error::invalid_input("nobody knows how this program starts").into());
     };
-    let failed = |why: String| Error::invalid_input(format!("the servers do not start: {why}"));
+    let failed =
+        |reason: String| Error::invalid_input(format!("the servers do not start: {reason}"));
     let folder = tempfile::tempdir().map_err(|error| failed(error.to_string()))?;
     let file = folder.path().join("answer.json");
     let numbers = [
@@ -184,31 +188,32 @@ async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), S
     if let Some(like) = &arguments.like {
         words.extend(["--like".into(), like.into()]);
     }
-    let mut servers = Starting::new(program, &words).map_err(|error| failed(error.to_string()))?;
-    let answer: Answer = loop {
-        let has_ended = servers.has_ended();
+    let mut servers =
+        BackgroundProcess::new(program, &words).map_err(|error| failed(error.to_string()))?;
+    let startup: StartupResult = loop {
+        let has_exited = servers.has_exited();
         match std::fs::read(&file).map(|text| serde_json::from_slice(&text)) {
-            Ok(Ok(answer)) => break answer,
-            _ if has_ended => break Err("they were stopped".to_owned()),
+            Ok(Ok(startup)) => break startup,
+            _ if has_exited => break Err("they were stopped".to_owned()),
             _ => tokio::time::sleep(Duration::from_millis(5)).await,
         }
     };
-    let variables = answer.map_err(failed)?;
-    servers.leave();
+    let variables = startup.map_err(failed)?;
+    servers.detach();
     let end = "`palette-maas simulate --stop` ends the servers";
     session
         .output
-        .text(&lines(arguments.shell, &variables, end))
+        .print_text(&format_environment(arguments.shell, &variables, end))
 }
 
-async fn stop() -> Result<(), Stop> {
+async fn stop() -> Result<(), ExitReason> {
     let urls = ["PALETTE_URL", "MAAS_URL"];
-    let url = urls.iter().find_map(|name| environment(name));
+    let url = urls.iter().find_map(|name| non_empty_var(name));
     let url = url.ok_or_else(|| {
         Error::invalid_input("nothing says which servers")
             .with_hint("set the variables that `palette-maas simulate` has printed")
     })?;
-    let server = Url::parse(url.trim()).ok().filter(is_here);
+    let server = Url::parse(url.trim()).ok().filter(is_loopback);
     let mut server = server.ok_or_else(|| {
         Error::invalid_input(format!("{url} names no simulated servers"))
             .with_hint("set the variables that `palette-maas simulate` has printed")
@@ -220,7 +225,9 @@ async fn stop() -> Result<(), Stop> {
         ("PALETTE_API_KEY", "none"),
     ];
     let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let palette = Servers::of(variables.into()).palette()?.tenant();
+    let palette = ApiServers::from_variables(variables.into())
+        .palette()?
+        .tenant();
     palette
         .call(http::Method::POST, "/_testbed/stop", &[], None)
         .await?;
@@ -228,7 +235,7 @@ async fn stop() -> Result<(), Stop> {
 }
 
 /// Simulated servers are on this machine only.
-fn is_here(url: &Url) -> bool {
+fn is_loopback(url: &Url) -> bool {
     match url.host() {
         Some(Host::Ipv4(address)) => address.is_loopback(),
         Some(Host::Ipv6(address)) => address.is_loopback(),

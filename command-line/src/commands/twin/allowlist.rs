@@ -9,7 +9,7 @@ use lifecycle_driver::pools;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::output::secrets::without_passwords;
+use crate::output::secrets::mask_url_passwords;
 
 /// Fields of zones, resource pools, tags, images and networks.
 const REGION_FIELDS: &str = "\
@@ -76,19 +76,19 @@ pub(super) fn retain_allowed(object: &mut Map<String, Value>) {
             }
             "kernel_opts" => retain_options(value, " ", KERNEL_OPTIONS),
             "mount_options" => retain_options(value, ",", MOUNT_OPTIONS),
-            name if FIELDS.contains(name) => retain_within(value),
+            name if FIELDS.contains(name) => retain_allowed_nested(value),
             _ => return false,
         }
         true
     });
 }
 
-fn retain_within(value: &mut Value) {
+fn retain_allowed_nested(value: &mut Value) {
     match value {
         Value::Object(object) => retain_allowed(object),
-        Value::Array(items) => items.iter_mut().for_each(retain_within),
+        Value::Array(items) => items.iter_mut().for_each(retain_allowed_nested),
         Value::String(text) => {
-            if let Some(masked) = without_passwords(text) {
+            if let Some(masked) = mask_url_passwords(text) {
                 *text = masked;
             }
         }

@@ -8,12 +8,12 @@ use lifecycle_driver::pools;
 use serde_json::{Map, Value, json};
 use testbed::maas::{SavedObject, SavedRegion};
 
+use super::add_agent_name;
 use super::generic_names::{self, is_kernel};
-use super::name_agent;
-use super::pseudonyms::Aliases;
+use super::pseudonyms::Pseudonyms;
 
 /// What may stay of a value. Anything else becomes nothing.
-enum Keep {
+enum Rule {
     /// A number, true or false.
     Plain,
     /// One of these words; the first one in place of any other.
@@ -37,29 +37,29 @@ enum Keep {
     /// Where the system finds a disk or a partition: the number of the partition.
     DevicePath,
     /// What is noted on machines of machine pools, with other names.
-    Notes,
+    Annotations,
     /// Text of people, as none.
     Empty,
     /// The number of another object, of which some lists show more.
     Id,
-    Each(&'static Keep),
-    Fields(&'static [(&'static str, Keep)]),
+    Each(&'static Rule),
+    Fields(&'static [(&'static str, Rule)]),
 }
 
-use Keep::{
-    Address, DevicePath, Each, Empty, Fields, Id, Image, Kernels, Mac, Name, Network, Notes, Plain,
-    SystemId, Uuid, Word,
+use Rule::{
+    Address, Annotations, DevicePath, Each, Empty, Fields, Id, Image, Kernels, Mac, Name, Network,
+    Plain, SystemId, Uuid, Word,
 };
 
-const REFERENCE: Keep = Fields(&[("id", Plain)]);
+const REFERENCE: Rule = Fields(&[("id", Plain)]);
 
-const FILE_SYSTEM: Keep = Fields(&[
+const FILE_SYSTEM: Rule = Fields(&[
     ("fstype", Word(&generic_names::FILE_SYSTEMS)),
     ("mount_point", Word(&generic_names::MOUNT_POINTS)),
     ("uuid", Uuid),
 ]);
 
-const PARTITION: Keep = Fields(&[
+const PARTITION: Rule = Fields(&[
     ("bootable", Plain),
     ("filesystem", FILE_SYSTEM),
     ("id", Plain),
@@ -68,7 +68,7 @@ const PARTITION: Keep = Fields(&[
     ("uuid", Uuid),
 ]);
 
-const DISK: Keep = Fields(&[
+const DISK: Rule = Fields(&[
     ("block_size", Plain),
     ("filesystem", FILE_SYSTEM),
     ("id", Plain),
@@ -81,7 +81,7 @@ const DISK: Keep = Fields(&[
     ("tags", Each(&Name("disk-tag"))),
 ]);
 
-const INTERFACE: Keep = Fields(&[
+const INTERFACE: Rule = Fields(&[
     (
         "discovered",
         Each(&Fields(&[("ip_address", Address), ("subnet", REFERENCE)])),
@@ -118,7 +118,7 @@ const INTERFACE: Keep = Fields(&[
 ]);
 
 /// Machines, devices and controllers.
-const NODE: &[(&str, Keep)] = &[
+const NODE: &[(&str, Rule)] = &[
     ("architecture", Kernels),
     ("bios_boot_method", Word(&generic_names::BOOT_METHODS)),
     ("boot_disk", REFERENCE),
@@ -159,7 +159,7 @@ const NODE: &[(&str, Keep)] = &[
     ("osystem", Name("system")),
     ("other_test_status", Plain),
     ("owner", Name("user")),
-    ("owner_data", Notes),
+    ("owner_data", Annotations),
     ("physicalblockdevice_set", Each(&DISK)),
     ("pool", REFERENCE),
     ("power_state", Word(&["unknown", "on", "off", "error"])),
@@ -174,7 +174,7 @@ const NODE: &[(&str, Keep)] = &[
 ];
 
 /// The lists of a region, with what may stay of their objects.
-const LISTS: &[(&str, &[(&str, Keep)])] = &[
+const LISTS: &[(&str, &[(&str, Rule)])] = &[
     (
         "boot-resources/",
         &[
@@ -304,18 +304,23 @@ const LISTS: &[(&str, &[(&str, Keep)])] = &[
 ];
 
 /// The same region with other names and addresses.
-pub(super) fn anonymous(region: &SavedRegion) -> SavedRegion {
+pub(super) fn anonymize(region: &SavedRegion) -> SavedRegion {
     let subnets = region.list("subnets/").unwrap_or_default().iter();
-    let networks: Vec<Value> = subnets.map(|it| it.fields()["cidr"].clone()).collect();
-    let mut aliases = Aliases::for_networks(networks.iter().filter_map(Value::as_str));
+    let networks: Vec<Value> = subnets
+        .map(|subnet| subnet.fields()["cidr"].clone())
+        .collect();
+    let mut pseudonyms = Pseudonyms::for_networks(networks.iter().filter_map(Value::as_str));
     let mut other = SavedRegion::default();
     for (path, fields) in LISTS {
         if let Some(objects) = region.list(path) {
             let objects = objects.iter().map(|object| {
-                let mut kept = kept_fields(&mut aliases, fields, &object.fields());
-                kept.insert("resource_uri".to_owned(), uri(path, &kept).into());
-                name_agent(&mut kept);
-                SavedObject::from(kept)
+                let mut anonymized = anonymize_fields(&mut pseudonyms, fields, &object.fields());
+                anonymized.insert(
+                    "resource_uri".to_owned(),
+                    resource_uri(path, &anonymized).into(),
+                );
+                add_agent_name(&mut anonymized);
+                SavedObject::from(anonymized)
             });
             other.insert(path, objects.collect());
         }
@@ -324,7 +329,7 @@ pub(super) fn anonymous(region: &SavedRegion) -> SavedRegion {
 }
 
 /// The path of an object, by what MAAS finds it by.
-fn uri(list: &str, object: &Map<String, Value>) -> String {
+fn resource_uri(list: &str, object: &Map<String, Value>) -> String {
     let (path, key) = match list {
         "tags/" | "zones/" => (list, "name"),
         "devices/" | "machines/" | "rackcontrollers/" => (list, "system_id"),
@@ -338,56 +343,60 @@ fn uri(list: &str, object: &Map<String, Value>) -> String {
     format!("/MAAS/api/2.0/{path}{key}/")
 }
 
-fn kept_fields(
-    aliases: &mut Aliases,
-    fields: &[(&str, Keep)],
+fn anonymize_fields(
+    pseudonyms: &mut Pseudonyms,
+    fields: &[(&str, Rule)],
     object: &Map<String, Value>,
 ) -> Map<String, Value> {
-    let fields = fields.iter().filter_map(|(name, keep)| {
-        let value = keep.of(aliases, object.get(*name)?);
+    let fields = fields.iter().filter_map(|(name, rule)| {
+        let value = rule.apply(pseudonyms, object.get(*name)?);
         Some(((*name).to_owned(), value))
     });
     fields.collect()
 }
 
-impl Keep {
-    fn of(&self, aliases: &mut Aliases, value: &Value) -> Value {
+impl Rule {
+    fn apply(&self, pseudonyms: &mut Pseudonyms, value: &Value) -> Value {
         match (self, value) {
             (Plain, Value::Number(_) | Value::Bool(_)) | (Id, Value::Number(_)) => value.clone(),
             (Id, Value::Object(object)) => {
-                Plain.of(aliases, object.get("id").unwrap_or(&Value::Null))
+                Plain.apply(pseudonyms, object.get("id").unwrap_or(&Value::Null))
             }
-            (Fields(fields), Value::Object(object)) => kept_fields(aliases, fields, object).into(),
-            (Each(keep), Value::Array(items)) => {
-                items.iter().map(|item| keep.of(aliases, item)).collect()
+            (Fields(fields), Value::Object(object)) => {
+                anonymize_fields(pseudonyms, fields, object).into()
             }
-            (Notes, Value::Object(notes)) => {
-                let notes = notes
+            (Each(rule), Value::Array(items)) => items
+                .iter()
+                .map(|item| rule.apply(pseudonyms, item))
+                .collect(),
+            (Annotations, Value::Object(annotations)) => {
+                let annotations = annotations
                     .iter()
-                    .filter_map(|(key, note)| Some((key.clone(), note.as_str()?.to_owned())));
-                let notes: BTreeMap<String, String> = notes.collect();
-                json!(pools::rename_notes(&notes, |name| aliases.name("machine-pool", name)))
+                    .filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned())));
+                let annotations: BTreeMap<String, String> = annotations.collect();
+                json!(pools::rename_notes(&annotations, |name| pseudonyms
+                    .pseudonym_for("machine-pool", name)))
             }
-            (_, Value::String(text)) => self.of_text(aliases, text),
+            (_, Value::String(text)) => self.apply_to_text(pseudonyms, text),
             _ => Value::Null,
         }
     }
 
-    fn of_text(&self, aliases: &mut Aliases, text: &str) -> Value {
+    fn apply_to_text(&self, pseudonyms: &mut Pseudonyms, text: &str) -> Value {
         match self {
             Word(words) => json!(words.iter().find(|word| **word == text).or(words.first())),
-            Name(kind) => aliases.name(kind, text).into(),
-            SystemId => aliases.system_id(text).into(),
-            Address => aliases.address(text).into(),
-            Network => aliases.network(text).into(),
-            Mac => aliases.mac(text).into(),
-            Uuid => aliases.uuid(text).into(),
+            Name(kind) => pseudonyms.pseudonym_for(kind, text).into(),
+            SystemId => pseudonyms.system_id(text).into(),
+            Address => pseudonyms.address(text).into(),
+            Network => pseudonyms.network(text).into(),
+            Mac => pseudonyms.mac(text).into(),
+            Uuid => pseudonyms.uuid(text).into(),
             Image => match text.split_once('/') {
                 Some((system, series)) => {
-                    let system = aliases.name("system", system);
-                    format!("{system}/{}", aliases.name("image", series)).into()
+                    let system = pseudonyms.pseudonym_for("system", system);
+                    format!("{system}/{}", pseudonyms.pseudonym_for("image", series)).into()
                 }
-                None => aliases.name("image", text).into(),
+                None => pseudonyms.pseudonym_for("image", text).into(),
             },
             Kernels => {
                 let words = text
@@ -398,14 +407,14 @@ impl Keep {
             }
             DevicePath => {
                 let (disk, part) = text.rsplit_once("-part").unwrap_or((text, ""));
-                let disk = aliases.name("device", disk);
+                let disk = pseudonyms.pseudonym_for("device", disk);
                 match part.parse::<u8>() {
                     Ok(part) => format!("/dev/{disk}-part{part}").into(),
                     Err(_) => format!("/dev/{disk}").into(),
                 }
             }
             Empty => "".into(),
-            Plain | Id | Notes | Each(_) | Fields(_) => Value::Null,
+            Plain | Id | Annotations | Each(_) | Fields(_) => Value::Null,
         }
     }
 }
@@ -417,7 +426,7 @@ mod tests {
     use super::*;
 
     /// The lists that a real MAAS sent, as `twin save` takes them.
-    fn recorded() -> Map<String, Value> {
+    fn recorded_region() -> Map<String, Value> {
         let lists = [
             ("001-machines-all-initial", "machines/"),
             ("087-get-devices_", "devices/"),
@@ -453,27 +462,31 @@ mod tests {
         region
     }
 
-    fn anonymous_text(region: Map<String, Value>) -> String {
-        anonymous(&region.into()).write()
+    fn anonymized_json(region: Map<String, Value>) -> String {
+        anonymize(&region.into()).write()
     }
 
     /// All texts in a value.
-    fn texts(value: &Value, found: &mut BTreeSet<String>) {
+    fn collect_strings(value: &Value, found: &mut BTreeSet<String>) {
         match value {
             Value::String(text) => drop(found.insert(text.clone())),
-            Value::Array(items) => items.iter().for_each(|item| texts(item, found)),
-            Value::Object(fields) => fields.values().for_each(|field| texts(field, found)),
+            Value::Array(items) => items.iter().for_each(|item| collect_strings(item, found)),
+            Value::Object(fields) => fields
+                .values()
+                .for_each(|field| collect_strings(field, found)),
             _ => {}
         }
     }
 
     /// Writes something of a person into each text, and into fields that nobody knows yet.
-    fn seed(value: &mut Value, write: &mut impl FnMut(&str) -> String) {
+    fn inject_text(value: &mut Value, write: &mut impl FnMut(&str) -> String) {
         match value {
             Value::String(text) => *text = write(text),
-            Value::Array(items) => items.iter_mut().for_each(|item| seed(item, write)),
+            Value::Array(items) => items.iter_mut().for_each(|item| inject_text(item, write)),
             Value::Object(fields) => {
-                fields.values_mut().for_each(|field| seed(field, write));
+                fields
+                    .values_mut()
+                    .for_each(|field| inject_text(field, write));
                 fields.insert(write("later"), write("").into());
             }
             _ => {}
@@ -481,7 +494,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_stays_that_a_person_wrote() {
+    fn anonymization_removes_all_user_text() {
         // As people write, and as MAAS puts names together.
         for form in [
             "_",
@@ -504,9 +517,9 @@ mod tests {
             "eth_",
             "sd_",
         ] {
-            let mut region = Value::Object(recorded());
+            let mut region = Value::Object(recorded_region());
             let mut number = 0;
-            seed(&mut region, &mut |text| {
+            inject_text(&mut region, &mut |text| {
                 number += 1;
                 form.replace('_', &format!("secret{number}"))
                     .replace('~', text)
@@ -515,7 +528,7 @@ mod tests {
             let Value::Object(seeded) = region else {
                 unreachable!();
             };
-            let text = anonymous_text(seeded);
+            let text = anonymized_json(seeded);
             let found = text
                 .find("secret")
                 .map(|at| &text[at.saturating_sub(80)..at + 20]);
@@ -525,12 +538,12 @@ mod tests {
     }
 
     #[test]
-    fn only_words_stay_that_every_region_could_have() {
-        let region = recorded();
+    fn anonymization_keeps_only_generic_names() {
+        let region = recorded_region();
         let (mut before, mut after) = (BTreeSet::new(), BTreeSet::new());
-        texts(&Value::Object(region.clone()), &mut before);
-        texts(
-            &serde_json::from_str(&anonymous_text(region)).unwrap(),
+        collect_strings(&Value::Object(region.clone()), &mut before);
+        collect_strings(
+            &serde_json::from_str(&anonymized_json(region)).unwrap(),
             &mut after,
         );
         let stayed: Vec<&String> = before.intersection(&after).collect();
@@ -592,19 +605,21 @@ mod tests {
     }
 
     #[test]
-    fn references_lead_to_objects_of_the_same_region() {
-        let text = anonymous_text(recorded());
+    fn anonymization_preserves_references_between_objects() {
+        let text = anonymized_json(recorded_region());
         let region: Value = serde_json::from_str(&text).unwrap();
         let ids = |path: &str| {
             let objects = region[path].as_array().unwrap().iter();
-            objects.map(|it| it["id"].clone()).collect::<Vec<_>>()
+            objects
+                .map(|object| object["id"].clone())
+                .collect::<Vec<_>>()
         };
         let (zones, subnets) = (ids("zones/"), ids("subnets/"));
         let tags: Vec<&Value> = region["tags/"]
             .as_array()
             .unwrap()
             .iter()
-            .map(|it| &it["name"])
+            .map(|tag| &tag["name"])
             .collect();
         for machine in region["machines/"].as_array().unwrap() {
             assert!(zones.contains(&machine["zone"]["id"]), "{machine}");
@@ -619,7 +634,7 @@ mod tests {
                 .as_array()
                 .unwrap()
                 .iter()
-                .flat_map(|it| it["discovered"].as_array().unwrap())
+                .flat_map(|interface| interface["discovered"].as_array().unwrap())
             {
                 let place = subnets
                     .iter()

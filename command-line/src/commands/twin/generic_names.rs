@@ -125,7 +125,7 @@ const DISK_TAGS: [&str; 9] = [
 ];
 
 /// Names of interfaces, disks and kernels, with a `#` for each number.
-const SHAPES: [&str; 24] = [
+const GENERIC_PATTERNS: [&str; 24] = [
     "eth#",
     "eno#",
     "eno#np#",
@@ -153,7 +153,7 @@ const SHAPES: [&str; 24] = [
 ];
 
 /// Whether every region has this name for something of this kind, or could have.
-pub(super) fn is_common(kind: &str, name: &str) -> bool {
+pub(super) fn is_generic_name(kind: &str, name: &str) -> bool {
     match kind {
         "zone" | "pool" => name == "default",
         "domain" => name == "maas",
@@ -163,44 +163,44 @@ pub(super) fn is_common(kind: &str, name: &str) -> bool {
         "disk-tag" => DISK_TAGS.contains(&name),
         "system" => ["ubuntu", "centos", "custom"].contains(&name),
         "image" => SERIES.contains(&name),
-        "nic" | "disk" => has_common_shape(name) || is_disk(name),
+        "nic" | "disk" => matches_generic_pattern(name) || is_disk_name(name),
         _ => false,
     }
 }
 
 /// Whether this is an architecture or a kernel of Ubuntu, such as `amd64`, `ga-22.04` or `hwe-w`.
 pub(super) fn is_kernel(word: &str) -> bool {
-    let letter = word.strip_prefix("hwe-").unwrap_or_default();
-    let is_old = letter.len() == 1 && letter.bytes().all(|it| it.is_ascii_lowercase());
-    ARCHITECTURES.contains(&word) || is_old || has_common_shape(word)
+    let character = word.strip_prefix("hwe-").unwrap_or_default();
+    let is_old = character.len() == 1 && character.bytes().all(|it| it.is_ascii_lowercase());
+    ARCHITECTURES.contains(&word) || is_old || matches_generic_pattern(word)
 }
 
 /// `sda`, `vdb`.
-fn is_disk(name: &str) -> bool {
+fn is_disk_name(name: &str) -> bool {
     let letters = ["sd", "vd", "xvd"]
         .iter()
-        .find_map(|it| name.strip_prefix(it));
+        .find_map(|prefix| name.strip_prefix(prefix));
     letters.is_some_and(|it| {
         (1..=2).contains(&it.len()) && it.bytes().all(|it| it.is_ascii_lowercase())
     })
 }
 
-fn has_common_shape(name: &str) -> bool {
+fn matches_generic_pattern(name: &str) -> bool {
     let mut shape = String::new();
     let mut digits = 0;
-    for letter in name.chars() {
-        digits = if letter.is_ascii_digit() {
+    for character in name.chars() {
+        digits = if character.is_ascii_digit() {
             digits + 1
         } else {
             0
         };
         match digits {
-            0 => shape.push(letter),
+            0 => shape.push(character),
             1 => shape.push('#'),
             2 | 3 => {}
             // No card has such a number, but a telephone.
             _ => return false,
         }
     }
-    SHAPES.contains(&&*shape)
+    GENERIC_PATTERNS.contains(&&*shape)
 }

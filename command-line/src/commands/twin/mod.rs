@@ -16,8 +16,8 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use testbed::maas::{SavedObject, SavedRegion};
 
-use crate::commands::init::save;
-use crate::session::{Session, Stop};
+use crate::commands::init::write_new_file;
+use crate::session::{ExitReason, Session};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum TwinCommand {
@@ -33,7 +33,7 @@ pub(crate) enum TwinCommand {
 }
 
 /// What is read beside machines: lists that hold no secrets. Virtual networks come with their fabrics.
-const LISTS: [&str; 12] = [
+const LIST_ENDPOINTS: [&str; 12] = [
     "zones/",
     "resourcepools/",
     "tags/",
@@ -49,9 +49,9 @@ const LISTS: [&str; 12] = [
 ];
 
 /// So many machines are read between two lines that say how far it is.
-const STEP: usize = 1000;
+const PROGRESS_INTERVAL: usize = 1000;
 
-pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), Stop> {
+pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), ExitReason> {
     let TwinCommand::Save { file, anonymous } = command;
     // Reading can take minutes.
     if file.exists() {
@@ -62,9 +62,9 @@ pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), S
     }
     let maas = session.servers()?.maas()?;
     let mut region = SavedRegion::default();
-    for path in LISTS {
-        let answer = maas.call(Method::GET, path, &Fields::new(), None).await?;
-        let mut objects: Vec<Map<String, Value>> = serde_json::from_slice(answer.body())
+    for path in LIST_ENDPOINTS {
+        let response = maas.call(Method::GET, path, &Fields::new(), None).await?;
+        let mut objects: Vec<Map<String, Value>> = serde_json::from_slice(response.body())
             .map_err(|error| Error::decode(format!("{path}: {error}")))?;
         objects.iter_mut().for_each(allowlist::retain_allowed);
         if path == "fabrics/" {
@@ -72,14 +72,14 @@ pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), S
         }
         region.insert(path, objects.into_iter().map(SavedObject::from).collect());
     }
-    let machines = machines(&maas, &region).await?;
+    let machines = fetch_machines(&maas, &region).await?;
     let count = machines.len();
     region.insert("machines/", machines);
     if anonymous {
-        region = anonymize::anonymous(&region);
+        region = anonymize::anonymize(&region);
     }
-    save(session, &file, &region.write())?;
-    say!(
+    write_new_file(session, &file, &region.write())?;
+    log!(
         "Saved {count} machines. Next: palette-maas simulate --like {}",
         file.display()
     );
@@ -87,7 +87,9 @@ pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), S
 }
 
 fn take_vlans(fabrics: &mut [Map<String, Value>]) -> Vec<SavedObject> {
-    let vlans = fabrics.iter_mut().filter_map(|it| it.remove("vlans"));
+    let vlans = fabrics
+        .iter_mut()
+        .filter_map(|fabric| fabric.remove("vlans"));
     let vlans = vlans.filter_map(|vlans| serde_json::from_value::<Vec<_>>(vlans).ok());
     vlans.flatten().collect()
 }
@@ -95,17 +97,17 @@ fn take_vlans(fabrics: &mut [Map<String, Value>]) -> Vec<SavedObject> {
 /// A machine, of which only its text is kept.
 #[derive(Deserialize)]
 #[serde(from = "Map<String, Value>")]
-struct Machine {
+struct SnapshotMachine {
     /// The number of its first card, which grows with each machine that is added.
-    added: u64,
+    first_interface_id: u64,
     system_id: String,
     saved: SavedObject,
 }
 
-impl From<Map<String, Value>> for Machine {
+impl From<Map<String, Value>> for SnapshotMachine {
     fn from(mut fields: Map<String, Value>) -> Self {
         allowlist::retain_allowed(&mut fields);
-        name_agent(&mut fields);
+        add_agent_name(&mut fields);
         let interfaces = fields.get("interface_set").and_then(Value::as_array);
         let numbers = interfaces.into_iter().flatten();
         let first = numbers
@@ -113,7 +115,7 @@ impl From<Map<String, Value>> for Machine {
             .min();
         let system_id = fields.get("system_id").and_then(Value::as_str);
         Self {
-            added: first.unwrap_or(u64::MAX),
+            first_interface_id: first.unwrap_or(u64::MAX),
             system_id: system_id.unwrap_or_default().to_owned(),
             saved: fields.into(),
         }
@@ -121,28 +123,33 @@ impl From<Map<String, Value>> for Machine {
 }
 
 /// All machines, in the order of MAAS. It has no pages, and takes minutes for thousands at once: they are read by zone and resource pool.
-async fn machines(maas: &Client, region: &SavedRegion) -> Result<Vec<SavedObject>, Error> {
+async fn fetch_machines(maas: &Client, region: &SavedRegion) -> Result<Vec<SavedObject>, Error> {
     let names = |path: &str| {
         let objects = region.list(path).unwrap_or_default().iter();
-        let names = objects.map(|it| it.fields()["name"].as_str().unwrap_or_default().to_owned());
+        let names = objects.map(|object| {
+            object.fields()["name"]
+                .as_str()
+                .unwrap_or_default()
+                .to_owned()
+        });
         names.collect::<Vec<_>>()
     };
     let mut found = BTreeMap::new();
     for zone in names("zones/") {
         for pool in names("resourcepools/") {
             let filter = MachineFilter::new().zone([&*zone]).pool([&*pool]);
-            let machines = maas.machines().list_as::<Machine>(&filter).await?;
-            let before = found.len() / STEP;
-            for Machine {
-                added,
+            let machines = maas.machines().list_as::<SnapshotMachine>(&filter).await?;
+            let before = found.len() / PROGRESS_INTERVAL;
+            for SnapshotMachine {
+                first_interface_id,
                 system_id,
                 saved,
             } in machines.complete()?
             {
-                found.insert((added, system_id), saved);
+                found.insert((first_interface_id, system_id), saved);
             }
-            if found.len() / STEP > before {
-                say!("{} machines are read.", found.len());
+            if found.len() / PROGRESS_INTERVAL > before {
+                log!("{} machines are read.", found.len());
             }
         }
     }
@@ -150,9 +157,9 @@ async fn machines(maas: &Client, region: &SavedRegion) -> Result<Vec<SavedObject
 }
 
 /// Adds the name by which MAAS finds a machine of machine pools, and which it does not show.
-fn name_agent(fields: &mut Map<String, Value>) {
-    let [notes, status] = ["owner_data", "status"].map(|name| fields.get(name));
-    let machine = json!({"workload_annotations": notes, "status": status});
+fn add_agent_name(fields: &mut Map<String, Value>) {
+    let [annotations, status] = ["owner_data", "status"].map(|name| fields.get(name));
+    let machine = json!({"workload_annotations": annotations, "status": status});
     let machine = serde_json::from_value(machine).ok();
     if let Some(name) = machine.as_ref().and_then(pools::agent_name_of) {
         fields.insert("agent_name".to_owned(), name.into());

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use super::generic_names::is_common;
+use super::generic_names::is_generic_name;
 
 /// The letters and digits of system ids, without vowels: no id reads like a word.
 const ID_LETTERS: &[u8] = b"34678bcdfghkmnpqrstwxyz";
 
 #[derive(Default)]
-pub(super) struct Aliases {
+pub(super) struct Pseudonyms {
     /// By kind and name.
     names: BTreeMap<(&'static str, String), usize>,
     /// How many names there are of each kind.
@@ -17,13 +17,13 @@ pub(super) struct Aliases {
     networks: Vec<(Network, Network)>,
 }
 
-impl Aliases {
+impl Pseudonyms {
     /// Knows the networks of a region, in which its addresses lie.
     pub(super) fn for_networks<'a>(networks: impl Iterator<Item = &'a str>) -> Self {
         // One with all addresses says nothing.
         let old = networks
-            .filter_map(Network::read)
-            .filter(|it| it.length > 0);
+            .filter_map(Network::parse)
+            .filter(|network| network.length > 0);
         let mut old: Vec<Network> = old.collect();
         // An address is that of the smallest network around it.
         old.sort_by_key(|network| std::cmp::Reverse(network.length));
@@ -34,7 +34,7 @@ impl Aliases {
         let mut networks = Vec::new();
         for network in &old {
             let free = &mut free[usize::from(network.is_v6)];
-            if let Some(new) = network.moved(*free, &old) {
+            if let Some(new) = network.relocate(*free, &old) {
                 *free = new.end();
                 networks.push((*network, new));
             }
@@ -45,7 +45,7 @@ impl Aliases {
         }
     }
 
-    fn number(&mut self, kind: &'static str, name: &str) -> usize {
+    fn sequence_number(&mut self, kind: &'static str, name: &str) -> usize {
         let count = self.counts.entry(kind).or_default();
         let known = self.names.entry((kind, name.to_owned()));
         *known.or_insert_with(|| {
@@ -54,39 +54,39 @@ impl Aliases {
         })
     }
 
-    pub(super) fn name(&mut self, kind: &'static str, name: &str) -> String {
-        if name.is_empty() || is_common(kind, name) {
+    pub(super) fn pseudonym_for(&mut self, kind: &'static str, name: &str) -> String {
+        if name.is_empty() || is_generic_name(kind, name) {
             return name.to_owned();
         }
-        format!("anon-{kind}{:04}", self.number(kind, name))
+        format!("anon-{kind}{:04}", self.sequence_number(kind, name))
     }
 
     pub(super) fn system_id(&mut self, id: &str) -> String {
         // Ids that follow one another are hard to tell apart: these are spread over all that there are, and none comes twice.
         let base = ID_LETTERS.len() as u64;
-        let mut number = self.number("system id", id) as u64 * 61_803_399 % base.pow(6);
+        let mut number = self.sequence_number("system id", id) as u64 * 61_803_399 % base.pow(6);
         let letters = (0..6).map(|_| {
-            let letter = ID_LETTERS[(number % base) as usize];
+            let character = ID_LETTERS[(number % base) as usize];
             number /= base;
-            char::from(letter)
+            char::from(character)
         });
         letters.collect()
     }
 
     /// A MAC address that no maker of cards has.
     pub(super) fn mac(&mut self, mac: &str) -> String {
-        let number = self.number("MAC address", mac);
+        let number = self.sequence_number("MAC address", mac);
         let [.., a, b, c, d] = number.to_be_bytes();
         format!("0a:00:{a:02x}:{b:02x}:{c:02x}:{d:02x}")
     }
 
     pub(super) fn uuid(&mut self, uuid: &str) -> String {
-        let number = self.number("UUID", uuid);
+        let number = self.sequence_number("UUID", uuid);
         format!("00000000-0000-4000-8000-{number:012x}")
     }
 
     pub(super) fn network(&self, cidr: &str) -> Option<String> {
-        let network = Network::read(cidr)?;
+        let network = Network::parse(cidr)?;
         let mut known = self.networks.iter();
         let new = match known.find(|(old, _)| *old == network) {
             Some((_, new)) => *new,
@@ -100,18 +100,18 @@ impl Aliases {
     pub(super) fn address(&mut self, address: &str) -> Option<String> {
         let parsed: IpAddr = address.parse().ok()?;
         let mut known = self.networks.iter();
-        let around = known.find(|(old, _)| old.has(parsed)).copied();
-        let network = around.map_or_else(|| Network::elsewhere(parsed), |(_, new)| new);
-        let place = around.map(|(old, _)| bits(parsed) - old.start);
-        let place = match place.filter(|place| *place <= u128::from(u32::MAX)) {
-            Some(place) => place,
+        let containing = known.find(|(old, _)| old.contains(parsed)).copied();
+        let network = containing.map_or_else(|| Network::fallback(parsed), |(_, new)| new);
+        let offset = containing.map(|(old, _)| address_bits(parsed) - old.start);
+        let offset = match offset.filter(|offset| *offset <= u128::from(u32::MAX)) {
+            Some(offset) => offset,
             None => {
-                let number = self.number("address", address) as u128;
-                let is_far = around.is_some();
+                let number = self.sequence_number("address", address) as u128;
+                let is_far = containing.is_some();
                 number + if is_far { 1 << 32 } else { 0 }
             }
         };
-        Some(network.address(place).to_string())
+        Some(network.address(offset).to_string())
     }
 }
 
@@ -125,7 +125,7 @@ struct Network {
     length: u8,
 }
 
-fn bits(address: IpAddr) -> u128 {
+fn address_bits(address: IpAddr) -> u128 {
     match address {
         IpAddr::V4(address) => u128::from(address.to_bits()),
         IpAddr::V6(address) => address.to_bits(),
@@ -133,7 +133,7 @@ fn bits(address: IpAddr) -> u128 {
 }
 
 impl Network {
-    fn read(cidr: &str) -> Option<Self> {
+    fn parse(cidr: &str) -> Option<Self> {
         let (address, length) = cidr.split_once('/')?;
         let (address, length): (IpAddr, u8) = (address.parse().ok()?, length.parse().ok()?);
         let is_v6 = address.is_ipv6();
@@ -143,7 +143,7 @@ impl Network {
             length,
         };
         let is_length = length <= if is_v6 { 128 } else { 32 };
-        network.start = bits(address) / network.size() * network.size();
+        network.start = address_bits(address) / network.size() * network.size();
         is_length.then_some(network)
     }
 
@@ -158,12 +158,12 @@ impl Network {
         self.start.saturating_add(self.size())
     }
 
-    fn has(self, address: IpAddr) -> bool {
-        self.is_v6 == address.is_ipv6() && (self.start..self.end()).contains(&bits(address))
+    fn contains(self, address: IpAddr) -> bool {
+        self.is_v6 == address.is_ipv6() && (self.start..self.end()).contains(&address_bits(address))
     }
 
-    fn address(self, place: u128) -> IpAddr {
-        let bits = self.start.saturating_add(place);
+    fn address(self, offset: u128) -> IpAddr {
+        let bits = self.start.saturating_add(offset);
         match u32::try_from(bits) {
             Ok(bits) if !self.is_v6 => Ipv4Addr::from_bits(bits).into(),
             _ => Ipv6Addr::from_bits(bits).into(),
@@ -171,7 +171,7 @@ impl Network {
     }
 
     /// Where addresses are that lie in no network of the region: one for tests of networks, and a unique local one.
-    fn elsewhere(address: IpAddr) -> Self {
+    fn fallback(address: IpAddr) -> Self {
         let is_v6 = address.is_ipv6();
         let tests = u128::from(Ipv4Addr::new(198, 18, 0, 0).to_bits());
         Self {
@@ -182,7 +182,7 @@ impl Network {
     }
 
     /// The first network of this size that begins at `free` or later and has no address of the old ones.
-    fn moved(self, free: u128, old: &[Self]) -> Option<Self> {
+    fn relocate(self, free: u128, old: &[Self]) -> Option<Self> {
         // Each of IPv6 gets a site of its own.
         let step = self.size().max(if self.is_v6 { 1 << 80 } else { 1 });
         let at = |start: u128| {
@@ -190,7 +190,7 @@ impl Network {
             Some(Self { start, ..self })
         };
         let mut new = at(free)?;
-        while let Some(taken) = old.iter().find(|it| it.overlaps(new)) {
+        while let Some(taken) = old.iter().find(|network| network.overlaps(new)) {
             new = at(taken.end())?;
         }
         let last = if self.is_v6 { u128::MAX } else { 1 << 32 };
@@ -207,7 +207,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_stay_in_their_networks_and_no_network_is_an_old_one() {
+    fn remapped_addresses_stay_in_their_subnets_without_overlapping_the_originals() {
         let old = [
             "10.0.0.0/24",
             "10.0.1.0/30",
@@ -216,38 +216,38 @@ mod tests {
             "fd00::/48",
             "0.0.0.0/0",
         ];
-        let mut aliases = Aliases::for_networks(old.into_iter());
-        let new = old.map(|cidr| aliases.network(cidr).unwrap());
+        let mut pseudonyms = Pseudonyms::for_networks(old.into_iter());
+        let new = old.map(|cidr| pseudonyms.network(cidr).unwrap());
         assert_eq!(new[0], "10.0.2.0/24");
         assert_eq!(new[5], "0.0.0.0/0");
-        for (place, cidr) in new.iter().enumerate().take(5) {
-            let network = Network::read(cidr).unwrap();
-            assert_eq!(network.length, Network::read(old[place]).unwrap().length);
-            let moved = new[..place].iter().map(|it| &**it);
+        for (offset, cidr) in new.iter().enumerate().take(5) {
+            let network = Network::parse(cidr).unwrap();
+            assert_eq!(network.length, Network::parse(old[offset]).unwrap().length);
+            let moved = new[..offset].iter().map(|cidr| &**cidr);
             let others = old.iter().copied().chain(moved);
-            let others = others.filter(|it| !it.ends_with("/0"));
-            let mut others = others.map(|it| Network::read(it).unwrap());
+            let others = others.filter(|cidr| !cidr.ends_with("/0"));
+            let mut others = others.map(|cidr| Network::parse(cidr).unwrap());
             assert!(
                 !others.any(|other| other.overlaps(network)),
                 "{cidr} of {new:?}"
             );
         }
-        for (address, place) in [
+        for (address, offset) in [
             ("10.0.0.9", 0),
             ("192.168.7.1", 2),
             ("2001:db8::216:3eff:fe01:203", 3),
         ] {
-            let other = aliases.address(address).unwrap();
-            let network = Network::read(&new[place]).unwrap();
+            let other = pseudonyms.address(address).unwrap();
+            let network = Network::parse(&new[offset]).unwrap();
             assert!(
-                network.has(other.parse().unwrap()),
+                network.contains(other.parse().unwrap()),
                 "{other} in {network:?}"
             );
-            assert_eq!(aliases.address(address), Some(other));
+            assert_eq!(pseudonyms.address(address), Some(other));
         }
         // The card's MAC address is in the last one.
-        let far = aliases.address("2001:db8::216:3eff:fe01:203").unwrap();
+        let far = pseudonyms.address("2001:db8::216:3eff:fe01:203").unwrap();
         assert!(!far.contains("3eff"), "{far}");
-        assert_eq!(aliases.address("8.8.8.8").unwrap(), "198.18.0.2");
+        assert_eq!(pseudonyms.address("8.8.8.8").unwrap(), "198.18.0.2");
     }
 }

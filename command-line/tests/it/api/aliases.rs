@@ -2,10 +2,10 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn commands_are_understood_as_other_programs_taught_them() {
+async fn aliases_expand_to_the_intended_commands() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -88,19 +88,19 @@ async fn commands_are_understood_as_other_programs_taught_them() {
     ] {
         let words: Vec<&str> = words.split(' ').collect();
         let is_refused = words.contains(&"-l");
-        let (code, out, err) = run(at(&testbed, folder.path(), &words)).await;
+        let (code, out, err) = run(cli_for(&testbed, folder.path(), &words)).await;
         assert_eq!(code != 0, is_refused, "{words:?}: {err}");
         assert!(out.contains(expected), "{words:?}: {out}{err}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_there_under_its_own_name_is_never_taken_for_another() {
+async fn aliases_do_not_shadow_real_commands_or_hide_typos() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     // MAAS's own command has the zone first.
     let (code, _, err) = maas("machines set-zone zone-b node05").await;

@@ -2,13 +2,13 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn calls_take_what_people_know_and_answer_in_columns() {
+async fn api_commands_accept_hostnames_and_print_tables() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let ready = ["maas", "machines", "list", "--status", "Ready"];
     let (code, out, err) = palette_maas(&ready).await;
     assert_eq!(code, 0, "{err}");
@@ -46,7 +46,7 @@ async fn calls_take_what_people_know_and_answer_in_columns() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn resources_and_calls_have_the_names_that_other_programs_taught() {
+async fn maas_cli_resource_and_option_names_are_accepted() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (words, named) in [
@@ -88,7 +88,7 @@ async fn resources_and_calls_have_the_names_that_other_programs_taught() {
     ] {
         let words: Vec<&str> = words.split(' ').collect();
         let words = [&["maas"], &words[..], &["-o", "name"]].concat();
-        let (code, out, err) = run(at(&testbed, folder.path(), &words)).await;
+        let (code, out, err) = run(cli_for(&testbed, folder.path(), &words)).await;
         assert!(code == 0 && out.contains(named), "{words:?}: {out}{err}");
     }
     // No rack controller serves this VLAN, but MAAS is told of the one that was named.
@@ -101,12 +101,12 @@ async fn resources_and_calls_have_the_names_that_other_programs_taught() {
         "--primary-rack",
         "rack1",
     ];
-    let (_, _, err) = run(at(&testbed, folder.path(), &update)).await;
+    let (_, _, err) = run(cli_for(&testbed, folder.path(), &update)).await;
     assert!(err.contains("hpr887 is not one of"), "{err}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn several_machines_are_named_by_a_file_and_waited_for() {
+async fn batch_deploy_reads_hostnames_from_a_file_and_waits() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let machines = |words: &str| {
@@ -114,7 +114,7 @@ async fn several_machines_are_named_by_a_file_and_waited_for() {
             .into_iter()
             .chain(words.split(' '))
             .collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let names = "# for the lab\nnode01\n\n  node03 \n";
     std::fs::write(folder.path().join("names.txt"), names).unwrap();
@@ -139,12 +139,12 @@ async fn several_machines_are_named_by_a_file_and_waited_for() {
         "--timeout",
         "0s",
     ];
-    let (code, _, err) = run(at(&testbed, folder.path(), &wait)).await;
+    let (code, _, err) = run(cli_for(&testbed, folder.path(), &wait)).await;
     assert!(code == 1 && err.contains("node01"), "{err}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn mistakes_name_what_is_like_them() {
+async fn mistyped_arguments_fail_with_a_suggestion() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (arguments, expected) in [
@@ -178,17 +178,17 @@ async fn mistakes_name_what_is_like_them() {
             "env:NAME",
         ),
     ] {
-        let (code, out, err) = run(at(&testbed, folder.path(), arguments)).await;
+        let (code, out, err) = run(cli_for(&testbed, folder.path(), arguments)).await;
         assert_eq!((code, &*out), (1, ""), "{arguments:?}: {err}");
         assert!(err.contains(expected), "{arguments:?}: {err}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_name_of_a_file_is_never_sent_in_the_place_of_its_text() {
+async fn file_name_is_not_sent_in_place_of_its_content() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAbcdefghijklmnopqrstuvwxyz0123456789ABCDEF ops";
     for (file, text) in [
         ("ci", "#cloud-config\nhostname: a\n"),
@@ -233,12 +233,12 @@ async fn the_name_of_a_file_is_never_sent_in_the_place_of_its_text() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_vlan_is_known_by_its_name_and_by_its_tag() {
+async fn vlan_is_resolved_by_name_or_vid() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     for (words, vid) in [
         ("vlan get fabric-lab ten", 10),
@@ -273,12 +273,12 @@ async fn a_vlan_is_known_by_its_name_and_by_its_tag() {
 
 /// What is described can be given back as it is, whole or in part.
 #[tokio::test(flavor = "multi_thread")]
-async fn what_describe_writes_plan_takes() {
+async fn machine_describe_output_is_accepted_by_machine_plan() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let machine = |words: &[&str]| {
         let words = [&["maas", "machine"], words].concat();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     for name in ["node02", "node07"] {
         let (_, yaml, _) = machine(&["describe", name]).await;
@@ -312,7 +312,7 @@ async fn what_describe_writes_plan_takes() {
 
 /// Notepad and PowerShell begin a file with a byte order mark, which nobody sees.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_byte_order_mark_is_no_part_of_what_stands_in_a_file() {
+async fn byte_order_mark_is_stripped_from_input_files() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let utf8 = |text: &str| format!("\u{feff}{text}").into_bytes();
@@ -326,7 +326,7 @@ async fn a_byte_order_mark_is_no_part_of_what_stands_in_a_file() {
     write("utf16.txt", utf16("wonder-land-42\r\n"));
     let maas = |words: &str| {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let (code, out, err) = maas("machines deploy-each @names.txt").await;
     assert!(code == 0 && out.contains("node03 "), "{out}{err}");
@@ -339,7 +339,7 @@ async fn a_byte_order_mark_is_no_part_of_what_stands_in_a_file() {
         let key = client.unwrap().log_in(user, &password, None).await;
         assert!(key.is_ok(), "{file}: {key:?}");
     }
-    let mut whoami = at(&testbed, folder.path(), &["maas", "whoami", "-o", "name"]);
+    let mut whoami = cli_for(&testbed, folder.path(), &["maas", "whoami", "-o", "name"]);
     whoami.env(
         "MAAS_API_KEY",
         format!("\u{feff}{}", testbed.maas_api_key()),

@@ -2,15 +2,15 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn machines_are_found_by_what_stands_on_them() {
+async fn hardware_and_age_filters_select_machines_and_images() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let deploy = "machine deploy node03 --distro-series jammy --wait";
     assert_eq!(maas(deploy).await.0, 0);
@@ -39,7 +39,8 @@ async fn machines_are_found_by_what_stands_on_them() {
     let (code, _, err) = maas("machine release 10.10.0.22").await;
     assert_eq!(code, 1, "{err}");
     let requests = testbed.history().requests().into_iter();
-    let changes = requests.filter(|it| it.method != "GET" && !it.path.contains("10.10.0.22"));
+    let changes =
+        requests.filter(|request| request.method != "GET" && !request.path.contains("10.10.0.22"));
     assert_eq!(changes.count(), 0);
     // Images are as old as their newest version.
     let (_, all, _) = maas("images list -o name").await;
@@ -50,12 +51,12 @@ async fn machines_are_found_by_what_stands_on_them() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_machine_in_trouble_points_to_its_diagnosis() {
+async fn failed_machine_output_suggests_diagnose() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let read = |name: &str| {
         let read = ["maas", "machine", "read", name];
-        run(at(&testbed, folder.path(), &read))
+        run(cli_for(&testbed, folder.path(), &read))
     };
     let (_, _, err) = read("static-failed-testing").await;
     let diagnose = "`palette-maas maas machine diagnose static-failed-testing`";

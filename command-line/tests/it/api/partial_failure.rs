@@ -2,15 +2,15 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whatever_failed_or_is_not_there_is_named() {
+async fn partial_failures_name_the_resource_and_exit_with_1() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     assert_eq!(maas("tags create fleet").await.0, 0);
     for (words, named, answer) in [
@@ -75,10 +75,10 @@ async fn whatever_failed_or_is_not_there_is_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_names_of_one_call_are_those_of_the_next() {
+async fn listed_hostnames_are_accepted_by_other_commands_with_few_requests() {
     let testbed = Testbed::builder().machines(300).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |words: &[&str]| run(at(&testbed, folder.path(), words));
+    let palette_maas = |words: &[&str]| run(cli_for(&testbed, folder.path(), words));
     let ready = [
         "maas", "machines", "list", "--status", "Ready", "-o", "name",
     ];
@@ -104,10 +104,10 @@ async fn the_names_of_one_call_are_those_of_the_next() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_system_id_is_meant_before_a_host_name() {
+async fn system_id_takes_precedence_over_hostname() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |words: &[&str]| run(at(&testbed, folder.path(), words));
+    let palette_maas = |words: &[&str]| run(cli_for(&testbed, folder.path(), words));
     let node = testbed.region().machine_named("node01").unwrap();
     let rename = [
         "maas",
@@ -124,7 +124,7 @@ async fn a_system_id_is_meant_before_a_host_name() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_message_names_what_is_missing_not_what_is_new() {
+async fn not_found_error_names_the_missing_resource() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (words, missing) in [
@@ -134,7 +134,7 @@ async fn a_message_names_what_is_missing_not_what_is_new() {
         ("vlan get fabric-lab 77", "77"),
     ] {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
-        let (code, _, err) = run(at(&testbed, folder.path(), &words)).await;
+        let (code, _, err) = run(cli_for(&testbed, folder.path(), &words)).await;
         let named = format!("palette-maas: {missing}: ");
         assert!(code == 1 && err.starts_with(&named), "{words:?}: {err}");
     }
@@ -144,7 +144,7 @@ async fn a_message_names_what_is_missing_not_what_is_new() {
         &["maas", "machines", "list", "--hostname", "nobody"],
     ] {
         let words = [words, &["-o", "name"]].concat();
-        let (code, out, _) = run(at(&testbed, folder.path(), &words)).await;
+        let (code, out, _) = run(cli_for(&testbed, folder.path(), &words)).await;
         assert_eq!((code, &*out), (0, ""), "{words:?}");
     }
 }

@@ -1,44 +1,14 @@
 //! The main job.
 
 use std::io::{BufRead, BufReader};
-use std::path::Path;
 use std::process::Command;
 
 use testbed::Testbed;
 
-use crate::support::{at, command, run, said};
-
-/// Runs a script of `examples/shell`, and gives what it printed.
-fn example(script: &str) -> String {
-    let program = Path::new(env!("CARGO_BIN_EXE_palette-maas"));
-    let path = std::env::var("PATH").unwrap();
-    let folder = program.parent().unwrap().display();
-    let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/shell");
-    let output = Command::new("bash")
-        .arg(examples.join(script))
-        .env("PATH", format!("{folder}:{path}"))
-        .output()
-        .unwrap();
-    let (code, out, err) = said(&output);
-    assert_eq!(code, 0, "{out}\n{err}");
-    out + &err
-}
-
-#[test]
-fn the_examples_do_their_jobs() {
-    let said = example("cluster.sh");
-    assert!(said.contains("edge-lab is running and healthy"), "{said}");
-    assert!(said.contains("edge-lab is deleted"), "{said}");
-    let said = example("machines.sh");
-    assert!(
-        said.contains("memtester failed (exit 1): bit 3 is stuck"),
-        "{said}"
-    );
-    assert!(said.matches(" Deployed ").count() >= 10, "{said}");
-}
+use crate::support::{cli, cli_for, parse_output, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_says_by_its_exit_code_whether_something_is_to_do() {
+async fn detailed_exit_code_reports_pending_changes() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -46,7 +16,7 @@ async fn a_plan_says_by_its_exit_code_whether_something_is_to_do() {
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     assert_eq!(palette_maas(&["init", "cluster", "lab"]).await.0, 0);
     let (code, _, err) = palette_maas(&["init", "cluster", "lab"]).await;
     assert!(code == 1 && err.contains("exists already"), "{err}");
@@ -79,11 +49,11 @@ async fn a_plan_says_by_its_exit_code_whether_something_is_to_do() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_known_by_their_name_also_without_palette() {
+async fn machine_pools_are_found_by_name_without_palette() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let command = |arguments: &[&str]| {
-        let mut command = at(&testbed, folder.path(), arguments);
+        let mut command = cli_for(&testbed, folder.path(), arguments);
         for name in ["PALETTE_URL", "PALETTE_API_KEY", "PALETTE_PROJECT"] {
             command.env_remove(name);
         }
@@ -95,7 +65,7 @@ async fn pools_are_known_by_their_name_also_without_palette() {
     assert_eq!(on_maas(&["status", "-o", "name"]).await.1, "lab\n");
     // Where there is Palette, a script that deletes a cluster means no pools of its name.
     let cluster = ["delete", "lab", "--yes", "--ignore-not-found"];
-    let cluster = at(&testbed, folder.path(), &cluster);
+    let cluster = cli_for(&testbed, folder.path(), &cluster);
     assert_eq!(run(cluster).await.0, 0);
     assert_eq!(on_maas(&["status", "-o", "name"]).await.1, "lab\n");
     let (code, out, err) = on_maas(&["delete", "lab", "--yes"]).await;
@@ -112,22 +82,27 @@ async fn pools_are_known_by_their_name_also_without_palette() {
 
 /// Palette may have another cluster of that name.
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_forced_away_that_cluster_api_keeps() {
+async fn force_delete_of_a_cluster_api_cluster_sends_no_requests() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    run(at(&testbed, folder.path(), &["init", "cluster", "edge"])).await;
+    run(cli_for(
+        &testbed,
+        folder.path(),
+        &["init", "cluster", "edge"],
+    ))
+    .await;
     let file = folder.path().join("cluster.yaml");
     let text = std::fs::read_to_string(&file).unwrap();
     std::fs::write(&file, format!("{text}\nmanaged_by: cluster_api\n")).unwrap();
     testbed.history().clear();
     let forced = ["delete", "cluster.yaml", "--force", "why", "--yes"];
-    let (code, _, err) = run(at(&testbed, folder.path(), &forced)).await;
+    let (code, _, err) = run(cli_for(&testbed, folder.path(), &forced)).await;
     assert!(code == 1 && err.contains("kubeconfig"), "{err}");
     assert_eq!(testbed.history().requests().len(), 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_document_can_be_checked_at_any_time() {
+async fn check_works_before_during_and_after_cluster_creation() {
     let testbed = Testbed::builder()
         .speed(200.0)
         .healthy(true)
@@ -135,7 +110,7 @@ async fn a_document_can_be_checked_at_any_time() {
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let check = ["check", "cluster.yaml"];
     palette_maas(&["init", "cluster", "lab"]).await;
     let (code, out, err) = palette_maas(&check).await;
@@ -146,7 +121,7 @@ async fn a_document_can_be_checked_at_any_time() {
     let file = folder.path().join("cluster.yaml");
     let text = std::fs::read_to_string(&file).unwrap();
 
-    let apply = at(&testbed, folder.path(), &["apply", "cluster.yaml", "--yes"]);
+    let apply = cli_for(&testbed, folder.path(), &["apply", "cluster.yaml", "--yes"]);
     let applying = tokio::spawn(run(apply));
     while palette_maas(&["status", "lab"]).await.0 != 0 {}
     let (code, out, err) = palette_maas(&["plan", "cluster.yaml", "--detailed-exitcode"]).await;
@@ -188,11 +163,11 @@ async fn a_document_can_be_checked_at_any_time() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_same_commands_know_pools_of_machines() {
+async fn plan_apply_status_and_delete_work_for_machine_pools() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let plan = ["plan", example, "--detailed-exitcode"];
     let (code, out, err) = palette_maas(&plan).await;
     assert!(code == 2 && out.contains("for storage"), "{out}{err}");
@@ -234,26 +209,26 @@ async fn the_same_commands_know_pools_of_machines() {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_watched_until_ctrl_c_and_commands_prepare_their_machines() {
+async fn apply_watch_runs_hooks_and_stops_on_ctrl_c() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
     let hook = "test -n \"$MACHINE_ADDRESSES\" && echo $MACHINE_POOL >> came";
     let watch = ["apply", example, "--yes", "--watch", "--after-deploy", hook];
-    let mut apply = at(&testbed, folder.path(), &watch);
+    let mut apply = cli_for(&testbed, folder.path(), &watch);
     let ended = tokio::task::spawn_blocking(move || {
         let mut child = apply.spawn().unwrap();
         let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
-        let kept = lines.find(|line| line.as_ref().unwrap().contains("all is as described"));
-        assert!(kept.is_some());
+        let up_to_date = lines.find(|line| line.as_ref().unwrap().contains("all is as described"));
+        assert!(up_to_date.is_some());
         let process = rustix::process::Pid::from_child(&child);
         rustix::process::kill_process(process, rustix::process::Signal::INT).unwrap();
         child.wait().unwrap().code()
     });
     assert_eq!(ended.await.unwrap(), Some(130));
-    let came = std::fs::read_to_string(folder.path().join("came")).unwrap();
-    let count = |pool: &str| came.lines().filter(|line| *line == pool).count();
-    assert!(count("storage") == 3 && count("compute") == 2, "{came}");
+    let deployed = std::fs::read_to_string(folder.path().join("came")).unwrap();
+    let count = |pool: &str| deployed.lines().filter(|line| *line == pool).count();
+    assert!(count("storage") == 3 && count("compute") == 2, "{deployed}");
     let delete = [
         "delete",
         example,
@@ -261,20 +236,20 @@ async fn pools_are_watched_until_ctrl_c_and_commands_prepare_their_machines() {
         "--before-release",
         "echo >> went",
     ];
-    assert_eq!(run(at(&testbed, folder.path(), &delete)).await.0, 0);
-    let went = std::fs::read_to_string(folder.path().join("went")).unwrap();
-    assert_eq!(went.lines().count(), 5);
+    assert_eq!(run(cli_for(&testbed, folder.path(), &delete)).await.0, 0);
+    let released = std::fs::read_to_string(folder.path().join("went")).unwrap();
+    assert_eq!(released.lines().count(), 5);
 }
 
 /// Runs a command until a line says this, and presses Ctrl-C. Gives the exit code and what it said from there on.
 #[cfg(unix)]
-async fn interrupted(command: Command, until: &'static str) -> (Option<i32>, String) {
-    stopped(command, until, rustix::process::Signal::INT).await
+async fn interrupt_after(command: Command, until: &'static str) -> (Option<i32>, String) {
+    signal_after(command, until, rustix::process::Signal::INT).await
 }
 
 /// The same with another signal.
 #[cfg(unix)]
-async fn stopped(
+async fn signal_after(
     mut command: Command,
     until: &'static str,
     signal: rustix::process::Signal,
@@ -294,13 +269,18 @@ async fn stopped(
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn ctrl_c_ends_at_once_and_names_what_there_is() {
+async fn ctrl_c_exits_immediately_and_lists_created_resources() {
     let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    run(at(&testbed, folder.path(), &["init", "cluster", "lab"])).await;
+    run(cli_for(
+        &testbed,
+        folder.path(),
+        &["init", "cluster", "lab"],
+    ))
+    .await;
     let apply = ["apply", "cluster.yaml", "--yes", "--report", "run.html"];
-    let apply = at(&testbed, folder.path(), &apply);
-    let (code, rest) = interrupted(apply, "+ cluster lab").await;
+    let apply = cli_for(&testbed, folder.path(), &apply);
+    let (code, rest) = interrupt_after(apply, "+ cluster lab").await;
     assert_eq!(code, Some(130));
     // The way on is a command.
     assert!(rest.contains("`palette-maas delete lab`"), "{rest}");
@@ -315,14 +295,19 @@ async fn ctrl_c_ends_at_once_and_names_what_there_is() {
     assert!(page.contains("<pre>Stopped before its end</pre>"), "{page}");
     assert!(page.contains("creating the cluster lab") && page.contains(&format!("<p>{year}")));
     // What was begun can be taken back.
-    let (code, out, err) = run(at(&testbed, folder.path(), &["delete", "lab", "--yes"])).await;
+    let (code, out, err) = run(cli_for(
+        &testbed,
+        folder.path(),
+        &["delete", "lab", "--yes"],
+    ))
+    .await;
     assert_eq!(code, 0, "{out}\n{err}");
 }
 
 /// `--yes` accepts the plan, and `--approve-repave` that nodes go. Whoever stops it then is told of no command that would take a new node away.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn nodes_are_replaced_with_an_approval_and_nobody_is_told_to_release_a_ready_one() {
+async fn repave_needs_approval_and_interruption_does_not_suggest_releasing_nodes() {
     let testbed = Testbed::builder()
         .speed(1500.0)
         .healthy(true)
@@ -330,7 +315,7 @@ async fn nodes_are_replaced_with_an_approval_and_nobody_is_told_to_release_a_rea
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     palette_maas(&["init", "cluster", "lab"]).await;
     let apply = ["apply", "cluster.yaml", "--yes"];
     assert_eq!(palette_maas(&apply).await.0, 0);
@@ -350,12 +335,12 @@ async fn nodes_are_replaced_with_an_approval_and_nobody_is_told_to_release_a_rea
     assert!(names.clone().count() > 1 && names.clone().all(|node| err.contains(node)));
     assert_eq!(nodes().await, before);
 
-    let approved = at(
+    let approved = cli_for(
         &testbed,
         folder.path(),
         &["apply", "cluster.yaml", "--yes", "--approve-repave"],
     );
-    let (code, rest) = interrupted(approved, "of control-plane is ready").await;
+    let (code, rest) = interrupt_after(approved, "of control-plane is ready").await;
     assert_eq!(code, Some(130));
     assert!(
         rest.contains("machine ") && !rest.contains(" release "),
@@ -368,7 +353,7 @@ async fn nodes_are_replaced_with_an_approval_and_nobody_is_told_to_release_a_rea
 }
 
 #[test]
-fn what_cannot_be_used_is_one_line_that_says_what_to_do() {
+fn invalid_input_fails_with_an_actionable_message() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("list.yaml"), "- a\n").unwrap();
     for (arguments, expected) in [
@@ -385,7 +370,7 @@ fn what_cannot_be_used_is_one_line_that_says_what_to_do() {
         (&["stauts"], "'status'"),
         (&["plan"], "<FILE>"),
     ] {
-        let (code, out, err) = said(&command(folder.path(), arguments).output().unwrap());
+        let (code, out, err) = parse_output(&cli(folder.path(), arguments).output().unwrap());
         // A shell that has wanted new servers forgets its old ones.
         let is_start = arguments.contains(&"--background");
         let lines: Vec<&str> = out.lines().collect();
@@ -403,78 +388,60 @@ fn what_cannot_be_used_is_one_line_that_says_what_to_do() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_is_upgraded_to_what_palette_offers() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let upgrade = ["gateway", "upgrade", "maas-gateway", "--yes"];
-    let palette_maas = || run(at(&testbed, folder.path(), &upgrade));
-    let (code, _, err) = palette_maas().await;
-    assert!(code == 0 && err.contains("is up to date"), "{err}");
-    testbed.palette().offer_gateway_upgrade();
-    let (code, _, err) = palette_maas().await;
-    assert!(code == 0 && err.contains("maas-gateway runs"), "{err}");
-}
-
 /// The same command, started by another program.
 #[cfg(target_os = "linux")]
-fn through(program: &[&str], command: &Command) -> Command {
-    let mut through = Command::new(program[0]);
-    through.args(&program[1..]);
-    through.arg(command.get_program()).args(command.get_args());
-    through.current_dir(command.get_current_dir().unwrap());
+fn wrap_command(program: &[&str], command: &Command) -> Command {
+    let mut wrapper = Command::new(program[0]);
+    wrapper.args(&program[1..]);
+    wrapper.arg(command.get_program()).args(command.get_args());
+    wrapper.current_dir(command.get_current_dir().unwrap());
     for (name, value) in command.get_envs() {
         match value {
-            Some(value) => through.env(name, value),
-            None => through.env_remove(name),
+            Some(value) => wrapper.env(name, value),
+            None => wrapper.env_remove(name),
         };
     }
     let pipe = std::process::Stdio::piped;
-    through
+    wrapper
         .stdin(std::process::Stdio::null())
         .stdout(pipe())
         .stderr(pipe());
-    through
+    wrapper
 }
 
 /// A terminal that is closed leaves in the log what Ctrl-C does. `nohup` has the program go on.
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
-async fn a_closed_terminal_leaves_what_there_is_in_the_log() {
+async fn hangup_logs_created_resources_unless_ignored_by_nohup() {
     let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let pools =
         "schema_version: 1\nname: lab\npools:\n  - {name: web, size: 2, image: ubuntu/jammy}\n";
     std::fs::write(folder.path().join("pools.yaml"), pools).unwrap();
     let hangup = rustix::process::Signal::HUP;
-    let apply = at(
+    let apply = cli_for(
         &testbed,
         folder.path(),
         &["apply", "pools.yaml", "--yes", "--verbose"],
     );
     // Whoever runs these tests may have it ignored, which programs inherit.
-    let apply = through(&["env", "--default-signal=HUP"], &apply);
-    let (code, rest) = stopped(apply, "taking ", hangup).await;
+    let apply = wrap_command(&["env", "--default-signal=HUP"], &apply);
+    let (code, rest) = signal_after(apply, "taking ", hangup).await;
     assert_eq!(code, Some(130));
     assert!(rest.contains("Stopped. What there is now:"), "{rest}");
 
     testbed.clock().set_speed(3000.0).unwrap();
-    let apply = at(&testbed, folder.path(), &["apply", "pools.yaml", "--yes"]);
-    let nohup = through(&["nohup"], &apply);
-    let (code, rest) = stopped(nohup, "looking at ", hangup).await;
+    let apply = cli_for(&testbed, folder.path(), &["apply", "pools.yaml", "--yes"]);
+    let nohup = wrap_command(&["nohup"], &apply);
+    let (code, rest) = signal_after(nohup, "looking at ", hangup).await;
     assert_eq!(code, Some(0), "{rest}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_node_has_one_line_and_the_rest_is_for_those_who_ask() {
+async fn progress_has_one_line_per_node_unless_verbose() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let pools = |size: u32| {
         let text = format!(
             "schema_version: 1\nname: lab\npools:\n  - {{name: web, size: {size}, image: ubuntu/jammy}}\n"
@@ -493,39 +460,4 @@ async fn each_node_has_one_line_and_the_rest_is_for_those_who_ask() {
     pools(6);
     let (code, _, err) = palette_maas(&["apply", "pools.yaml", "--yes", "-v"]).await;
     assert!(code == 0 && err.contains("Allocated → Deploying"), "{err}");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_pool_of_a_cluster_gets_another_size_in_one_line() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
-    palette_maas(&["init", "cluster", "lab"]).await;
-    assert_eq!(palette_maas(&["apply", "cluster.yaml", "--yes"]).await.0, 0);
-    let (code, _, err) = palette_maas(&["scale", "lab", "nodes", "2", "--yes"]).await;
-    assert!(code == 1 && err.contains("there are: workers"), "{err}");
-    let (code, _, err) = palette_maas(&["scale", "lab", "workers", "2", "--yes"]).await;
-    assert!(code == 0 && err.contains("`size: 2`"), "{err}");
-    assert_eq!(
-        palette_maas(&["status", "lab", "-o", "name"])
-            .await
-            .1
-            .lines()
-            .count(),
-        3
-    );
-    // The only pool needs no name, and nothing is asked where there is no terminal.
-    let (code, _, err) = palette_maas(&["scale", "lab", "1"]).await;
-    assert!(code == 1 && err.contains("--yes"), "{err}");
-
-    let write = ["kubeconfig", "lab", "-o", "lab.kubeconfig"];
-    let (code, out, err) = palette_maas(&write).await;
-    assert_eq!((code, &*out), (0, ""), "{err}");
-    let text = std::fs::read_to_string(folder.path().join("lab.kubeconfig")).unwrap();
-    assert!(text.contains("clusters:"), "{text}");
 }

@@ -5,21 +5,21 @@ use std::time::{Duration, Instant};
 
 use testbed::Testbed;
 
-use crate::support::{at, command, run};
+use crate::support::{cli, cli_for, run};
 
 /// What fish is offered after these words, without the explanations.
-fn offered(answer: &str) -> Vec<&str> {
+fn parse_candidates(answer: &str) -> Vec<&str> {
     let lines = answer.lines().map(|line| line.split('\t').next().unwrap());
     lines.collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_level_is_completed_with_what_there_is() {
+async fn commands_options_and_object_names_are_completed() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("cluster.yaml"), "").unwrap();
     std::fs::write(folder.path().join("notes.txt"), "").unwrap();
-    let login = at(&testbed, folder.path(), &["login", "--profile", "lab"]);
+    let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
     assert_eq!(run(login).await.0, 0);
     for (line, expected) in [
         ("ma", &["manifests", "maas"][..]),
@@ -66,12 +66,12 @@ async fn every_level_is_completed_with_what_there_is() {
             .into_iter()
             .chain(words)
             .collect();
-        let (code, out, err) = run(at(&testbed, folder.path(), &words)).await;
+        let (code, out, err) = run(cli_for(&testbed, folder.path(), &words)).await;
         assert_eq!((code, &*err), (0, ""), "{line}");
-        let offered = offered(&out);
-        let is_there = |name: &&&str| offered.contains(*name);
+        let offered = parse_candidates(&out);
+        let is_offered = |name: &&&str| offered.contains(*name);
         assert_eq!(
-            expected.iter().filter(is_there).count(),
+            expected.iter().filter(is_offered).count(),
             expected.len(),
             "{line}: {offered:?}"
         );
@@ -94,12 +94,12 @@ async fn every_level_is_completed_with_what_there_is() {
         "get",
         "zone-",
     ];
-    let (_, out, _) = run(command(folder.path(), &words)).await;
-    assert_eq!(offered(&out), ["zone-a", "zone-b"]);
+    let (_, out, _) = run(cli(folder.path(), &words)).await;
+    assert_eq!(parse_candidates(&out), ["zone-a", "zone-b"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_offered_where_no_server_answers() {
+async fn completion_is_empty_if_the_api_is_unreachable() {
     let folder = tempfile::tempdir().unwrap();
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let words = [
@@ -112,7 +112,7 @@ async fn nothing_is_offered_where_no_server_answers() {
         "deploy",
         "no",
     ];
-    let mut ask = command(folder.path(), &words);
+    let mut ask = cli(folder.path(), &words);
     ask.env(
         "MAAS_URL",
         format!("http://{}/MAAS", silent.local_addr().unwrap()),
@@ -125,17 +125,17 @@ async fn nothing_is_offered_where_no_server_answers() {
         "{:?}",
         begin.elapsed()
     );
-    let unknown = command(folder.path(), &words);
+    let unknown = cli(folder.path(), &words);
     assert_eq!(run(unknown).await, (0, String::new(), String::new()));
 }
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn bash_asks_and_inserts_the_answer() {
+async fn bash_script_completes_and_escapes_candidates() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let zone = ["maas", "zones", "create", "up stairs"];
-    assert_eq!(run(at(&testbed, folder.path(), &zone)).await.0, 0);
+    assert_eq!(run(cli_for(&testbed, folder.path(), &zone)).await.0, 0);
     let program = env!("CARGO_BIN_EXE_palette-maas");
     for (typed, replaced, expected) in [
         ("maas machine depl", "depl", "deploy "),

@@ -3,10 +3,10 @@
 use serde_json::Value;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{at, command, run};
+use crate::support::{cli, cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn servers_are_asked_and_nothing_is_changed() {
+async fn doctor_reports_each_call_and_changes_nothing() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -14,7 +14,7 @@ async fn servers_are_asked_and_nothing_is_changed() {
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| at(&testbed, folder.path(), arguments);
+    let palette_maas = |arguments: &[&str]| cli_for(&testbed, folder.path(), arguments);
     for words in [
         &["init", "cluster", "lab"][..],
         &["apply", "cluster.yaml", "--yes"],
@@ -35,10 +35,11 @@ async fn servers_are_asked_and_nothing_is_changed() {
     }
     let reads = ["/search", "/validate/repave", "/dashboard/clusterprofiles"];
     let requests = testbed.history().requests().into_iter();
-    let changes =
-        requests.filter(|it| it.method != "GET" && !reads.iter().any(|end| it.path.ends_with(end)));
+    let changes = requests.filter(|request| {
+        request.method != "GET" && !reads.iter().any(|end| request.path.ends_with(end))
+    });
     assert_eq!(
-        changes.map(|it| it.path).collect::<Vec<_>>(),
+        changes.map(|request| request.path).collect::<Vec<_>>(),
         Vec::<String>::new()
     );
     for key in [testbed.maas_api_key(), &testbed.palette_api_key()] {
@@ -58,11 +59,11 @@ async fn servers_are_asked_and_nothing_is_changed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn either_server_is_enough() {
+async fn doctor_works_with_only_maas_or_only_palette() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (first, other) in [("MAAS", "PALETTE"), ("PALETTE", "MAAS")] {
-        let mut doctor = at(&testbed, folder.path(), &["doctor", "-o", "csv"]);
+        let mut doctor = cli_for(&testbed, folder.path(), &["doctor", "-o", "csv"]);
         for part in ["URL", "API_KEY"] {
             doctor.env_remove(format!("{other}_{part}"));
         }
@@ -77,6 +78,6 @@ async fn either_server_is_enough() {
             "{out}"
         );
     }
-    let (code, _, err) = run(command(folder.path(), &["doctor"])).await;
+    let (code, _, err) = run(cli(folder.path(), &["doctor"])).await;
     assert!(code == 1 && err.contains("no servers are known"), "{err}");
 }

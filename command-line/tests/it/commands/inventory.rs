@@ -5,12 +5,12 @@ use std::path::Path;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 /// The inventory with these options, and what stands on standard error.
 async fn inventory(testbed: &Testbed, folder: &Path, options: &[&str]) -> (Value, String) {
     let arguments = [&["inventory"], options].concat();
-    let (code, out, err) = run(at(testbed, folder, &arguments)).await;
+    let (code, out, err) = run(cli_for(testbed, folder, &arguments)).await;
     assert_eq!(code, 0, "{err}");
     (serde_json::from_str(&out).unwrap(), err)
 }
@@ -21,7 +21,7 @@ fn hosts(inventory: &Value) -> Vec<&str> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn deployed_machines_are_grouped_by_what_is_known_of_them() {
+async fn deployed_machines_are_grouped_by_zone_domain_and_pool() {
     let testbed = Testbed::builder()
         // Two zones whose names are the same to Ansible.
         .objects([("zones/", json!([{"name": "zone_b", "description": ""}]))])
@@ -44,11 +44,11 @@ async fn deployed_machines_are_grouped_by_what_is_known_of_them() {
         "pools_lab__web",
     ] {
         let hosts = inventory[group]["hosts"].as_array();
-        let is_in = hosts.is_some_and(|it| it.contains(&"static-deployed-admin".into()));
+        let is_in = hosts.is_some_and(|hosts| hosts.contains(&"static-deployed-admin".into()));
         assert!(is_in, "{group}: {inventory}");
     }
     let host = ["inventory", "--host", "static-deployed"];
-    let (_, out, _) = run(at(&testbed, folder.path(), &host)).await;
+    let (_, out, _) = run(cli_for(&testbed, folder.path(), &host)).await;
     let variables: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(variables, inventory["_meta"]["hostvars"]["static-deployed"]);
     assert_eq!(variables["ansible_host"], "10.10.0.57");
@@ -62,7 +62,7 @@ async fn deployed_machines_are_grouped_by_what_is_known_of_them() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn machines_can_be_chosen_and_named() {
+async fn inventory_options_filter_and_name_hosts() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let options = [
@@ -80,7 +80,7 @@ async fn machines_can_be_chosen_and_named() {
     assert!(hosts(&some).contains(&"node11"), "{some}");
     assert!(!hosts(&some).contains(&"node01"), "{some}");
     assert_eq!(err, "", "free machines have no address");
-    for (option, there) in [
+    for (option, existing) in [
         ("--zone", "zone-a"),
         ("--pool", "pool-a"),
         ("--tag", "ssd"),
@@ -89,14 +89,14 @@ async fn machines_can_be_chosen_and_named() {
         ("--status", "Deployed"),
     ] {
         let ask = ["inventory", option, "nope"];
-        let (code, out, err) = run(at(&testbed, folder.path(), &ask)).await;
+        let (code, out, err) = run(cli_for(&testbed, folder.path(), &ask)).await;
         assert_eq!((code, &*out), (1, ""), "{option}");
-        assert!(err.contains("nope") && err.contains(there), "{err}");
+        assert!(err.contains("nope") && err.contains(existing), "{err}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn trouble_with_palette_takes_no_machine_away() {
+async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -109,7 +109,7 @@ async fn trouble_with_palette_takes_no_machine_away() {
         &["init", "cluster", "edge-lab"][..],
         &["apply", "cluster.yaml", "--yes"],
     ] {
-        let (code, _, err) = run(at(&testbed, folder, arguments)).await;
+        let (code, _, err) = run(cli_for(&testbed, folder, arguments)).await;
         assert_eq!(code, 0, "{err}");
     }
     let (all, err) = inventory(&testbed, folder, &[]).await;
@@ -125,7 +125,7 @@ async fn trouble_with_palette_takes_no_machine_away() {
     assert_eq!(hosts(&chosen).len(), nodes.len());
 
     for (variable, value) in [("PALETTE_API_KEY", "expired"), ("PALETTE_PROJECT", "gone")] {
-        let mut command = at(&testbed, folder, &["inventory"]);
+        let mut command = cli_for(&testbed, folder, &["inventory"]);
         command.env(variable, value);
         let (code, out, err) = run(command).await;
         let without: Value = serde_json::from_str(&out).unwrap();
@@ -133,7 +133,7 @@ async fn trouble_with_palette_takes_no_machine_away() {
         assert_eq!(err.lines().count(), 1, "{err}");
     }
     // One cluster that cannot be read, and Palette as a whole.
-    let away = FaultKind::Status {
+    let unavailable = FaultKind::Status {
         status: 503,
         retry_after: None,
         body: None,
@@ -141,20 +141,20 @@ async fn trouble_with_palette_takes_no_machine_away() {
     for (path, group) in [("/v1/cloudconfigs/*", "edge-lab"), ("/v1/*", "no clusters")] {
         testbed
             .faults()
-            .order(Fault::new("*", path, away.clone()).times(500));
+            .order(Fault::new("*", path, unavailable.clone()).times(500));
         let (without, err) = inventory(&testbed, folder, &[]).await;
         assert_eq!(hosts(&without), hosts(&all));
         assert!(err.lines().count() == 1 && err.contains(group), "{err}");
         testbed.faults().clear();
     }
-    let mut command = at(&testbed, folder, &["inventory"]);
+    let mut command = cli_for(&testbed, folder, &["inventory"]);
     command.env("MAAS_API_KEY", "who:knows:it");
     let (code, out, _) = run(command).await;
     assert_eq!((code, &*out), (1, ""));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_host_is_answered_from_what_is_needed() {
+async fn unknown_host_lookup_sends_one_filtered_request() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let paths = || {
@@ -164,9 +164,9 @@ async fn one_host_is_answered_from_what_is_needed() {
     };
     let (unknown, _) = inventory(&testbed, folder.path(), &["--host", "nope"]).await;
     assert_eq!(unknown, json!({}));
-    let asked = paths();
-    assert_eq!(asked.len(), 1, "{asked:?}");
-    assert!(asked[0].contains("hostname=nope"), "{asked:?}");
+    let requests = paths();
+    assert_eq!(requests.len(), 1, "{requests:?}");
+    assert!(requests[0].contains("hostname=nope"), "{requests:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -3,11 +3,11 @@
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::{at, command, run};
+use crate::support::{cli, cli_for, run};
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn only_the_wrong_answer_is_asked_for_again() {
+async fn login_prompts_again_only_for_the_invalid_value() {
     let testbed = Testbed::builder().start().await.unwrap();
     let servers = testbed.environment().unwrap();
     let servers: std::collections::BTreeMap<_, _> = servers.into_iter().collect();
@@ -24,21 +24,34 @@ async fn only_the_wrong_answer_is_asked_for_again() {
         ("Project in Palette", "Default"),
     ];
     let answers = answers.map(|(question, answer)| (question, answer.to_owned()));
-    let login = command(folder.path(), &["login", "--profile", "lab"]);
-    let (code, seen) = crate::support::on_a_terminal(login, answers.into()).await;
-    assert!(code == 0 && seen.contains("Stored as lab"), "{seen}");
-    assert!(!seen.contains(&servers["MAAS_API_KEY"]), "{seen}");
-    assert!(seen.contains("the key may see: Default"), "{seen}");
-    assert_eq!(seen.matches("Address of MAAS").count(), 2, "{seen}");
+    let login = cli(folder.path(), &["login", "--profile", "lab"]);
+    let (code, transcript) = crate::support::run_in_terminal(login, answers.into()).await;
+    assert!(
+        code == 0 && transcript.contains("Stored as lab"),
+        "{transcript}"
+    );
+    assert!(
+        !transcript.contains(&servers["MAAS_API_KEY"]),
+        "{transcript}"
+    );
+    assert!(
+        transcript.contains("the key may see: Default"),
+        "{transcript}"
+    );
+    assert_eq!(
+        transcript.matches("Address of MAAS").count(),
+        2,
+        "{transcript}"
+    );
     for call in [["maas", "whoami"], ["palette", "whoami"]] {
         let call = [&["--profile", "lab"][..], &call].concat();
-        let (code, _, err) = run(command(folder.path(), &call)).await;
+        let (code, _, err) = run(cli(folder.path(), &call)).await;
         assert_eq!(code, 0, "{err}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_other_versions_have_stored_is_kept() {
+async fn profiles_from_other_versions_are_preserved() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("palette-maas/profiles.json");
@@ -56,18 +69,18 @@ async fn what_other_versions_have_stored_is_kept() {
     let there = json!({"old": servers, "version": servers, "newer": newer});
     std::fs::write(&file, there.to_string()).unwrap();
     for known in ["old", "version"] {
-        let (code, _, err) = run(command(folder.path(), &whoami(known))).await;
+        let (code, _, err) = run(cli(folder.path(), &whoami(known))).await;
         assert_eq!(code, 0, "{known}: {err}");
     }
-    let (code, _, err) = run(command(folder.path(), &whoami("newer"))).await;
+    let (code, _, err) = run(cli(folder.path(), &whoami("newer"))).await;
     assert!(
         code == 1 && err.contains("version 2") && err.contains("update"),
         "{err}"
     );
-    let login = at(&testbed, folder.path(), &["login", "--profile", "lab"]);
+    let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
     assert_eq!(run(login).await.0, 0);
     assert_eq!(
-        run(command(folder.path(), &["logout", "--profile", "old"]))
+        run(cli(folder.path(), &["logout", "--profile", "old"]))
             .await
             .0,
         0
@@ -91,10 +104,96 @@ async fn what_other_versions_have_stored_is_kept() {
     ] {
         std::fs::write(&file, text).unwrap();
         for arguments in [&["login"][..], &["logout"], &whoami("old")] {
-            let (code, _, err) = run(at(&testbed, folder.path(), arguments)).await;
+            let (code, _, err) = run(cli_for(&testbed, folder.path(), arguments)).await;
             assert!(code == 1 && err.contains(expected), "{arguments:?}: {err}");
             assert!(!err.contains("remove"), "{err}");
         }
         assert_eq!(std::fs::read_to_string(&file).unwrap(), text);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn login_stores_a_private_profile_and_logout_removes_it() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
+    let (code, _, err) = run(login).await;
+    assert_eq!(code, 0, "{err}");
+    let file = folder.path().join("palette-maas/profiles.json");
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt;
+        let mode = std::fs::metadata(&file).unwrap().permissions().mode();
+        assert_eq!(mode & 0o777, 0o600);
+    }
+    let whoami = ["maas", "whoami", "-o", "json"];
+    let with_profile = [&["--profile", "lab"][..], &whoami].concat();
+    let (code, out, err) = run(cli(folder.path(), &with_profile)).await;
+    assert!(code == 0 && out.contains("admin"), "{err}");
+    // Another profile is not taken for it.
+    let (code, _, err) = run(cli(folder.path(), &["--profile", "lap", "status"])).await;
+    assert!(code == 1 && err.contains("there are: lab"), "{err}");
+
+    // A key that does not work is not stored, nor printed.
+    let mut wrong = cli_for(&testbed, folder.path(), &["login", "--profile", "wrong"]);
+    wrong.env("MAAS_API_KEY", "who:knows:secret-part");
+    let (code, _, err) = run(wrong).await;
+    assert!(code == 1 && err.contains("UNAUTHORIZED"), "{err}");
+    assert!(!err.contains("secret-part"), "{err}");
+    assert!(!std::fs::read_to_string(&file).unwrap().contains("wrong"));
+
+    let logout = ["logout", "--profile", "lab"];
+    assert_eq!(run(cli(folder.path(), &logout)).await.0, 0);
+    assert_eq!(run(cli(folder.path(), &logout)).await.0, 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn concurrent_logins_are_all_stored() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let names: Vec<String> = (0..8).map(|number| format!("lab{number}")).collect();
+    let logins = names.iter().map(|name| {
+        let login = ["login", "--profile", name];
+        tokio::spawn(run(cli_for(&testbed, folder.path(), &login)))
+    });
+    for login in logins.collect::<Vec<_>>() {
+        let (code, _, err) = login.await.unwrap();
+        assert_eq!(code, 0, "{err}");
+    }
+    let stored = std::fs::read(folder.path().join("palette-maas/profiles.json")).unwrap();
+    let stored: serde_json::Value = serde_json::from_slice(&stored).unwrap();
+    let stored: Vec<&String> = stored.as_object().unwrap().keys().collect();
+    assert_eq!(stored, names.iter().collect::<Vec<_>>());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn login_reports_the_stored_urls_and_their_source() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
+    let (code, _, err) = run(login).await;
+    let stored = err.lines().last().unwrap();
+    assert!(code == 0 && stored.starts_with("Stored as lab"), "{err}");
+    for (url, variable) in [
+        (testbed.maas_url(), "MAAS_URL"),
+        (testbed.palette_url(), "PALETTE_URL"),
+    ] {
+        let named = format!("at {url}, which the variable {variable} names");
+        assert!(stored.contains(&named), "{err}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn profiles_are_listed_without_api_keys() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let (code, _, err) = run(cli(folder.path(), &["profiles"])).await;
+    assert!(code == 0 && err.contains("palette-maas login"), "{err}");
+    let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
+    assert_eq!(run(login).await.0, 0);
+    for list in [&["profiles"][..], &["profiles", "list"], &["profile", "ls"]] {
+        let (code, out, err) = run(cli(folder.path(), list)).await;
+        assert!(code == 0 && out.contains(&testbed.maas_url()), "{out}{err}");
+        assert!(!out.contains(testbed.maas_api_key()), "{out}");
     }
 }

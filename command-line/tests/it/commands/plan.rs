@@ -2,16 +2,16 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 const SIZE: usize = 12;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_for_many_machines_is_a_few_lines() {
+async fn plan_for_many_machines_is_summarized() {
     let testbed = Testbed::builder().speed(3000.0).machines(100);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     assert_eq!(palette_maas(&["init", "pools", "lab"]).await.0, 0);
     let file = folder.path().join("pools.yaml");
     let text = std::fs::read_to_string(&file).unwrap();
@@ -59,11 +59,11 @@ async fn a_plan_for_many_machines_is_a_few_lines() {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn a_question_names_the_servers_and_the_project() {
+async fn confirmation_prompt_names_the_endpoints_and_project() {
     let testbed = Testbed::builder().speed(3000.0).healthy(true);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| at(&testbed, folder.path(), arguments);
+    let palette_maas = |arguments: &[&str]| cli_for(&testbed, folder.path(), arguments);
     let maas = format!("on MAAS {}", testbed.maas_url());
     let both = format!(
         "{maas} and Palette {} in the project Default",
@@ -71,9 +71,12 @@ async fn a_question_names_the_servers_and_the_project() {
     );
     let asks = async |arguments: &[&str], question: String| {
         let no = vec![("[y/N]", "n".to_owned())];
-        let (code, seen) = crate::support::on_a_terminal(palette_maas(arguments), no).await;
-        assert!(code == 1 && seen.contains(&question), "{question}: {seen}");
-        assert!(seen.starts_with("On MAAS "), "{seen}");
+        let (code, transcript) = crate::support::run_in_terminal(palette_maas(arguments), no).await;
+        assert!(
+            code == 1 && transcript.contains(&question),
+            "{question}: {transcript}"
+        );
+        assert!(transcript.starts_with("On MAAS "), "{transcript}");
     };
     for (kind, file, place) in [
         ("cluster", "cluster.yaml", &both),

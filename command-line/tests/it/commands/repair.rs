@@ -2,15 +2,15 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_is_repaired_by_its_name() {
+async fn repair_restarts_a_machine_by_hostname() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let text = "schema_version: 1\nname: lab\npools:\n  - {name: one, size: 2, image: ubuntu/jammy, machines: {resource_pool: pool-a}}\n";
     std::fs::write(folder.path().join("pools.yaml"), text).unwrap();
@@ -23,9 +23,9 @@ async fn a_server_is_repaired_by_its_name() {
 
     let region = testbed.region();
     let ours = region.machines().into_iter();
-    let mut ours = ours.filter(|it| it.agent_name == "palette-maas.lab");
+    let mut ours = ours.filter(|machine| machine.agent_name == "palette-maas.lab");
     let name = ours
-        .find(|it| it.power_state != "unknown")
+        .find(|machine| machine.power_state != "unknown")
         .unwrap()
         .hostname;
     let starts = || region.machine_named(&name).unwrap().starts;
@@ -50,14 +50,14 @@ async fn a_server_is_repaired_by_its_name() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn warning_of_the_plan_is_not_repeated_by_the_run() {
+async fn plan_warnings_are_not_repeated_during_the_run() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let text =
         "schema_version: 1\nname: lab\npools:\n  - {name: one, size: 1, image: ubuntu/jammy}\n";
     std::fs::write(folder.path().join("pools.yaml"), text).unwrap();
     let command = |verb: &str| {
-        let mut command = at(&testbed, folder.path(), &Vec::from_iter(verb.split(' ')));
+        let mut command = cli_for(&testbed, folder.path(), &Vec::from_iter(verb.split(' ')));
         command.args(["pools.yaml", "--yes"]);
         command
     };

@@ -2,15 +2,15 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn servers_are_tested_until_one_fails() {
+async fn service_stops_at_a_failed_test_and_can_be_resumed() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let text = "schema_version: 1\nname: lab\npools:\n  - {name: one, size: 2, image: ubuntu/jammy, machines: {resource_pool: pool-a}}\n";
     std::fs::write(folder.path().join("pools.yaml"), text).unwrap();

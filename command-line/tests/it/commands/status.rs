@@ -7,16 +7,16 @@ use std::sync::mpsc::{Receiver, channel};
 use serde_json::Value;
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 /// A command that goes on, with the lines that it writes into a pipe.
-struct Watching {
+struct WatchProcess {
     child: Child,
     lines: Receiver<String>,
 }
 
-impl Watching {
-    fn begin(mut command: Command) -> Self {
+impl WatchProcess {
+    fn spawn(mut command: Command) -> Self {
         let mut child = command.spawn().unwrap();
         let out = BufReader::new(child.stdout.take().unwrap());
         let (sender, lines) = channel();
@@ -29,7 +29,7 @@ impl Watching {
     }
 
     /// Waits for a line that says this.
-    async fn until(&self, expected: &str) -> String {
+    async fn wait_for_line(&self, expected: &str) -> String {
         for _ in 0..600 {
             while let Ok(line) = self.lines.try_recv() {
                 if line.contains(expected) {
@@ -41,7 +41,7 @@ impl Watching {
         panic!("no line says {expected}")
     }
 
-    async fn code(mut self) -> Option<i32> {
+    async fn exit_code(mut self) -> Option<i32> {
         let ended = tokio::task::spawn_blocking(move || self.child.wait().unwrap().code());
         ended.await.unwrap()
     }
@@ -54,7 +54,7 @@ impl Watching {
 }
 
 /// A test that fails leaves nothing running.
-impl Drop for Watching {
+impl Drop for WatchProcess {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
@@ -63,7 +63,7 @@ impl Drop for Watching {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn changes_are_written_as_they_happen_until_it_is_gone() {
+async fn status_watch_prints_changes_until_the_cluster_is_deleted() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -71,53 +71,55 @@ async fn changes_are_written_as_they_happen_until_it_is_gone() {
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
-    let watch = |arguments: &[&str]| Watching::begin(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
+    let watch =
+        |arguments: &[&str]| WatchProcess::spawn(cli_for(&testbed, folder.path(), arguments));
     palette_maas(&["init", "cluster", "edge"]).await;
     let all = watch(&["status", "--watch"]);
     let gateways = watch(&["gateway", "status", "-w", "-o", "json"]);
-    let gateway: Value = serde_json::from_str(&gateways.until("maas-gateway").await).unwrap();
+    let gateway: Value =
+        serde_json::from_str(&gateways.wait_for_line("maas-gateway").await).unwrap();
     assert_eq!(gateway["ready"], true);
     assert_eq!(palette_maas(&["apply", "cluster.yaml", "--yes"]).await.0, 0);
-    all.until("edge: Running").await;
+    all.wait_for_line("edge: Running").await;
 
     let one = watch(&["status", "edge", "-w"]);
-    one.until("state: Running").await;
+    one.wait_for_line("state: Running").await;
     let fields = watch(&["status", "cluster.yaml", "-w", "-o", "json"]);
-    let state: Value = serde_json::from_str(&fields.until("\"state\"").await).unwrap();
+    let state: Value = serde_json::from_str(&fields.wait_for_line("\"state\"").await).unwrap();
     assert_eq!(
         (&state["kind"], &state["state"]),
         (&"state".into(), &"Running".into())
     );
     // Calls without an end write what happens in the same way.
     let events = watch(&["palette", "cluster", "follow-events", "edge", "-o", "json"]);
-    let event: Value = serde_json::from_str(&events.until("ClusterCreated").await).unwrap();
+    let event: Value = serde_json::from_str(&events.wait_for_line("ClusterCreated").await).unwrap();
     assert_eq!(event["reason"], "ClusterCreated");
     let machines = watch(&["maas", "machines", "watch", "-o", "csv"]);
-    machines.until("present,static-deployed,").await;
+    machines.wait_for_line("present,static-deployed,").await;
     assert_eq!(palette_maas(&["delete", "edge", "--yes"]).await.0, 0);
-    machines.until("changed,node").await;
-    one.until("of control-plane is gone").await;
+    machines.wait_for_line("changed,node").await;
+    one.wait_for_line("of control-plane is gone").await;
     for ended in [one, fields, events] {
-        assert_eq!(ended.code().await, Some(0));
+        assert_eq!(ended.exit_code().await, Some(0));
     }
-    all.until("edge is gone").await;
+    all.wait_for_line("edge is gone").await;
     for endless in [all, gateways, machines] {
         endless.press_ctrl_c();
-        assert_eq!(endless.code().await, Some(130));
+        assert_eq!(endless.exit_code().await, Some(130));
     }
 }
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_at_rest_are_watched_with_few_requests() {
+async fn watching_idle_pools_sends_few_requests() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     palette_maas(&["init", "pools"]).await;
     assert_eq!(palette_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
-    let watching = Watching::begin(at(&testbed, folder.path(), &["status", "lab", "-w"]));
-    watching.until("is ready").await;
+    let watching = WatchProcess::spawn(cli_for(&testbed, folder.path(), &["status", "lab", "-w"]));
+    watching.wait_for_line("is ready").await;
     testbed.clock().set_speed(100.0).unwrap();
     let began = testbed.clock().now();
     testbed.history().clear();
@@ -129,16 +131,16 @@ async fn pools_at_rest_are_watched_with_few_requests() {
         "{requests} in {minutes} minutes"
     );
     watching.press_ctrl_c();
-    assert_eq!(watching.code().await, Some(130));
+    assert_eq!(watching.exit_code().await, Some(130));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_listed_described_and_named_when_a_name_is_wrong() {
+async fn pools_are_listed_described_and_suggested_for_unknown_names() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     // MAAS alone is enough.
     let palette_maas = |arguments: &[&str]| {
-        let mut command = at(&testbed, folder.path(), arguments);
+        let mut command = cli_for(&testbed, folder.path(), arguments);
         command
             .env_remove("PALETTE_URL")
             .env_remove("PALETTE_API_KEY");
@@ -220,7 +222,7 @@ async fn pools_are_listed_described_and_named_when_a_name_is_wrong() {
 /// `| grep -m1 Deployed` goes away as soon as it has seen it.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn a_watch_ends_with_its_reader() {
+async fn watch_exits_when_stdout_is_closed() {
     use std::io::{BufRead, BufReader};
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -228,7 +230,7 @@ async fn a_watch_ends_with_its_reader() {
         &["maas", "machines", "watch", "--hostname", "node01"][..],
         &["gateway", "status", "--watch"],
     ] {
-        let mut watch = at(&testbed, folder.path(), watch);
+        let mut watch = cli_for(&testbed, folder.path(), watch);
         let ended = tokio::task::spawn_blocking(move || {
             let mut child = watch.spawn().unwrap();
             let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();

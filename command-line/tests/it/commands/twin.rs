@@ -3,22 +3,22 @@
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::{at, command, run};
+use crate::support::{cli, cli_for, run};
 
 /// Servers that begin like a region in a file.
-async fn like(file: &std::path::Path) -> Testbed {
+async fn start_from_snapshot(file: &std::path::Path) -> Testbed {
     let region = testbed::maas::SavedRegion::read(&std::fs::read(file).unwrap()).unwrap();
     Testbed::builder().like_saved(region).start().await.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_twin_answers_like_its_region() {
+async fn simulated_snapshot_returns_the_same_lists_as_its_region() {
     let region = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let save = ["twin", "save", "region.json"];
-    let (code, _, err) = run(at(&region, folder.path(), &save)).await;
+    let (code, _, err) = run(cli_for(&region, folder.path(), &save)).await;
     assert_eq!(code, 0, "{err}");
-    let twin = like(&folder.path().join("region.json")).await;
+    let twin = start_from_snapshot(&folder.path().join("region.json")).await;
     for list in [
         "machines",
         "zones",
@@ -29,17 +29,20 @@ async fn a_twin_answers_like_its_region() {
         "boot-resources",
     ] {
         let ask = ["maas", list, "list", "-o", "json"];
-        let theirs = run(at(&region, folder.path(), &ask)).await.1;
-        let ours = run(at(&twin, folder.path(), &ask)).await.1;
-        assert!(theirs == ours && theirs.len() > 100, "{list}: {ours}");
+        let original = run(cli_for(&region, folder.path(), &ask)).await.1;
+        let simulated = run(cli_for(&twin, folder.path(), &ask)).await.1;
+        assert!(
+            original == simulated && original.len() > 100,
+            "{list}: {simulated}"
+        );
     }
     // It is as much alive as the recorded one.
     let deploy = ["maas", "machine", "deploy", "node01"];
-    assert_eq!(run(at(&twin, folder.path(), &deploy)).await.0, 0);
+    assert_eq!(run(cli_for(&twin, folder.path(), &deploy)).await.0, 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_twin_has_the_machine_pools_of_its_region() {
+async fn snapshot_preserves_machine_pools() {
     let testbed = Testbed::builder().start().await.unwrap();
     let region = testbed.region();
     let mut machines = region.machines().into_iter();
@@ -66,33 +69,30 @@ async fn a_twin_has_the_machine_pools_of_its_region() {
         std::fs::write(folder.join("pools.yaml"), pools.to_string()).unwrap();
         ["status", "pools.yaml"]
     };
-    let theirs = run(at(&testbed, folder, &status("lab"))).await.1;
-    assert_eq!(theirs.lines().count(), 4, "{theirs}");
+    let original = run(cli_for(&testbed, folder, &status("lab"))).await.1;
+    assert_eq!(original.lines().count(), 4, "{original}");
     for (file, options, name) in [
         ("region.json", &[][..], "lab"),
         ("other.json", &["--anonymous"], "anon-machine-pool0001"),
     ] {
         let save = [&["twin", "save", file], options].concat();
-        let (code, _, err) = run(at(&testbed, folder, &save)).await;
+        let (code, _, err) = run(cli_for(&testbed, folder, &save)).await;
         assert_eq!(code, 0, "{err}");
-        let twin = like(&folder.join(file)).await;
-        let ours = run(at(&twin, folder, &status(name))).await.1;
+        let twin = start_from_snapshot(&folder.join(file)).await;
+        let simulated = run(cli_for(&twin, folder, &status(name))).await.1;
         match options {
-            [] => assert_eq!(ours, theirs),
-            _ => assert_eq!(ours.lines().count(), 4, "{ours}"),
+            [] => assert_eq!(simulated, original),
+            _ => assert_eq!(simulated.lines().count(), 4, "{simulated}"),
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn files_of_other_releases_are_read_or_refused_by_their_number() {
+async fn old_snapshots_are_read_and_newer_or_oversized_ones_rejected() {
     let folder = tempfile::tempdir().unwrap();
     let simulate = |region: Value| {
         std::fs::write(folder.path().join("region.json"), region.to_string()).unwrap();
-        run(command(
-            folder.path(),
-            &["simulate", "--like", "region.json"],
-        ))
+        run(cli(folder.path(), &["simulate", "--like", "region.json"]))
     };
     let (code, _, err) = simulate(json!({"version": 7, "machines/": {"in": "another form"}})).await;
     assert!(
@@ -105,7 +105,7 @@ async fn files_of_other_releases_are_read_or_refused_by_their_number() {
     let (code, _, err) = simulate(json!({"machines/": too_many})).await;
     assert!(code == 1 && err.contains("up to 25000"), "{err}");
     let many = ["simulate", "--machines", "1000000"];
-    let (code, _, err) = run(command(folder.path(), &many)).await;
+    let (code, _, err) = run(cli(folder.path(), &many)).await;
     assert!(code == 1 && err.contains("up to 25000"), "{err}");
 
     // The first files had no version, and whole lists of MAAS.
@@ -114,9 +114,9 @@ async fn files_of_other_releases_are_read_or_refused_by_their_number() {
     let mut recording: Value = serde_json::from_str(recording).unwrap();
     let region = json!({"machines/": recording["response"]["json"].take()});
     std::fs::write(folder.path().join("first.json"), region.to_string()).unwrap();
-    let twin = like(&folder.path().join("first.json")).await;
+    let twin = start_from_snapshot(&folder.path().join("first.json")).await;
     let recorded = Testbed::builder().start().await.unwrap();
     let list = ["maas", "machines", "list", "-o", "json"];
-    let theirs = run(at(&recorded, folder.path(), &list)).await.1;
-    assert_eq!(run(at(&twin, folder.path(), &list)).await.1, theirs);
+    let original = run(cli_for(&recorded, folder.path(), &list)).await.1;
+    assert_eq!(run(cli_for(&twin, folder.path(), &list)).await.1, original);
 }

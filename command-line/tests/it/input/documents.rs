@@ -6,15 +6,15 @@ use std::path::Path;
 use serde_json::Value;
 use testbed::Testbed;
 
-use crate::support::{at, command, run, said};
+use crate::support::{cli, cli_for, parse_output, run};
 
-fn pools(name: &str, size: u32) -> String {
+fn pools_document(name: &str, size: u32) -> String {
     format!(
         "schema_version: 1\nname: {name}\npools:\n  - {{name: one, size: {size}, image: ubuntu/jammy}}\n"
     )
 }
 
-fn write(folder: &Path, files: &[(&str, &str)]) {
+fn write_files(folder: &Path, files: &[(&str, &str)]) {
     for (name, text) in files {
         let file = folder.join(name);
         std::fs::create_dir_all(file.parent().unwrap()).unwrap();
@@ -31,12 +31,12 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     for init in [
         &["init", "cluster", "edge", "--write", "all/b.yaml"][..],
         &["init", "gateway", "maas-gateway", "--write", "all/c.yaml"],
     ] {
-        write(folder.path(), &[("all/.hidden.yaml", "- no document")]);
+        write_files(folder.path(), &[("all/.hidden.yaml", "- no document")]);
         assert_eq!(palette_maas(init).await.0, 0);
     }
     // As the gateway is that there is.
@@ -48,11 +48,11 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
     std::fs::write(file, gateway.replace("min_disk_gb: 65", "min_disk_gb: 60")).unwrap();
     let several = format!(
         "{}---\n# nothing\n---\n{}",
-        pools("lab", 1),
-        pools("lib", 2)
+        pools_document("lab", 1),
+        pools_document("lib", 2)
     );
     let objects = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: addon}\n";
-    write(
+    write_files(
         folder.path(),
         &[("all/a.yaml", &several), ("all/d.yml", objects)],
     );
@@ -82,7 +82,7 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
     let applied: Vec<Value> = serde_json::from_str(&out).unwrap();
     let names: Vec<&str> = applied
         .iter()
-        .map(|it| it["name"].as_str().unwrap())
+        .map(|result| result["name"].as_str().unwrap())
         .collect();
     assert_eq!(names, ["edge", "lab", "lib"]);
     // All plans stand before the first step.
@@ -110,27 +110,7 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn files_from_init_can_be_concatenated() {
-    let testbed = Testbed::builder().healthy(true).start().await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let mut all = Vec::new();
-    for kind in ["cluster", "gateway", "pools"] {
-        assert_eq!(run(at(&testbed, folder.path(), &["init", kind])).await.0, 0);
-        all.extend(std::fs::read(folder.path().join(format!("{kind}.yaml"))).unwrap());
-    }
-    let input = folder.path().join("all");
-    std::fs::write(&input, all).unwrap();
-    let mut check = at(&testbed, folder.path(), &["check", "-f", "-"]);
-    check.stdin(std::fs::File::open(input).unwrap());
-    let (code, out, err) = run(check).await;
-    assert_eq!(code, 0, "{out}{err}");
-    for name in ["cluster edge-lab", "gateway maas-gateway-2", "pools lab"] {
-        assert!(format!("{out}{err}").contains(name), "{out}{err}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn one_that_fails_does_not_hide_the_others() {
+async fn failed_document_does_not_hide_the_results_of_others() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -138,7 +118,7 @@ async fn one_that_fails_does_not_hide_the_others() {
         .await
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     // Each fits alone, and both together do not.
     for name in ["lab", "lib"] {
         let file = format!("{name}.yaml");
@@ -147,7 +127,7 @@ async fn one_that_fails_does_not_hide_the_others() {
         let text = std::fs::read_to_string(folder.path().join(&file)).unwrap();
         let workers = "  - name: workers\n    size: 1";
         let text = text.replace(workers, &workers.replace('1', "2"));
-        write(folder.path(), &[(&file, &text)]);
+        write_files(folder.path(), &[(&file, &text)]);
     }
     let apply = [
         "apply", "lab.yaml", "lib.yaml", "--yes", "--report", "run.html",
@@ -169,11 +149,14 @@ async fn one_that_fails_does_not_hide_the_others() {
 }
 
 #[test]
-fn mistakes_have_their_file_and_line() {
+fn document_errors_include_file_and_line() {
     let folder = tempfile::tempdir().unwrap();
-    let (lab, wrong) = (pools("lab", 1), pools("lib", 1).replace("size", "siez"));
+    let (lab, wrong) = (
+        pools_document("lab", 1),
+        pools_document("lib", 1).replace("size", "siez"),
+    );
     let two = format!("{lab}---\n{wrong}");
-    write(
+    write_files(
         folder.path(),
         &[
             ("two.yaml", &two),
@@ -200,7 +183,7 @@ fn mistakes_have_their_file_and_line() {
         (&["check", "objects.yaml"], "kubectl apply -f"),
         (&["apply", "twice/a.yaml", "-o", "html"], "--report"),
     ] {
-        let (code, out, err) = said(&command(folder.path(), arguments).output().unwrap());
+        let (code, out, err) = parse_output(&cli(folder.path(), arguments).output().unwrap());
         assert_eq!((code, &*out), (1, ""), "{arguments:?}: {err}");
         assert!(err.contains(expected), "{arguments:?}: {err}");
     }
@@ -211,25 +194,29 @@ async fn standard_input_can_hold_several_documents() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let plan = ["plan", "-f", "-", "-o", "name"];
-    let mut plan = at(&testbed, folder.path(), &plan);
+    let mut plan = cli_for(&testbed, folder.path(), &plan);
     let ended = tokio::task::spawn_blocking(move || {
         let mut child = plan.stdin(std::process::Stdio::piped()).spawn().unwrap();
-        let text = format!("{}---\n{}---\n", pools("lab", 1), pools("lib", 1));
+        let text = format!(
+            "{}---\n{}---\n",
+            pools_document("lab", 1),
+            pools_document("lib", 1)
+        );
         let mut input = child.stdin.take().unwrap();
         input.write_all(text.as_bytes()).unwrap();
         drop(input);
         child.wait_with_output().unwrap()
     });
-    assert_eq!(said(&ended.await.unwrap()).1, "lab\nlib\n");
+    assert_eq!(parse_output(&ended.await.unwrap()).1, "lab\nlib\n");
 }
 
 #[test]
-fn options_that_would_do_nothing_are_refused() {
+fn options_that_apply_to_no_document_are_rejected() {
     let folder = tempfile::tempdir().unwrap();
-    let cluster = command(folder.path(), &["init", "cluster", "edge"]).output();
-    let gateway = command(folder.path(), &["init", "gateway"]).output();
+    let cluster = cli(folder.path(), &["init", "cluster", "edge"]).output();
+    let gateway = cli(folder.path(), &["init", "gateway"]).output();
     assert!(cluster.unwrap().status.success() && gateway.unwrap().status.success());
-    write(folder.path(), &[("pools.yaml", &pools("lab", 1))]);
+    write_files(folder.path(), &[("pools.yaml", &pools_document("lab", 1))]);
     for words in [
         "apply cluster.yaml --watch",
         "apply cluster.yaml --before-release true",
@@ -253,83 +240,18 @@ fn options_that_would_do_nothing_are_refused() {
             .split(' ')
             .find(|word| word.starts_with("--"))
             .unwrap();
-        let output = command(folder.path(), &arguments)
+        let output = cli(folder.path(), &arguments)
             .env("MAAS_URL", "http://127.0.0.1:9/MAAS")
             .env("MAAS_API_KEY", "a:b:c")
             .env("PALETTE_URL", "http://127.0.0.1:9")
             .env("PALETTE_API_KEY", "key")
             .output();
-        let (code, out, err) = said(&output.unwrap());
+        let (code, out, err) = parse_output(&output.unwrap());
         assert_eq!((code, &*out), (1, ""), "{words}: {err}");
         assert!(
             err.contains(option) || err.contains("--context"),
             "{words}: {err}"
         );
         assert!(err.contains(" is for "), "{words}: {err}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_new_document_says_what_the_servers_have_whatever_that_looks_like() {
-    let testbed = Testbed::builder().start().await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
-    let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAbcdefghijklmnopqrstuvwxyz0123456789ABCDEF admin@nameserver";
-    assert_eq!(
-        palette_maas(&["maas", "ssh-keys", "create", key]).await.0,
-        0
-    );
-    assert_eq!(palette_maas(&["init", "cluster", "2edge"]).await.0, 0);
-    let text = std::fs::read_to_string(folder.path().join("cluster.yaml")).unwrap();
-    assert!(
-        text.contains(key) && text.contains("name: \"2edge\""),
-        "{text}"
-    );
-    let (code, out, err) = palette_maas(&["check", "cluster.yaml"]).await;
-    assert!(out.contains("2edge: 2 nodes"), "{code} {out}{err}");
-    // What Cluster API needs in addition is one line.
-    let (code, _, err) = palette_maas(&["manifests", "cluster.yaml"]).await;
-    assert!(code == 1 && err.lines().count() == 1, "{err}");
-    assert!(
-        err.contains("`image: ") && err.contains("`kubernetes_version: "),
-        "{err}"
-    );
-    // Nothing is written for a name that nothing can have.
-    let (code, _, err) = palette_maas(&["init", "pools", "My Pools"]).await;
-    assert!(code == 1 && err.contains("lower-case letters"), "{err}");
-    assert!(!folder.path().join("pools.yaml").exists());
-}
-
-/// Two people begin: the second one's document is not about what the first one has.
-#[tokio::test(flavor = "multi_thread")]
-async fn a_new_document_gets_no_name_that_something_has() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
-    let folders = [tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap()];
-    let palette_maas =
-        |who: usize, arguments: &[&str]| run(at(&testbed, folders[who].path(), arguments));
-    for (kind, file, name) in [
-        ("pools", "pools.yaml", "lab"),
-        ("cluster", "cluster.yaml", "edge-lab"),
-    ] {
-        assert_eq!(palette_maas(0, &["init", kind]).await.0, 0);
-        let (code, _, err) = palette_maas(0, &["apply", file, "--yes"]).await;
-        assert_eq!(code, 0, "{err}");
-
-        let (code, _, err) = palette_maas(1, &["init", kind, name]).await;
-        let free = format!("{name}-2");
-        assert!(code == 1 && err.contains(&free), "{err}");
-        assert!(!folders[1].path().join(file).exists());
-        if kind == "pools" {
-            assert!(err.contains("1 machine, which the user admin"), "{err}");
-        }
-        let (code, _, err) = palette_maas(1, &["init", kind]).await;
-        assert!(code == 0 && err.contains(name), "{err}");
-        let text = std::fs::read_to_string(folders[1].path().join(file)).unwrap();
-        assert!(text.contains(&format!("\nname: {free}\n")), "{text}");
     }
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 const POOLS: &str = "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy}]}";
 
@@ -38,7 +38,7 @@ async fn oversized_input_fails_and_names_the_limit() {
         ("maas machine deploy node01 --user-data @sparse", "256 MiB"),
         ("simulate --like sparse", "1 GiB"),
     ] {
-        let mut command = at(&testbed, folder, &arguments.split(' ').collect::<Vec<_>>());
+        let mut command = cli_for(&testbed, folder, &arguments.split(' ').collect::<Vec<_>>());
         command.stdin(File::open("/dev/zero").unwrap());
         let (code, _, err) = run(command).await;
         assert!(
@@ -71,7 +71,7 @@ async fn plan_keeps_links_and_permissions_and_can_go_to_standard_output() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
     fs::write(folder.join("pools.yaml"), POOLS).unwrap();
-    let plan = |file: &str| at(&testbed, folder, &["plan", "pools.yaml", "--out", file]);
+    let plan = |file: &str| cli_for(&testbed, folder, &["plan", "pools.yaml", "--out", file]);
 
     symlink("plan.json", folder.join("link")).unwrap();
     assert_eq!(run(plan("link")).await.0, 0);

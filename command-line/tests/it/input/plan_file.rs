@@ -5,9 +5,9 @@ use std::process::Command;
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
-async fn region() -> (Testbed, tempfile::TempDir) {
+async fn setup() -> (Testbed, tempfile::TempDir) {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (file, size) in [("one.yaml", 1), ("two.yaml", 2), ("five.yaml", 5)] {
@@ -19,8 +19,8 @@ async fn region() -> (Testbed, tempfile::TempDir) {
     (testbed, folder)
 }
 
-async fn servers(testbed: &Testbed, folder: &Path) -> usize {
-    let (code, out, err) = run(at(testbed, folder, &["status", "lab", "-o", "name"])).await;
+async fn machine_count(testbed: &Testbed, folder: &Path) -> usize {
+    let (code, out, err) = run(cli_for(testbed, folder, &["status", "lab", "-o", "name"])).await;
     assert_eq!(code, 0, "{err}");
     out.lines().count()
 }
@@ -28,40 +28,40 @@ async fn servers(testbed: &Testbed, folder: &Path) -> usize {
 /// Somebody is asked while a colleague applies another document: the question is asked anew, with what has changed.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn a_yes_is_for_what_was_shown() {
-    let (testbed, folder) = region().await;
-    let palette_maas = |arguments: &[&str]| at(&testbed, folder.path(), arguments);
+async fn apply_prompts_again_if_the_plan_changes_during_the_prompt() {
+    let (testbed, folder) = setup().await;
+    let palette_maas = |arguments: &[&str]| cli_for(&testbed, folder.path(), arguments);
     assert_eq!(
         run(palette_maas(&["apply", "one.yaml", "--yes"])).await.0,
         0
     );
-    let mut colleague: Command = palette_maas(&["apply", "five.yaml", "--yes"]);
+    let mut concurrent_apply: Command = palette_maas(&["apply", "five.yaml", "--yes"]);
     let yes = move || {
-        assert!(colleague.output().unwrap().status.success());
+        assert!(concurrent_apply.output().unwrap().status.success());
         "y".to_owned()
     };
     let no = || "n".to_owned();
     let mine = palette_maas(&["apply", "two.yaml"]);
     let answers = vec![
-        ("[y/N]", Box::new(yes) as crate::support::Answer),
+        ("[y/N]", Box::new(yes) as crate::support::Reply),
         ("[y/N]", Box::new(no)),
     ];
-    let (code, shown) = crate::support::on_a_terminal_doing(mine, answers).await;
+    let (code, shown) = crate::support::run_in_terminal_with(mine, answers).await;
     assert_eq!(code, 1, "{shown}");
     assert!(shown.contains("needs more than was agreed to"), "{shown}");
     assert!(
         shown.contains("3 of 5 machines of lab will be given back"),
         "{shown}"
     );
-    assert_eq!(servers(&testbed, folder.path()).await, 5);
+    assert_eq!(machine_count(&testbed, folder.path()).await, 5);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_plan_is_shown_and_saved_at_once() {
-    let (testbed, folder) = region().await;
+async fn plan_out_prints_and_saves_the_plan() {
+    let (testbed, folder) = setup().await;
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let (code, out, err) = palette_maas("plan two.yaml --out lab.json").await;
     assert!(
@@ -72,7 +72,7 @@ async fn a_plan_is_shown_and_saved_at_once() {
     assert!(code == 1 && err.contains("FILE --plan lab.json"), "{err}");
     let (code, _, err) = palette_maas("apply two.yaml --plan lab.json").await;
     assert_eq!(code, 0, "{err}");
-    assert_eq!(servers(&testbed, folder.path()).await, 2);
+    assert_eq!(machine_count(&testbed, folder.path()).await, 2);
 
     let (code, _, err) = palette_maas("plan one.yaml --out one.yaml").await;
     assert!(code == 1 && err.contains("is no plan"), "{err}");
@@ -83,9 +83,9 @@ async fn a_plan_is_shown_and_saved_at_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_job_writes_a_plan_and_the_next_applies_it() {
-    let (testbed, folder) = region().await;
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+async fn saved_plans_limit_apply_delete_and_service() {
+    let (testbed, folder) = setup().await;
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let written = async |file: &str, arguments: &[&str]| {
         let (_, out, err) = palette_maas(arguments).await;
         assert!(!out.is_empty(), "{err}");
@@ -113,7 +113,7 @@ async fn one_job_writes_a_plan_and_the_next_applies_it() {
         code != 0 && err.contains("needs more than was agreed to"),
         "{err}"
     );
-    assert_eq!(servers(&testbed, folder.path()).await, 2);
+    assert_eq!(machine_count(&testbed, folder.path()).await, 2);
 
     let (code, _, err) = palette_maas(&["apply", "one.yaml", "--yes", "--max-lost", "20%"]).await;
     assert!(code != 0 && err.contains("1 of 2 machines"), "{err}");
@@ -122,10 +122,10 @@ async fn one_job_writes_a_plan_and_the_next_applies_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_file_that_is_no_plan_is_refused() {
-    let (testbed, folder) = region().await;
-    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
-    for (text, why) in [
+async fn invalid_plan_file_is_rejected() {
+    let (testbed, folder) = setup().await;
+    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
+    for (text, expected) in [
         ("[]", "the plan is about , not about lab"),
         ("{}", "this is no plan"),
         ("not json", "this is no plan"),
@@ -140,6 +140,6 @@ async fn a_file_that_is_no_plan_is_refused() {
     ] {
         std::fs::write(folder.path().join("plan.json"), text).unwrap();
         let (code, _, err) = palette_maas(&["apply", "one.yaml", "--plan", "plan.json"]).await;
-        assert!(code != 0 && err.contains(why), "{text}: {err}");
+        assert!(code != 0 && err.contains(expected), "{text}: {err}");
     }
 }

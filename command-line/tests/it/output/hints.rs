@@ -2,10 +2,10 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn advice_names_commands() {
+async fn hints_name_cli_commands_instead_of_sdk_methods() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (arguments, expected) in [
@@ -27,7 +27,7 @@ async fn advice_names_commands() {
             "`palette-maas palette projects list`",
         ),
     ] {
-        let mut command = at(&testbed, folder.path(), arguments);
+        let mut command = cli_for(&testbed, folder.path(), arguments);
         command.env("PALETTE_PROJECT", "nowhere");
         let (_, out, err) = run(command).await;
         let words: Vec<&str> = out

@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 const SECRET: &str = "hunter2-Zq7";
 
@@ -37,7 +37,7 @@ async fn errors_do_not_repeat_mistyped_secrets() {
         "service lab.yaml --test fw --parameter login=SECRET",
     ] {
         let typed = arguments.replace("SECRET", SECRET);
-        let (code, out, err) = run(at(
+        let (code, out, err) = run(cli_for(
             &testbed,
             folder.path(),
             &typed.split(' ').collect::<Vec<_>>(),
@@ -59,7 +59,7 @@ async fn password_parameter_is_not_stored_and_the_call_can_be_resumed() {
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let cli = |words: &str| {
-        run(at(
+        run(cli_for(
             &testbed,
             folder.path(),
             &words.split(' ').collect::<Vec<_>>(),

@@ -3,15 +3,15 @@
 use serde_json::Value;
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_list_has_what_its_readers_look_for() {
+async fn lists_have_resource_specific_default_columns() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     for (words, columns, row) in [
         ("maas ip-ranges list", "ID START END TYPE", "10.10.0.200"),
@@ -53,13 +53,13 @@ async fn each_list_has_what_its_readers_look_for() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn columns_and_order_are_chosen_as_for_kubectl() {
+async fn custom_columns_and_sort_by_work_as_in_kubectl() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let machines = |options: &str| {
         let words = ["maas", "machines", "list", "--status", "Ready"];
         let words: Vec<&str> = words.into_iter().chain(options.split(' ')).collect();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     let (code, out, err) = machines(
         "-o custom-columns=NAME:.hostname,MAC:.interface_set[*].mac_address --sort-by name",
@@ -106,12 +106,12 @@ async fn columns_and_order_are_chosen_as_for_kubectl() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn settings_are_the_text_that_was_typed() {
+async fn configuration_values_are_sent_verbatim() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let configuration = |words: &[&str]| {
         let words = [&["maas", "configuration"], words].concat();
-        run(at(&testbed, folder.path(), &words))
+        run(cli_for(&testbed, folder.path(), &words))
     };
     for text in ["007", "1.10", "true", "a: b", "[lab]"] {
         assert_eq!(configuration(&["set", "maas_name", text]).await.0, 0);
@@ -121,7 +121,7 @@ async fn settings_are_the_text_that_was_typed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn only_what_gives_access_is_hidden() {
+async fn only_credentials_are_masked_in_responses() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let power = [
@@ -132,7 +132,7 @@ async fn only_what_gives_access_is_hidden() {
         "-o",
         "json",
     ];
-    let (_, out, _) = run(at(&testbed, folder.path(), &power)).await;
+    let (_, out, _) = run(cli_for(&testbed, folder.path(), &power)).await;
     let shown: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(shown["power_pass"], "***");
     assert!(
@@ -142,7 +142,7 @@ async fn only_what_gives_access_is_hidden() {
             .starts_with("qemu+ssh://")
     );
     let power = [&power[..], &["--show-secrets"]].concat();
-    let (_, out, _) = run(at(&testbed, folder.path(), &power)).await;
+    let (_, out, _) = run(cli_for(&testbed, folder.path(), &power)).await;
     assert!(!out.contains("***"), "{out}");
 
     // An address with a password in it, and a name that would colour the terminal.
@@ -151,26 +151,26 @@ async fn only_what_gives_access_is_hidden() {
         ("maas_name", "\u{1b}[31mred"),
     ] {
         let set = ["maas", "configuration", "set", setting, value];
-        assert_eq!(run(at(&testbed, folder.path(), &set)).await.0, 0);
+        assert_eq!(run(cli_for(&testbed, folder.path(), &set)).await.0, 0);
     }
     let get = ["maas", "configuration", "get", "http_proxy"];
-    let (_, out, _) = run(at(&testbed, folder.path(), &get)).await;
+    let (_, out, _) = run(cli_for(&testbed, folder.path(), &get)).await;
     assert_eq!(out, "http://eve:***@proxy.lab:3128\n");
 }
 
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
-async fn what_cannot_be_written_is_said_in_a_line() {
+async fn full_stdout_is_an_error_and_a_closed_pipe_is_not() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let list = ["maas", "machines", "list", "-o", "json"];
-    let mut full = at(&testbed, folder.path(), &list);
+    let mut full = cli_for(&testbed, folder.path(), &list);
     full.stdout(std::fs::File::create("/dev/full").unwrap());
     let (code, _, err) = run(full).await;
     assert!(code == 1 && err.contains("No space left"), "{err}");
     assert_eq!(err.lines().count(), 1, "{err}");
 
-    let mut closed = at(&testbed, folder.path(), &list);
+    let mut closed = cli_for(&testbed, folder.path(), &list);
     let ended = tokio::task::spawn_blocking(move || {
         let mut child = closed.spawn().unwrap();
         drop(child.stdout.take());

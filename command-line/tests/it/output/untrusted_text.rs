@@ -2,7 +2,7 @@
 
 use testbed::Testbed;
 
-use crate::support::{at, run};
+use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn annotation_cannot_forge_a_line_or_a_formula() {
@@ -12,7 +12,7 @@ async fn annotation_cannot_forge_a_line_or_a_formula() {
     let mut machines = region
         .machines()
         .into_iter()
-        .filter(|it| it.status == "Ready");
+        .filter(|machine| machine.status == "Ready");
     for name in ["lab".to_owned(), format!("=1+1{forged}")] {
         let system_id = machines.next().unwrap().system_id;
         region
@@ -28,7 +28,7 @@ async fn annotation_cannot_forge_a_line_or_a_formula() {
     let pools = "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy}]}";
     std::fs::write(folder.path().join("pools.yaml"), pools).unwrap();
     let cli = |words: &str| {
-        run(at(
+        run(cli_for(
             &testbed,
             folder.path(),
             &words.split(' ').collect::<Vec<_>>(),

@@ -6,7 +6,7 @@ use std::process::{Command, Output, Stdio};
 use testbed::Testbed;
 
 /// The command without any servers, in a folder of its own.
-pub(crate) fn command(folder: &Path, arguments: &[&str]) -> Command {
+pub(crate) fn cli(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_palette-maas"));
     command.args(arguments).current_dir(folder);
     for name in [
@@ -32,14 +32,14 @@ pub(crate) fn command(folder: &Path, arguments: &[&str]) -> Command {
 }
 
 /// The same, pointed at these servers.
-pub(crate) fn at(testbed: &Testbed, folder: &Path, arguments: &[&str]) -> Command {
-    let mut command = command(folder, arguments);
+pub(crate) fn cli_for(testbed: &Testbed, folder: &Path, arguments: &[&str]) -> Command {
+    let mut command = cli(folder, arguments);
     command.envs(testbed.environment().unwrap());
     command
 }
 
 /// Exit code, standard output and standard error.
-pub(crate) fn said(output: &Output) -> (i32, String, String) {
+pub(crate) fn parse_output(output: &Output) -> (i32, String, String) {
     let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
     (
         output.status.code().unwrap(),
@@ -51,71 +51,74 @@ pub(crate) fn said(output: &Output) -> (i32, String, String) {
 /// Runs the command while the servers answer.
 pub(crate) async fn run(mut command: Command) -> (i32, String, String) {
     let ended = tokio::task::spawn_blocking(move || command.output().unwrap());
-    said(&ended.await.unwrap())
+    parse_output(&ended.await.unwrap())
 }
 
 /// Runs the command on a terminal. Each answer is typed after its question has appeared; answers the exit code and all that stood there.
 #[cfg(unix)]
-pub(crate) async fn on_a_terminal(
+pub(crate) async fn run_in_terminal(
     command: Command,
     answers: Vec<(&'static str, String)>,
 ) -> (i32, String) {
     let answers = answers.into_iter();
-    let answers = answers.map(|(question, answer)| (question, Box::new(|| answer) as Answer));
-    on_a_terminal_doing(command, answers.collect()).await
+    let answers = answers.map(|(question, answer)| (question, Box::new(|| answer) as Reply));
+    run_in_terminal_with(command, answers.collect()).await
 }
 
 /// What is done once a question has appeared, and typed then.
-pub(crate) type Answer = Box<dyn FnOnce() -> String + Send>;
+pub(crate) type Reply = Box<dyn FnOnce() -> String + Send>;
 
 /// The same with answers that take some doing.
 #[cfg(unix)]
-pub(crate) async fn on_a_terminal_doing(
+pub(crate) async fn run_in_terminal_with(
     mut command: Command,
-    answers: Vec<(&'static str, Answer)>,
+    answers: Vec<(&'static str, Reply)>,
 ) -> (i32, String) {
     use std::io::{Read, Write};
 
     use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
-    let ours = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
-    grantpt(&ours).unwrap();
-    unlockpt(&ours).unwrap();
-    let name = ptsname(&ours, Vec::new()).unwrap();
-    let theirs = move || {
+    let controller = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
+    grantpt(&controller).unwrap();
+    unlockpt(&controller).unwrap();
+    let name = ptsname(&controller, Vec::new()).unwrap();
+    let open_terminal = move || {
         let mut options = std::fs::File::options();
         let terminal = options.read(true).write(true).open(name.to_str().unwrap());
         terminal.unwrap()
     };
-    command.stdin(theirs()).stdout(theirs()).stderr(theirs());
-    let talk = move || {
+    command
+        .stdin(open_terminal())
+        .stdout(open_terminal())
+        .stderr(open_terminal());
+    let interact = move || {
         let mut child = command.spawn().unwrap();
         // The terminal ends with the last program that has it open.
         drop(command);
-        let mut terminal = std::fs::File::from(ours);
-        let (mut seen, mut done) = (Vec::new(), 0);
+        let mut terminal = std::fs::File::from(controller);
+        let (mut transcript, mut done) = (Vec::new(), 0);
         let mut answers = answers.into_iter().peekable();
         let mut piece = [0; 1024];
         while let Ok(length @ 1..) = terminal.read(&mut piece) {
-            seen.extend_from_slice(&piece[..length]);
-            let text = String::from_utf8_lossy(&seen[done..]).into_owned();
+            transcript.extend_from_slice(&piece[..length]);
+            let text = String::from_utf8_lossy(&transcript[done..]).into_owned();
             if let Some((_, answer)) = answers.next_if(|(question, _)| text.contains(question)) {
-                done = seen.len();
+                done = transcript.len();
                 // What is typed before the terminal hides it is thrown away.
-                while text.contains("API key of") && !hides(theirs()) {
+                while text.contains("API key of") && !is_echo_disabled(open_terminal()) {
                     std::thread::sleep(std::time::Duration::from_millis(10));
                 }
                 writeln!(terminal, "{}", answer()).unwrap();
             }
         }
         let code = child.wait().unwrap().code().unwrap();
-        (code, String::from_utf8_lossy(&seen).into_owned())
+        (code, String::from_utf8_lossy(&transcript).into_owned())
     };
-    tokio::task::spawn_blocking(talk).await.unwrap()
+    tokio::task::spawn_blocking(interact).await.unwrap()
 }
 
 /// Whether the terminal shows nothing of what is typed.
 #[cfg(unix)]
-fn hides(terminal: std::fs::File) -> bool {
+fn is_echo_disabled(terminal: std::fs::File) -> bool {
     let settings = Command::new("stty").arg("-a").stdin(terminal).output();
     let settings = String::from_utf8(settings.unwrap().stdout).unwrap();
     settings.split_whitespace().any(|word| word == "-echo")
