@@ -1,4 +1,4 @@
-//! What can be typed.
+//! The clap definitions of the top-level command. Doc comments on clap types become `--help` text.
 
 use std::path::PathBuf;
 
@@ -58,7 +58,7 @@ pub(crate) struct GlobalArgs {
 }
 
 impl GlobalArgs {
-    /// Takes over what was said more closely at the call.
+    /// Applies the global options that were given after an API command. They take precedence.
     pub(crate) fn override_with(&mut self, call: &Self) {
         let (output_args, overrides) = (&mut self.output_args, call.output_args.clone());
         output_args.output = overrides.output.or(output_args.output.take());
@@ -222,7 +222,7 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    /// What is told of an operation, and how.
+    /// Returns the logging options, or their defaults if the command has none.
     pub(crate) fn log_args(&self) -> LogArgs {
         match self {
             Self::Apply(arguments) => arguments.log_args,

@@ -1,13 +1,13 @@
-//! The command `palette-maas`: clusters, machines and simulated servers from a shell.
+//! The `palette-maas` CLI, which manages clusters, machines and simulated servers.
 //!
-//! The Python and the Node package bring the same command, and both call [`run`].
+//! The Python and Node.js packages include the same CLI by calling [`run`].
 
 /// Writes one line to standard error. Line breaks and control characters are escaped, and secrets are masked.
 macro_rules! log {
     ($($text:tt)*) => { $crate::output::write_log(&::sdk_transport::text::one_line(&format!($($text)*))) };
 }
 
-/// Like `say!`, but keeps line breaks. Use it only for values that escape their own lines, such as errors and plans.
+/// Like `log!`, but keeps line breaks. Use it only for values that escape their own lines, such as errors and plans.
 macro_rules! log_lines {
     ($($text:tt)*) => { $crate::output::write_log(&format!($($text)*)) };
 }
@@ -40,9 +40,10 @@ use crate::output::progress::LogFormat;
 use crate::output::shell::Shell;
 use crate::session::{ExitReason, Session};
 
-/// Runs the command with these arguments, without the program's own name, and gives its exit code.
+/// Runs the CLI and returns its exit code. `arguments` excludes the program name.
 ///
-/// `program` is what starts this program again, such as `[python, -m, palette_maas]`: servers in the background need it.
+/// `program` is the command that starts this CLI, such as `[python, -m, palette_maas]`. `simulate --background` uses
+/// it.
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     secret_arguments::remember(&arguments);
@@ -52,7 +53,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         Ok(arguments) => arguments,
         Err(error) => {
             if simulate::was_start_intended(&words, &error) {
-                // Whoever reads it may go away.
+                // Standard output may be closed.
                 let _ = simulate::print_environment_reset(
                     &Output::new(OutputArgs::default()),
                     Shell::from_raw_args(&words),
@@ -85,7 +86,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     }
     let session = Session::new(program, arguments.global_args, log_args.verbose);
     let code = runtime.block_on(session.run(dispatch(arguments.command, call, &session)));
-    // What was not answered on the terminal is not waited for.
+    // Do not wait for blocking tasks.
     runtime.shutdown_background();
     code
 }
@@ -97,7 +98,7 @@ pub fn definitions() -> clap::Command {
     completion::full_command()
 }
 
-/// Prints help, the version or, in a line, what is wrong with the arguments.
+/// Prints the help, the version or a one-line usage error, and returns the exit code.
 pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
     let is_help = matches!(
         error.kind(),
@@ -106,7 +107,7 @@ pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
             | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
     );
     if is_help {
-        // Whoever reads the help may go away.
+        // Standard output may be closed.
         let _ = error.print();
     } else {
         log!(
@@ -119,11 +120,11 @@ pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
     u8::from(error.use_stderr())
 }
 
-/// What is wrong, what is like it, and what can be typed.
+/// Joins the message, suggestion and usage of a clap error into one line.
 fn to_single_line(error: &str) -> String {
     let parts = error.split("\n\n").map(|part| {
         let words: Vec<&str> = part.split_whitespace().collect();
-        // It is never a value that is meant.
+        // clap suggests passing an unknown option as a value, which is never what the user wants here.
         match words.join(" ") {
             text if text.starts_with("tip: to pass ") => "`--help` shows all options".to_owned(),
             text => text,
@@ -173,7 +174,7 @@ async fn dispatch(
         Command::Repair(arguments) => repair::run(session, arguments).await,
         Command::Service(arguments) => service::run(session, arguments).await,
         Command::Pools(command) => pools::run(session, command).await,
-        // What they name was carried out above.
+        // API commands were handled above.
         Command::Maas { .. } | Command::Palette { .. } => Ok(()),
         Command::Inventory(arguments) => inventory::run(session, arguments).await,
         Command::Simulate(arguments) => simulate::run(session, arguments).await,

@@ -1,8 +1,8 @@
-//! The command `palette-maas`.
+//! The `palette-maas` binary.
 
 use std::process::ExitCode;
 
-/// musl's own one makes a plan for many machines several times slower.
+/// musl's allocator makes planning for many machines several times slower.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

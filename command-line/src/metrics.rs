@@ -1,4 +1,4 @@
-//! `/metrics` for Prometheus and `/healthz`, for a command that is left running.
+//! Serves `/metrics` for Prometheus and `/healthz` during `--watch`.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -27,13 +27,15 @@ use sdk_transport::record::Record;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 
-/// The loop stands still if no call has ended for so long: its longest pause is five minutes, and a call that fails takes a few more.
+/// `/healthz` fails if no API call has finished for this long. The longest pause of the loop is five minutes, and a
+/// failing call takes a few more.
 const STALL_TIMEOUT: Duration = Duration::from_secs(900);
 
-/// Machines are counted again after so long, although nothing has happened: somebody else may have changed them.
+/// Machines are recounted after this time even without an event, because another user may have changed them.
 const RECOUNT_INTERVAL: Duration = Duration::from_secs(600);
 
-/// So long an answer waits for machines to be counted. Prometheus gives up after ten seconds, and wants to hear most when MAAS is slow or away.
+/// Maximum time that a scrape waits for the recount. Prometheus times out after ten seconds, and the metrics matter
+/// most when MAAS is slow or unreachable.
 const RECOUNT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Maximum number of open connections. The watch needs the remaining file descriptors.
@@ -45,13 +47,12 @@ const CONNECTION_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum size of the request line and headers.
 const MAX_REQUEST_BYTES: usize = 64 << 10;
 
-/// The code of a failure that has none of its own.
+/// The failure code for a machine that failed without a code of its own.
 const MACHINE_FAILED: &str = "MACHINE_FAILED";
 
-/// Shows machines as they are now.
 type StatusFn = dyn Fn() -> BoxFuture<'static, Result<Look, Error>> + Send + Sync;
 
-/// Machines that are alike. No label holds the name of a server.
+/// The labels of the machine gauge. No label contains a hostname.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
 struct MachineLabels {
     pool: String,
@@ -69,7 +70,7 @@ struct CallLabels {
     outcome: String,
 }
 
-/// What is counted.
+/// The metrics of a running command.
 pub(crate) struct Metrics {
     registry: Registry,
     machines: Family<MachineLabels, Gauge<i64, AtomicI64>>,
@@ -77,11 +78,11 @@ pub(crate) struct Metrics {
     calls: Family<CallLabels, Counter>,
     durations: Histogram,
     age: Gauge<f64, AtomicU64>,
-    /// Shows the machines that are counted, once there are any.
+    /// Set by [`Metrics::track_machines`].
     fetch_status: OnceLock<Box<StatusFn>>,
-    /// When they were counted, unless something has happened since.
+    /// When the machines were last counted, or `None` if an event has occurred since.
     counted_at: Mutex<Option<Instant>>,
-    /// When a call has ended, and when one has ended well.
+    /// When the last API call finished, and when the last successful call finished.
     last_call_at: Mutex<(Instant, Instant)>,
 }
 
@@ -98,7 +99,7 @@ impl Metrics {
             counted_at: Mutex::default(),
             last_call_at: Mutex::new((Instant::now(), Instant::now())),
         };
-        // Prometheus takes the first value of a counter for no increase.
+        // Prometheus does not count the first sample of a counter as an increase, so start at zero.
         drop(new.failures.get_or_create(&FailureLabels {
             code: MACHINE_FAILED.to_owned(),
         }));
@@ -120,7 +121,7 @@ impl Metrics {
         self
     }
 
-    /// Counts the machines that `look` shows.
+    /// Selects the cluster or machine pools whose machines are counted.
     pub(crate) fn track_machines(&self, driver: &AnyDriver, name: &str) {
         let (driver, name) = (driver.clone(), name.to_owned());
         let fetch_status = move || -> BoxFuture<'static, Result<Look, Error>> {
@@ -130,7 +131,7 @@ impl Metrics {
         let _ = self.fetch_status.set(Box::new(fetch_status));
     }
 
-    /// Looks at the machines again if something has happened since the last time.
+    /// Recounts the machines if an event has occurred or the count is older than [`RECOUNT_INTERVAL`].
     async fn recount_machines(self: Arc<Self>) {
         let counted_at = *self
             .counted_at
@@ -142,7 +143,7 @@ impl Metrics {
         if counted_at.is_some_and(|at| at.elapsed() < RECOUNT_INTERVAL) {
             return;
         }
-        // What happens meanwhile is looked at the next time.
+        // Set this first, so that an event during the request triggers another recount.
         self.set_counted_at(Some(Instant::now()));
         let Ok(status) = fetch_status().await else {
             return self.set_counted_at(None);
@@ -164,7 +165,7 @@ impl Metrics {
             .unwrap_or_else(PoisonError::into_inner) = at;
     }
 
-    /// Counts what an operation tells.
+    /// Counts failures and warnings, and invalidates the machine count.
     pub(crate) fn record_event(&self, event: &Event) {
         self.set_counted_at(None);
         match &event.kind {
@@ -182,7 +183,7 @@ impl Metrics {
         self.failures.get_or_create(&FailureLabels { code }).inc();
     }
 
-    /// Counts a call that has ended.
+    /// Records the outcome and duration of a finished API call.
     pub(crate) fn record_call(&self, record: &Record) {
         let text = |name: &str| record.fields.get(name).and_then(serde_json::Value::as_str);
         let (Some(operation), Some(duration_ms)) = (
@@ -254,7 +255,7 @@ impl Metrics {
 
 const TEXT_CONTENT_TYPE: &str = "text/plain; charset=utf-8";
 
-/// An address such as `127.0.0.1:9090`; `:9090` means all of this host.
+/// Parses an address such as `127.0.0.1:9090`. `:9090` listens on all interfaces.
 pub(crate) fn parse_address(text: &str) -> Result<SocketAddr, String> {
     let text = match text.strip_prefix(':') {
         Some(port) => format!("0.0.0.0:{port}"),
@@ -264,7 +265,7 @@ pub(crate) fn parse_address(text: &str) -> Result<SocketAddr, String> {
     text.parse().map_err(|_| expected.to_owned())
 }
 
-/// Serves what is counted from now on, until the command ends.
+/// Starts the HTTP server, which runs until the command exits.
 pub(crate) async fn serve(address: SocketAddr) -> Result<Arc<Metrics>, Error> {
     let listener = TcpListener::bind(address).await.map_err(|error| {
         let message = format!("cannot listen at {address}: {error}");
@@ -280,7 +281,7 @@ async fn accept(listener: TcpListener, metrics: Arc<Metrics>) {
     let mut connections: VecDeque<JoinHandle<()>> = VecDeque::new();
     loop {
         let Ok((stream, _)) = listener.accept().await else {
-            // Too many open files: they pass.
+            // Errors such as too many open files are transient.
             tokio::time::sleep(Duration::from_secs(1)).await;
             continue;
         };

@@ -1,4 +1,4 @@
-//! One run of the command: how it ends, and what an interrupted one leaves.
+//! The state of one CLI invocation, its signal handling and its exit status.
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;
@@ -14,12 +14,12 @@ use crate::context::servers::ApiServers;
 use crate::metrics::{self, Metrics};
 use crate::output::Output;
 
-/// Why the command ends before its end.
+/// The reason why a command returns early.
 #[derive(Debug)]
 pub(crate) enum ExitReason {
-    /// It failed.
+    /// The command failed with an error that has not been printed yet.
     Failed(Error),
-    /// All is said; with this exit code.
+    /// Exit with this status. Any message has already been printed.
     Exit(u8),
 }
 
@@ -29,15 +29,14 @@ impl From<Error> for ExitReason {
     }
 }
 
-/// Says what is left if the command stops now; nothing if nothing is.
+/// Describes what remains if the command is interrupted now, or returns `None` if nothing does.
 type InterruptReport = Box<dyn Fn() -> Option<String> + Send>;
 
 pub(crate) struct Session {
     pub(crate) output: Output,
     pub(crate) global_args: GlobalArgs,
-    /// What starts this program again.
+    /// The command that starts this CLI.
     pub(crate) self_command: Vec<OsString>,
-    /// Whether every change is told.
     pub(crate) is_verbose: bool,
     interrupt_report: Mutex<Option<InterruptReport>>,
     metrics: OnceLock<Arc<Metrics>>,
@@ -80,18 +79,18 @@ impl Session {
         printed.remove(&warning.message)
     }
 
-    /// Serves from now on what the command does.
+    /// Starts serving `/metrics` and `/healthz`.
     pub(crate) async fn serve_metrics(&self, address: SocketAddr) -> Result<(), Error> {
         let _ = self.metrics.set(metrics::serve(address).await?);
         Ok(())
     }
 
-    /// Where it is counted what the command does, if somebody wants to know.
+    /// Returns the metrics if `--listen` was given.
     pub(crate) fn metrics(&self) -> Option<&Arc<Metrics>> {
         self.metrics.get()
     }
 
-    /// Notes how to find out what a call leaves that is stopped from here on.
+    /// Sets the function that describes what remains after an interruption.
     pub(crate) fn set_interrupt_report(
         &self,
         interrupt_report: impl Fn() -> Option<String> + Send + 'static,
@@ -106,7 +105,7 @@ impl Session {
         ApiServers::resolve(self.global_args.profile.as_deref())
     }
 
-    /// Works until the end or until Ctrl-C, and gives the exit code.
+    /// Runs `work` until it finishes or a shutdown signal arrives, and returns the exit code.
     pub(crate) async fn run(&self, work: impl Future<Output = Result<(), ExitReason>>) -> u8 {
         let mut interrupt = Interrupt::listen();
         let warned = sdk_transport::warning::heard(|warning| log!("Warning: {warning}"), work);
@@ -132,11 +131,11 @@ impl Session {
     }
 }
 
-/// Whether the program is to stop. What came while nobody waited is not lost.
+/// Listens for Ctrl-C, SIGTERM and SIGHUP. A signal that arrives before [`Interrupt::wait`] is not lost.
 pub(crate) struct Interrupt(watch::Receiver<bool>);
 
 impl Interrupt {
-    /// Listens from this call on.
+    /// Installs the signal handlers.
     pub(crate) fn listen() -> Self {
         let (sender, receiver) = watch::channel(false);
         let mut signalled = Box::pin(shutdown_signal());
@@ -151,7 +150,7 @@ impl Interrupt {
         Self(receiver)
     }
 
-    /// Ends when the program is to stop.
+    /// Waits for a shutdown signal.
     pub(crate) async fn wait(&mut self) {
         if self.0.wait_for(|signalled| *signalled).await.is_err() {
             std::future::pending::<()>().await;
@@ -174,8 +173,8 @@ async fn shutdown_signal() {
     }
 }
 
-/// Whether a closed terminal is to end this program. `nohup` has it ignored, which a handler would undo. Where that cannot be read, the system ends the
-/// program by itself.
+/// Whether to install a SIGHUP handler. `nohup` ignores the signal, and a handler would undo that. If the signal mask
+/// cannot be read, the default action applies.
 #[cfg(unix)]
 fn should_handle_hangup() -> bool {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
@@ -184,7 +183,7 @@ fn should_handle_hangup() -> bool {
     ignored.is_some_and(|mask| mask & 1 == 0)
 }
 
-/// Programs cancel another one with Ctrl-Break, since they cannot aim a Ctrl-C.
+/// Also handles Ctrl-Break, which other processes use because they cannot send Ctrl-C to a single process.
 #[cfg(windows)]
 async fn shutdown_signal() {
     use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close};

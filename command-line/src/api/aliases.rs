@@ -1,6 +1,6 @@
-//! What people type who know `kubectl`, `gh`, `docker` or MAAS's pages: `get machines`, `machine reboot`, a list without `list`.
+//! Aliases for users of `kubectl`, `gh`, `docker` and the MAAS UI, such as `get machines` and `machine reboot`.
 //!
-//! A resource or a call is taken for another one only where there is none of the name that was typed.
+//! An alias applies only if no resource or call has that name.
 
 use std::ffi::OsString;
 
@@ -11,7 +11,7 @@ use crate::api::{self, ApiCommands};
 use crate::args::Arguments;
 use crate::output::format::Format;
 
-/// Other words for calls, by what these are here.
+/// Call names and their aliases.
 const CALL_ALIASES: [(&str, &[&str]); 26] = [
     ("get", &["info", "inspect", "show", "status", "view"]),
     ("list", &["ls"]),
@@ -41,7 +41,7 @@ const CALL_ALIASES: [(&str, &[&str]); 26] = [
     ("nodes", &["machines"]),
 ];
 
-/// What is done with machines so often that nobody wants to say so: `deploy node09`.
+/// Machine calls that also work as top-level commands, such as `deploy node09`.
 const MACHINE_SHORTCUTS: [&str; 11] = [
     "commission",
     "deploy",
@@ -56,10 +56,9 @@ const MACHINE_SHORTCUTS: [&str; 11] = [
     "unlock",
 ];
 
-/// Verbs that stand before the resource, as `kubectl` has them.
+/// Verbs that can precede the resource, as in `kubectl get machines`.
 const KUBECTL_VERBS: [&str; 4] = ["get", "list", "ls", "show"];
 
-/// What a call is called here that has this other name.
 pub(crate) fn resolve_call_alias(typed: &str) -> Option<&'static str> {
     let found = CALL_ALIASES
         .iter()
@@ -67,7 +66,7 @@ pub(crate) fn resolve_call_alias(typed: &str) -> Option<&'static str> {
     found.map(|(name, _)| *name)
 }
 
-/// The words of a whole command, with `maas` or `palette` where neither was typed: `machines list`, `get clusters`, `deploy node09`.
+/// Expands top-level shortcuts such as `machines list`, `get clusters` and `deploy node09` to full commands.
 pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
     let Some(index) = first_positional_index(&words) else {
         if let [_, only] = &mut *words
@@ -96,13 +95,13 @@ pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
         let named = vec![OsString::from("nodes"), OsString::from(call)];
         canonicalize_command(named, &maas).1.is_some()
     };
-    // Nodes are those of a cluster, or of machine pools.
+    // `nodes NAME` shows the nodes of a cluster or of machine pools.
     let has_no_operand = second.is_empty() || second.starts_with('-');
     if first == "nodes" && !has_no_operand && !is_call(&second) {
         words[index] = "status".into();
         return words;
     }
-    // As kubectl has it: a document says what is to be created.
+    // `create -f FILE`, as in kubectl.
     if first == "create" && words.iter().any(|word| word == "-f") {
         words[index] = "apply".into();
         return words;
@@ -126,7 +125,7 @@ pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
     words
 }
 
-/// `-o FILE` is where a kubeconfig goes: it has one format.
+/// Rewrites `kubeconfig -o FILE` to `--write FILE`, because a kubeconfig has only one format.
 fn expand_kubeconfig_output(mut words: Vec<OsString>) -> Vec<OsString> {
     let is_file = |word: &OsString| {
         let text = word.to_string_lossy();
@@ -141,7 +140,6 @@ fn expand_kubeconfig_output(mut words: Vec<OsString>) -> Vec<OsString> {
     words
 }
 
-/// The place of the first word that belongs to no option.
 fn first_positional_index(words: &[OsString]) -> Option<usize> {
     let mut index = 1;
     while let Some(word) = words.get(index).and_then(|word| word.to_str()) {
@@ -173,7 +171,7 @@ fn is_option(word: &OsString) -> bool {
     word.as_encoded_bytes().starts_with(b"-")
 }
 
-/// The words below `maas` or `palette` as this command has them.
+/// Expands aliases in the arguments after `maas` or `palette`.
 pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) -> Vec<OsString> {
     if let Some(selector) = words.iter_mut().find(|word| *word == "-l") {
         *selector = "--tags".into();
@@ -223,7 +221,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     if is_call(&call) {
         return words;
     }
-    // `power off`
+    // A call that was typed as two words, such as `power off`.
     let joined = format!("{call}-{}", text(2));
     if is_call(&joined) {
         words.splice(1..3, [joined.into()]);
@@ -233,7 +231,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     words
 }
 
-/// Whether a word in the place of a call is the name of an object: `node09`, `10.0.0.0/24`, `edge-lab`.
+/// Whether a word in the position of the call is an object name, such as `node09`, `10.0.0.0/24` or `edge-lab`.
 fn looks_like_object_name(
     word: &str,
     calls: &std::collections::BTreeMap<&'static str, api::ApiCommand>,
@@ -245,17 +243,17 @@ fn looks_like_object_name(
         || word.contains('-') && !calls.keys().any(|call| call.starts_with(begin))
 }
 
-/// Whether this names what is installed, not another machine: `jammy`, `22.04`, `ubuntu/noble`.
+/// Whether a word is an OS release, such as `jammy`, `22.04` or `ubuntu/noble`, and not a second machine.
 fn looks_like_os_release(word: &str) -> bool {
     let is_number =
         word.split('.').count() == 2 && word.split('.').all(|part| part.parse::<u8>().is_ok());
     word.contains('/') || is_number || word.chars().all(|character| character.is_ascii_lowercase())
 }
 
-/// Calls that are there for several machines, each for itself.
+/// Machine calls that have an `-each` variant for several machines.
 const BATCH_CALLS: [&str; 5] = ["commission", "delete", "deploy", "release", "test"];
 
-/// Calls whose values stand in another order, or are options here.
+/// Rewrites common phrases whose arguments are in a different order or should be options.
 fn expand_phrase(resource: &str, words: &[OsString]) -> Option<Vec<OsString>> {
     let (call, rest) = words.split_first()?;
     let call = call.to_str()?.replace('-', "_");
@@ -286,13 +284,13 @@ fn expand_phrase(resource: &str, words: &[OsString]) -> Option<Vec<OsString>> {
         ("machine", "deploy", [name, release]) if looks_like_os_release(release) => {
             to_os_strings(&["machine", "deploy", name, "--distro-series", release])
         }
-        // `machines set-zone` has them the other way round.
+        // `machines set-zone` takes the zone first.
         ("machine", "set_zone", [name, zone])
             if zone.contains("zone") && !name.contains("zone") =>
         {
             to_os_strings(&["machine", "update", name, "--zone", zone])
         }
-        // `machines` has calls of these names for several at once.
+        // `machines` has batch calls with the same names.
         ("machine", "deploy" | "power_parameters", [name]) if name.parse::<u32>().is_err() => {
             to_os_strings(&["machine", &call, name])
         }

@@ -1,4 +1,4 @@
-//! The command that takes every call of a client, made from their definitions.
+//! Builds clap commands from the call definitions of a client.
 
 use std::collections::BTreeMap;
 
@@ -12,13 +12,12 @@ use crate::api::values;
 use crate::args::GlobalArgs;
 use crate::output::hints;
 
-/// A document with options.
+/// The option that reads other options from a JSON or YAML file.
 pub(super) const OPTIONS_FILE: &str = "filename";
 
-/// That a deletion may find nothing.
 pub(super) const IGNORE_NOT_FOUND: &str = "ignore-not-found";
 
-/// Something that can be called, and the resource under which people find it.
+/// A call definition, with the class and the keys of its resource.
 pub(crate) struct ApiCommand {
     pub(super) class: &'static str,
     pub(super) noun: &'static str,
@@ -28,7 +27,7 @@ pub(crate) struct ApiCommand {
 
 pub(crate) type ApiCommands = BTreeMap<&'static str, BTreeMap<&'static str, ApiCommand>>;
 
-/// All calls by resource and name; those of the client itself have no resource.
+/// Returns all public calls by resource and name. Calls of the client itself have an empty resource name.
 pub(crate) fn api_commands<A: Api>() -> ApiCommands {
     let mut resources = ApiCommands::new();
     for block in A::BLOCKS {
@@ -53,12 +52,12 @@ pub(crate) fn api_commands<A: Api>() -> ApiCommands {
     resources
 }
 
-/// The command that takes every call of this client.
+/// Builds the `maas` or `palette` command with all its subcommands.
 pub(crate) fn build_command<A: Api>(name: &'static str) -> Command {
     build_partial_command::<A>(name, &|_| true)
 }
 
-/// The same with the calls of some resources only: writing the help of all takes longer than most calls.
+/// Builds subcommands for the selected resources only. Rendering the help of all takes longer than most calls.
 pub(super) fn build_partial_command<A: Api>(
     name: &'static str,
     is_selected: &dyn Fn(&str) -> bool,
@@ -73,7 +72,7 @@ pub(super) fn build_partial_command<A: Api>(
         .disable_help_subcommand(true);
     let all = api_commands::<A>();
     for (resource, calls) in &all {
-        // `subnet get` is `subnets get`, unless there are calls of both.
+        // `subnet get` is an alias of `subnets get`, unless both resources exist.
         let mut nouns = calls.values().map(|known| known.noun.replace(' ', "_"));
         let is_singular = |noun: &str| {
             let stem = noun.get(..noun.len().saturating_sub(1));
@@ -101,7 +100,7 @@ pub(super) fn build_partial_command<A: Api>(
     command
 }
 
-/// A command that only holds others.
+/// Builds a command that only has subcommands.
 fn resource_command(name: String, about: String) -> Command {
     with_help_flag(Command::new(name).about(about))
         .subcommand_required(true)
@@ -109,7 +108,7 @@ fn resource_command(name: String, about: String) -> Command {
         .disable_help_subcommand(true)
 }
 
-/// `-h` and `--help` show the same, one line for each argument.
+/// Makes both `-h` and `--help` print the short help.
 fn with_help_flag(command: Command) -> Command {
     let help = Arg::new("@help")
         .short('h')
@@ -132,7 +131,7 @@ fn build_call_command<A: Api>(client: &str, resource: &str, known: &ApiCommand) 
     let takes_file = takes_options_file(known);
     for (place, (field, is_positional)) in arguments.into_iter().enumerate() {
         let mut argument = build_argument(field, is_positional);
-        // The VLANs of all fabrics can be listed, too.
+        // Without a fabric, the VLANs of all fabrics are listed.
         if known.class == "Vlans" && known.call.function == "list" {
             argument = argument.required(false);
         }
@@ -165,7 +164,7 @@ fn build_call_command<A: Api>(client: &str, resource: &str, known: &ApiCommand) 
     with_global_args(command)
 }
 
-/// Whether a document can say what the call is to do: of many options, not of a filter.
+/// Whether the call accepts `--filename`: it has an options record that is not a filter, and the name is free.
 pub(crate) fn takes_options_file(known: &ApiCommand) -> bool {
     let is_options = |argument: &Field| match argument.kind {
         Type::Record(record) => record().input.as_ref().is_some_and(|input| !input.filter),
@@ -175,7 +174,7 @@ pub(crate) fn takes_options_file(known: &ApiCommand) -> bool {
     known.call.arguments.iter().any(is_options) && !call_arguments(known).iter().any(is_taken)
 }
 
-/// Adds the options that every command has, unless the call has an argument of that name.
+/// Adds the global options, except those that conflict with an argument of the call.
 fn with_global_args(mut command: Command) -> Command {
     let common = GlobalArgs::augment_args(Command::new("common"));
     for option in common.get_arguments() {
@@ -197,10 +196,8 @@ fn with_global_args(mut command: Command) -> Command {
     command.arg(show)
 }
 
-/// The heading of those options in the help.
 const GLOBAL_OPTIONS_HEADING: &str = "For all calls";
 
-/// Whether secrets within an answer are shown.
 pub(super) const SHOW_SECRETS: &str = "show-secrets";
 
 fn first_sentence(doc: &str) -> String {
@@ -213,7 +210,7 @@ fn first_sentence(doc: &str) -> String {
     doc[..end].trim().trim_end_matches('.').to_owned()
 }
 
-/// What a call takes, in the order of its positions: first what names the object, then what it cannot do without.
+/// Returns the arguments of a call, and whether each is positional. The keys of the resource come first.
 pub(crate) fn call_arguments(known: &ApiCommand) -> Vec<(&'static Field, bool)> {
     let keys = known.keys.iter().map(|key| (key, true));
     let others = known.call.arguments.iter().flat_map(|argument| {
@@ -227,7 +224,7 @@ pub(crate) fn call_arguments(known: &ApiCommand) -> Vec<(&'static Field, bool)> 
             .map(move |field| (field, !is_options && !field.kind.required().1))
     });
     let mut all: Vec<_> = keys.chain(others).collect();
-    // Several values can only stand at the end.
+    // Only the last positional argument can take several values.
     let lists = |kind: &Type| matches!(kind, Type::List(_) | Type::CommaList | Type::Map(_));
     let last = all.iter().rposition(|(_, is_positional)| *is_positional);
     for (place, (field, is_positional)) in all.iter_mut().enumerate() {
@@ -280,7 +277,6 @@ fn build_argument(field: &'static Field, is_positional: bool) -> Arg {
     argument.long(dashed).allow_hyphen_values(true)
 }
 
-/// Markdown as people read it in a terminal: links by their words.
 fn strip_markdown_links(text: &str) -> String {
     let mut plain = String::new();
     let mut rest = text;
@@ -309,7 +305,7 @@ mod tests {
             build_command::<palette_client::Client>("palette"),
         ] {
             assert!(command.get_subcommands().count() > 30);
-            // What cannot be parsed ends the program here, with the reason.
+            // Panics if the definition is inconsistent.
             command.debug_assert();
         }
     }

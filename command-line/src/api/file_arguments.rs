@@ -1,11 +1,11 @@
-//! Texts that people keep in files: scripts, keys, certificates, cloud-config. The name of the file alone is none of them.
+//! Arguments whose values usually come from files, such as scripts, keys, certificates and cloud-config.
 
 use std::path::Path;
 
 use sdk_transport::Error;
 use sdk_transport::definition::{Field, Type};
 
-/// The arguments of this type text that have them.
+/// Text arguments that accept `@FILE`.
 const TEXT_FIELDS: [&str; 11] = [
     "ca",
     "ca_cert",
@@ -20,16 +20,16 @@ const TEXT_FIELDS: [&str; 11] = [
     "values",
 ];
 
-/// The names of lists of them.
+/// List arguments that accept `@FILE`.
 const LIST_FIELDS: [&str; 1] = ["ssh_keys"];
 
-/// Endings by which a name is known as that of a file, also of one that is not there.
+/// Extensions that identify a file name even if the file does not exist.
 const FILE_EXTENSIONS: [&str; 20] = [
     "cer", "cfg", "cloud", "conf", "crt", "gz", "img", "ini", "json", "key", "pem", "ps1", "pub",
     "py", "sh", "tgz", "txt", "xz", "yaml", "yml",
 ];
 
-/// Whether people have files for this argument.
+/// Whether the value of this argument usually comes from a file.
 pub(crate) fn accepts_file(field: &Field) -> bool {
     match field.kind.required().0 {
         Type::Bytes => true,
@@ -39,7 +39,7 @@ pub(crate) fn accepts_file(field: &Field) -> bool {
     }
 }
 
-/// Refuses the name of a file where its text is wanted.
+/// Rejects a file name without `@`, which would be sent in place of the file's content.
 pub(crate) fn reject_file_name(text: &str) -> Result<(), Error> {
     let path = Path::new(text);
     let extension = path.extension().and_then(|extension| extension.to_str());

@@ -1,5 +1,5 @@
-//! Machines by what stands on them or in an inventory: a serial number, the address of the controller that switches one (BMC), or its own; and machines
-//! and images by their age. MAAS has no filter for these, so that they are looked up first.
+//! Client-side filters that MAAS does not offer: machines by serial number, IP address or BMC address, and machines and
+//! images by age.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -19,14 +19,12 @@ use url::Url;
 
 use crate::api::values::parse_duration;
 
-/// So many questions about single machines are asked at once.
 const MAX_CONCURRENT_REQUESTS: usize = 8;
 
-/// What lists of these calls take beside the filters of MAAS.
 const LIST_MACHINES: &str = "Machines.list";
 const LIST_IMAGES: &str = "BootResources.list";
 
-/// What was asked for.
+/// The values of `--serial`, `--ip`, `--bmc` and `--older-than`.
 #[derive(Debug, Default)]
 pub(super) struct HardwareFilter {
     serial: Option<String>,
@@ -35,14 +33,14 @@ pub(super) struct HardwareFilter {
     older_than: Option<SignedDuration>,
 }
 
-/// The rows that are meant, by their key, with what is shown of each; and the name of that.
+/// Restricts a list to `rows`, which are indexed by the field `key`. A non-null value is added as the field `column`.
 pub(crate) struct RowFilter {
     pub(crate) key: &'static str,
     pub(crate) column: &'static str,
     pub(crate) rows: BTreeMap<String, Value>,
 }
 
-/// The options of this call that MAAS does not have.
+/// Returns the client-side filter options of a call.
 pub(super) fn filter_options(class: &str, call: &Definition) -> Vec<Arg> {
     let option = |name: &'static str, value: &'static str, help: &'static str| {
         Arg::new(name).long(name).value_name(value).help(help)
@@ -77,7 +75,7 @@ pub(super) fn filter_options(class: &str, call: &Definition) -> Vec<Arg> {
 }
 
 impl HardwareFilter {
-    /// The column that shows the age of what is listed.
+    /// Returns the extra column to show with `--older-than`.
     pub(super) fn age_column(&self, call: &str) -> Option<&'static str> {
         self.older_than?;
         Some(match call {
@@ -86,7 +84,7 @@ impl HardwareFilter {
         })
     }
 
-    /// What stands in these options; other calls have some of the same name.
+    /// Reads the filter options. Other calls are skipped, because they have unrelated options with the same names.
     pub(super) fn from_matches(call: &str, matches: &ArgMatches) -> Self {
         if ![LIST_MACHINES, LIST_IMAGES].contains(&call) {
             return Self::default();
@@ -100,7 +98,8 @@ impl HardwareFilter {
         }
     }
 
-    /// The rows that are meant; nothing if all are. `given` then has the system ids, for MAAS to send no others.
+    /// Finds the matching rows, or returns `None` without filters. Adds their system IDs to `given`, so that MAAS
+    /// returns no other machines.
     pub(super) async fn row_filter(
         &self,
         maas: &Client,
@@ -140,7 +139,7 @@ impl HardwareFilter {
         if let Some(age) = self.older_than {
             intersect(machines_older_than(maas, age).await?);
         }
-        // A longer address is refused on the way.
+        // More IDs would make the URL too long.
         if let Some(found) = found.as_ref().filter(|found| found.len() <= 200) {
             given.insert("system_id".to_owned(), found.keys().cloned().collect());
         }
@@ -152,7 +151,8 @@ impl HardwareFilter {
     }
 }
 
-/// The machine that somebody means by a number or an address, where no host is called so. Nothing if it looks like a name.
+/// Resolves a serial number, IP address or MAC address to a system ID. Returns `None` for a hostname or if no machine
+/// matches.
 pub(super) async fn find_machine_id(maas: &Client, text: &str) -> Result<Option<String>, Error> {
     let is_ip = text.parse::<IpAddr>().is_ok();
     let is_mac = text.len() == 17 && text.split([':', '-']).count() == 6;
@@ -188,7 +188,7 @@ pub(super) async fn find_machine_id(maas: &Client, text: &str) -> Result<Option<
         })
         .await?
     };
-    // Who switches machines is known to administrators alone.
+    // Only admins can read power parameters, so errors are ignored.
     let found = match found.is_empty() && is_ip {
         true => find_by_bmc_address(maas, text).await.unwrap_or_default(),
         false => found,
@@ -204,7 +204,7 @@ pub(super) async fn find_machine_id(maas: &Client, text: &str) -> Result<Option<
     }
 }
 
-/// What is read of each machine.
+/// The fields of a machine that the filters need.
 #[derive(Deserialize)]
 struct MachineIdentity {
     system_id: String,
@@ -242,7 +242,6 @@ async fn find_machines(
         .collect())
 }
 
-/// The machines whose power goes through this address.
 async fn find_by_bmc_address(
     maas: &Client,
     address: &str,
@@ -261,7 +260,7 @@ async fn find_by_bmc_address(
     Ok(found.map(|(id, _)| (id.clone(), Value::Null)).collect())
 }
 
-/// `10.0.0.9` of `qemu+ssh://ubuntu@10.0.0.9/system` and of `10.0.0.9:623`.
+/// Extracts `10.0.0.9` from `qemu+ssh://ubuntu@10.0.0.9/system` or `10.0.0.9:623`.
 fn bmc_host(address: &str) -> String {
     let address = address.trim();
     let whole = match address.contains("://") {
@@ -280,7 +279,7 @@ fn cutoff_time(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {
     before.map_err(|error| Error::invalid_input(error.to_string()))
 }
 
-/// Deployed machines that were installed before, with the time.
+/// Returns the deployed machines that were installed more than `age` ago, with their installation times.
 async fn machines_older_than(
     maas: &Client,
     age: SignedDuration,
@@ -316,7 +315,7 @@ async fn machines_older_than(
     Ok(old.collect())
 }
 
-/// Images whose newest version came before, with that version.
+/// Selects the images whose newest complete version is older than `age`.
 async fn images_older_than(maas: &Client, age: SignedDuration) -> Result<RowFilter, Error> {
     let before = cutoff_time(maas, age)?.to_string();
     let images = maas
@@ -332,7 +331,7 @@ async fn images_older_than(maas: &Client, age: SignedDuration) -> Result<RowFilt
         .buffer_unordered(MAX_CONCURRENT_REQUESTS)
         .try_collect()
         .await?;
-    // A version begins with its day: `20260801` or `20260801.1`.
+    // A version starts with its date: `20260801` or `20260801.1`.
     let day: String = before
         .chars()
         .filter(char::is_ascii_digit)

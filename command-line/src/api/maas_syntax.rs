@@ -1,4 +1,5 @@
-//! Options as MAAS's own command writes them: `dhcp_on=True`, `script@=FILE`, and by the names that MAAS has for them.
+//! Supports the option syntax of the MAAS CLI (`dhcp_on=True`, `script@=FILE`), MAAS parameter names and option
+//! aliases.
 
 use std::ffi::OsString;
 use std::net::IpAddr;
@@ -9,7 +10,7 @@ use sdk_transport::definition::{Field, Type};
 use crate::api::normalize::consumes_next_word;
 use crate::api::{ApiCommand, takes_options_file, values};
 
-/// Other names of options, by those that they have here.
+/// Option aliases, each with the canonical names to try.
 const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
     (
         &["distro", "image", "os", "release", "series"],
@@ -32,7 +33,7 @@ const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
     (&["message", "reason"], &["comment"]),
 ];
 
-/// Options that every call has: they are no part of another name.
+/// Global options, which are never treated as abbreviations of other options.
 const GLOBAL_OPTIONS: [&str; 11] = [
     "",
     "file",
@@ -47,7 +48,7 @@ const GLOBAL_OPTIONS: [&str; 11] = [
     "timeout",
 ];
 
-/// The same words with options as they are written here. A word that may be somebody's text stays as it is.
+/// Rewrites `key=value` pairs and aliases as canonical options. Words that could be literal values are unchanged.
 pub(crate) fn convert_to_options(
     words: Vec<OsString>,
     call: &ApiCommand,
@@ -140,14 +141,15 @@ pub(crate) fn convert_to_options(
     Ok(converted)
 }
 
-/// Where words like `dhcp_on=True` begin, if nothing else follows them, and only what names the object stands before them.
+/// Returns the index at which `key=value` options start. Only pairs may follow, and only identifying arguments may
+/// precede them.
 fn first_key_value_index(
     words: &[OsString],
     call: &ApiCommand,
     arguments: &[(&'static Field, bool)],
 ) -> Result<Option<usize>, String> {
     let own = &arguments[call.keys.len()..];
-    // Such words are its values.
+    // For a positional map, the pairs are its entries.
     if own
         .iter()
         .any(|(field, is_positional)| *is_positional && is_map(field))
@@ -168,7 +170,7 @@ fn first_key_value_index(
     let Some(first) = positionals.iter().position(|(_, text)| is_pair(text)) else {
         return Ok(None);
     };
-    // What has no place any more is nobody's text.
+    // A word that still fits a positional argument may be literal text.
     if first > names && first < positions {
         return Ok(None);
     }
@@ -192,8 +194,8 @@ fn first_key_value_index(
     }
 }
 
-/// A word behind everything that the call takes is the option that people mean by it: `partitions create node09 sda 10G`. `@FILE` is a document with
-/// all options, if the call takes one.
+/// Turns one surplus positional argument into the option that fits its form, as in `partitions create node09 sda 10G`.
+/// `@FILE` becomes `--filename` if the call accepts it.
 pub(crate) fn name_trailing_argument(
     mut words: Vec<OsString>,
     arguments: &[(&'static Field, bool)],
@@ -206,7 +208,7 @@ pub(crate) fn name_trailing_argument(
     let Some((index, text)) = positionals.last().copied().filter(|_| !has_list) else {
         return words;
     };
-    // `name=value` is an option by itself.
+    // `name=value` is already an option.
     let has_pair = positionals.iter().any(|(_, text)| text.contains('='));
     if positionals.len() != positions.count() + 1 || has_pair {
         return words;
@@ -242,21 +244,21 @@ pub(crate) fn name_trailing_argument(
     words
 }
 
-/// Whether MAAS wants in base64 what is text here.
+/// Whether the MAAS CLI takes this text argument in Base64.
 fn takes_base64(field: &Field, arguments: &[(&'static Field, bool)]) -> bool {
     let encoded = format!("{}_base64", field.name);
     arguments.iter().any(|(other, _)| other.name == encoded)
 }
 
 fn decode_base64_text(value: &str) -> String {
-    // `base64` breaks its lines.
+    // The `base64` tool wraps its output.
     let whole: String = value.split_whitespace().collect();
     let bytes = STANDARD.decode(whole).ok();
     let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
     text.unwrap_or_else(|| value.to_owned())
 }
 
-/// The words that belong to no option, with their places.
+/// Returns the words that are neither options nor option values, with their indexes.
 fn positional_words<'a>(
     words: &'a [OsString],
     arguments: &[(&'static Field, bool)],
@@ -278,7 +280,8 @@ fn is_map(field: &Field) -> bool {
     matches!(field.kind.required().0, Type::Map(_) | Type::Secrets)
 }
 
-/// The argument that has this name here or in MAAS. `power_parameters_power_id` is the part `power_id` of another one.
+/// Finds an argument by its SDK name or its MAAS name. `power_parameters_power_id` yields `power_parameters` and the
+/// key `power_id`.
 pub(crate) fn find_argument<'a>(
     name: &'a str,
     arguments: &[(&'static Field, bool)],
@@ -296,7 +299,8 @@ pub(crate) fn find_argument<'a>(
         .or_else(|| fields().find_map(part))
 }
 
-/// The argument that somebody means by another name, or by a part of its name that no other has: `--gateway` is `--gateway-ip`.
+/// Finds an argument by its singular or plural, an alias, or a unique part of its name: `--gateway` means
+/// `--gateway-ip`.
 fn guess_argument(name: &str, arguments: &[(&'static Field, bool)]) -> Option<&'static Field> {
     let fields = || arguments.iter().map(|(field, _)| *field);
     let with_name = |wanted: &str| fields().find(|field| field.name == wanted);
@@ -332,7 +336,7 @@ fn guess_argument(name: &str, arguments: &[(&'static Field, bool)]) -> Option<&'
         })
 }
 
-/// What other programs call the options that all calls have here.
+/// Translates the output options of other tools, such as `--json` and `--columns`.
 fn output_option_alias(typed: &str, value: Option<&str>) -> Option<String> {
     match (typed, value) {
         ("json" | "yaml", None) => Some(format!("--output={typed}")),
@@ -364,7 +368,7 @@ mod tests {
                 &["machine", "deploy", "a", "--distro-series=jammy"][..],
             ),
             (
-                // As `base64` writes it.
+                // Wrapped as the `base64` tool does.
                 &[
                     "machine",
                     "deploy",

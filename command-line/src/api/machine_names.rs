@@ -1,16 +1,16 @@
-//! Machines under the names by which the user knows them, where answers have system ids.
+//! Maps the system IDs in a response back to the names that the user typed.
 
 use std::collections::BTreeMap;
 
 use sdk_transport::definition::Field;
 use serde_json::{Map, Value};
 
-/// What people typed, by the keys that it stands for.
+/// The typed names, by system ID.
 #[derive(Clone, Default)]
 pub(crate) struct MachineNames(BTreeMap<String, String>);
 
 impl MachineNames {
-    /// `typed` are the arguments of a call, `resolved` the same with keys in the place of names.
+    /// `typed` holds the arguments of a call, and `resolved` holds the same arguments with IDs in place of names.
     pub(crate) fn new(typed: &Map<String, Value>, resolved: &Map<String, Value>) -> Self {
         let mut names = BTreeMap::new();
         for (argument, typed) in typed {
@@ -25,13 +25,13 @@ impl MachineNames {
         Self(names)
     }
 
-    /// The name under which the user knows this machine.
+    /// Returns the name that the user typed for a machine, or else its system ID.
     pub(crate) fn name<'a>(&'a self, system_id: &'a str) -> &'a str {
         self.0.get(system_id).map_or(system_id, String::as_str)
     }
 }
 
-/// Whether a machine, a device or a controller is named there.
+/// Whether an argument refers to MAAS nodes: machines, devices or controllers.
 pub(crate) fn refers_to_nodes(field: &Field) -> bool {
     let mut records = field.of.iter().map(|record| record());
     records.any(|record| record.key == Some("system_id"))

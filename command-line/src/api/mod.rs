@@ -1,4 +1,6 @@
-//! `palette-maas maas RESOURCE CALL` and `palette-maas palette RESOURCE CALL`: every call of both clients, made from its definition.
+//! The API commands `palette-maas maas RESOURCE CALL` and `palette-maas palette RESOURCE CALL`.
+//!
+//! They are generated from the call definitions of the two clients.
 
 pub(crate) mod aliases;
 mod builder;
@@ -39,22 +41,22 @@ use hardware_filter::HardwareFilter;
 pub(crate) use hardware_filter::RowFilter;
 pub(crate) use partial_command::PartialCommand;
 
-/// What was typed.
+/// A parsed API command.
 pub(crate) struct ApiCall {
     is_maas: bool,
     name: String,
-    /// The fields that are options here.
+    /// The names of the fields that are options, for rewriting error messages.
     options: Vec<&'static str>,
     given: Result<Map<String, Value>, Error>,
     pub(crate) global_args: GlobalArgs,
     ignores_not_found: bool,
-    /// Whether it goes on until it is stopped.
+    /// Whether the call runs until it is stopped.
     is_streaming: bool,
     hardware: HardwareFilter,
 }
 
 impl ApiCall {
-    /// The call that this command names, if it is for one.
+    /// Parses the arguments of `maas` or `palette`. Returns `None` for other commands.
     pub(crate) fn from_command(command: &args::Command) -> Result<Option<Self>, clap::Error> {
         match command {
             args::Command::Maas { words } => {
@@ -100,10 +102,10 @@ impl ApiCall {
     }
 }
 
-/// Where the VLANs stand if no fabric is named.
+/// The call and the field that list VLANs when no fabric is given.
 const VLANS_OF_ALL_FABRICS: Option<(&str, &str)> = Some(("Fabrics.list", "vlans"));
 
-/// What stands in this field of the elements of a list.
+/// Concatenates the arrays in `field` of all `items`.
 fn flatten_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<str>>, Error> {
     let mut parts = Vec::new();
     for item in items {
@@ -115,7 +117,7 @@ fn flatten_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<str>>, Error
     Ok(parts)
 }
 
-/// Calls that read, and take a machine also by its serial number or an address: what is changed is named by its name.
+/// Read-only calls that also accept a serial number or an address. Calls that change a machine require its name or ID.
 const HARDWARE_LOOKUP_CALLS: [&str; 5] = ["get", "find", "diagnose", "describe", "events"];
 
 async fn execute<A: Api>(
@@ -143,7 +145,7 @@ async fn execute<A: Api>(
     printer.row_filter = row_filter;
     let mut given = Given::from(call.given?);
     let values = given.values().clone();
-    // Answers have keys where people typed names.
+    // Resolve names here, so that the IDs in the response can be mapped back to them.
     match resolve(&client, &entry.definition, &mut given).await {
         Err(error) if call.ignores_not_found && is_missing_object(&error, call.is_maas) => {
             return Ok(());
@@ -212,12 +214,12 @@ async fn execute<A: Api>(
             Err(error) if call.ignores_not_found && is_missing_object(&error, call.is_maas) => {
                 return Ok(());
             }
-            // What was watched is gone.
+            // The watched object has been deleted.
             Err(_) if is_not_found && printer.is_streaming() && given.page.is_some() => {
                 return Ok(());
             }
             Err(error) => {
-                // Some of it was done, and the server said how much.
+                // After a partial success, the error contains the response.
                 let partial_response = error.details().and_then(|details| details.get("answer"));
                 if let Some(partial_response) = partial_response {
                     printer.print_value(partial_response.clone())?;
@@ -229,7 +231,7 @@ async fn execute<A: Api>(
 }
 
 impl CallRequest<'_> {
-    /// The error, with the name of what was not found where MAAS does not say it.
+    /// Fails with `error`. If a not-found error does not name the missing resource, the name is added.
     fn report_error(&self, error: Error) -> Result<(), ExitReason> {
         let (name, text) = (self.missing_resource_name(&error), error.to_string());
         match error.kind() == ErrorKind::NotFound && !text.contains(&name) {
@@ -239,7 +241,7 @@ impl CallRequest<'_> {
     }
 }
 
-/// The end of a call whose answer was written: it has failed if anything of it has, whoever read the answer.
+/// Logs partial failures and fails if there are any, even if standard output is closed.
 fn report_failures(written: Result<(), ExitReason>, failed: &[String]) -> Result<(), ExitReason> {
     if failed.is_empty() {
         return written;
@@ -274,7 +276,7 @@ fn parse_global_args(known: &ApiCommand, matches: &ArgMatches) -> GlobalArgs {
 }
 
 impl ApiCall {
-    /// Looks up what MAAS cannot be asked for: machines by their hardware, and what is so old.
+    /// Resolves the filters that MAAS does not support: hardware identifiers and age.
     async fn resolve_hardware_filters(
         &mut self,
         maas: &maas_client::Client,
@@ -343,7 +345,7 @@ impl ApiCall {
     }
 }
 
-/// The call that was named, and what was given to it.
+/// Returns the selected API command and its parsed arguments.
 fn selected_command<'a>(
     known: &'a ApiCommands,
     matches: &'a ArgMatches,
@@ -369,7 +371,7 @@ fn parse_arguments(known: &ApiCommand, matches: &ArgMatches) -> Result<Map<Strin
         if let Some(texts) = matches.get_many::<String>(field.name) {
             let texts: Vec<&str> = texts.map(String::as_str).collect();
             match (field.kind.required().0, values::parse(field, &texts)?) {
-                // Its parts stand beside the other arguments.
+                // The wait options are top-level arguments of the call.
                 (Type::Wait, Value::Object(parts)) => given.extend(parts),
                 (_, value) => drop(given.insert(field.name.to_owned(), value)),
             }

@@ -1,7 +1,7 @@
-//! What was typed, in the names and the order that the calls have.
+//! Rewrites the arguments of an API command to the canonical names and order that clap expects.
 //!
-//! People type dashes or underscores, `read` as in MAAS's own command, and one machine where there are calls of `machine` and of `machines`.
-//! What has a position may be named instead: `--hostname node09`. Values stay as they are.
+//! It accepts dashes or underscores, singular or plural resources, and the names of the MAAS CLI, such as `read`.
+//! Positional arguments can also be given as options, such as `--hostname node09`. Values are not changed.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -10,7 +10,7 @@ use sdk_transport::definition::{Field, Type};
 
 use crate::api::{ApiCommand, ApiCommands, aliases, call_arguments, maas_syntax};
 
-/// Calls that MAAS's own command has elsewhere.
+/// MAAS CLI commands that have other names here: its resource and call, followed by ours.
 const MAAS_CLI_CALLS: [(&str, &str, &str, &str); 10] = [
     (
         "account",
@@ -39,7 +39,7 @@ const MAAS_CLI_CALLS: [(&str, &str, &str, &str); 10] = [
     ("version", "read", "", "version"),
 ];
 
-/// Resources that it calls something else, by their letters.
+/// Resource aliases and their targets, both in the form that [`resource_stem`] returns.
 const RESOURCE_ALIASES: [(&str, &str); 21] = [
     ("account", "cloudaccount"),
     ("bcachecacheset", "cacheset"),
@@ -64,14 +64,14 @@ const RESOURCE_ALIASES: [(&str, &str); 21] = [
     ("setting", "configuration"),
 ];
 
-/// Why a call cannot be made of what was typed.
+/// An error in the arguments of an API command.
 pub(crate) struct UsageError {
-    /// What names the call.
+    /// The words that name the command.
     pub(crate) call: Vec<OsString>,
     pub(crate) message: String,
 }
 
-/// The words of the call that was meant.
+/// Returns the canonical form of the arguments after `maas` or `palette`.
 pub(crate) fn normalize(
     words: Vec<OsString>,
     known: &ApiCommands,
@@ -91,7 +91,7 @@ pub(crate) fn normalize(
     };
     let values = normalized.split_off(names);
     let arguments = call_arguments(call);
-    // Nothing else is looked at then.
+    // With `--help`, the other arguments are ignored.
     if asks_for_help(&values, &arguments) {
         normalized.push("--help".into());
         return Ok(normalized);
@@ -110,7 +110,7 @@ pub(crate) fn normalize(
     Ok(normalized)
 }
 
-/// Whether `--help` ends the line, and is no value.
+/// Whether the last word is `--help` and is not the value of an option.
 fn asks_for_help(words: &[OsString], arguments: &[(&'static Field, bool)]) -> bool {
     let Some((last, before)) = words.split_last() else {
         return false;
@@ -120,7 +120,8 @@ fn asks_for_help(words: &[OsString], arguments: &[(&'static Field, bool)]) -> bo
     last == "--help" && !has_value
 }
 
-/// The words with the names that the call has here; the call, if there is such a one, and how many words name it.
+/// Replaces the resource and call with their canonical names. Also returns the command, if it exists, and the number of
+/// words that name it.
 pub(crate) fn canonicalize_command(
     mut words: Vec<OsString>,
     known: &ApiCommands,
@@ -146,11 +147,11 @@ pub(crate) fn canonicalize_command(
     (words, Some((found, count)))
 }
 
-/// A call by the names that it has here; those of the client itself have no resource.
+/// The canonical name of a call. Calls of the client itself have an empty resource.
 struct CallName {
     resource: String,
     call: String,
-    /// How many words have named it.
+    /// The number of input words that named the call.
     words: usize,
 }
 
@@ -187,7 +188,7 @@ impl CallName {
                     return named(name, call, 2);
                 }
             }
-            // Users are asked who they are, and devices are nodes.
+            // Try the calls of the client and of nodes, as in `users whoami`. Devices are nodes.
             for name in ["", "nodes"] {
                 if let Some(call) = known.get(name).and_then(|calls| find_call(calls, typed))
                     && !similar.is_empty()
@@ -196,7 +197,7 @@ impl CallName {
                 }
             }
         }
-        // `rescue` is the only call that begins so: `rescue-mode`.
+        // Accept a unique prefix, such as `rescue` for `rescue-mode`.
         let begin = format!("{typed}_");
         let mut longer = similar.iter().flat_map(|name| {
             let calls = known[*name].keys().filter(|call| call.starts_with(&begin));
@@ -212,7 +213,7 @@ impl CallName {
     }
 }
 
-/// The resources that somebody may mean with `sshkeys`, `node-scripts` or `pod`.
+/// Returns the resources that a spelling such as `sshkeys`, `node-scripts` or `pod` can refer to.
 pub(crate) fn matching_resources<'a>(known: &'a ApiCommands, typed: &str) -> Vec<&'a str> {
     let typed = resource_stem(typed);
     let mut others = RESOURCE_ALIASES.iter();
@@ -229,14 +230,14 @@ pub(crate) fn matching_resources<'a>(known: &'a ApiCommands, typed: &str) -> Vec
     found.find(|found| !found.is_empty()).unwrap_or_default()
 }
 
-/// A name without what people spell in several ways: `ssh_keys` and `sshkey` are the same.
+/// Removes underscores and the plural ending, so that `ssh_keys` and `sshkey` are equal.
 pub(crate) fn resource_stem(name: &str) -> String {
     let name = name.replace('_', "");
     let one = name.strip_suffix("ies").map(|stem| format!("{stem}y"));
     one.unwrap_or_else(|| name.trim_end_matches('s').to_owned())
 }
 
-/// The call of this name, or that MAAS knows by it.
+/// Finds a call by its name or by its MAAS operation name.
 fn find_call(calls: &BTreeMap<&'static str, ApiCommand>, typed: &str) -> Option<&'static str> {
     let exists = |name: &str| calls.get_key_value(name).map(|(name, _)| *name);
     let sends = |known: &&ApiCommand| {
@@ -248,7 +249,7 @@ fn find_call(calls: &BTreeMap<&'static str, ApiCommand>, typed: &str) -> Option<
         .or_else(|| exists(typed.strip_prefix("get_")?))
 }
 
-/// Puts values that were named into the positions that they have. Without such values everything stays as it is.
+/// Moves positional arguments that were given as options into their positions. Without any, the words are unchanged.
 fn move_named_positionals(
     words: Vec<OsString>,
     arguments: &[(&'static Field, bool)],
@@ -318,7 +319,6 @@ fn move_named_positionals(
     Ok(options)
 }
 
-/// Whether this word is an option whose value is the next word.
 pub(crate) fn consumes_next_word(word: &str, arguments: &[(&'static Field, bool)]) -> bool {
     let option = word
         .strip_prefix('-')
@@ -329,7 +329,7 @@ pub(crate) fn consumes_next_word(word: &str, arguments: &[(&'static Field, bool)
     })
 }
 
-/// Whether the next word belongs to this option.
+/// Whether the option with this name takes a value.
 fn takes_value(name: &str, arguments: &[(&'static Field, bool)]) -> bool {
     let is_flag = [
         "h",
@@ -360,7 +360,7 @@ mod tests {
         serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
     }
 
-    /// `BlockDevicesHandler` as MAAS's own command has it: `block-devices`.
+    /// Converts `BlockDevicesHandler` to `block-devices`, as the MAAS CLI does.
     fn to_kebab_case(handler: &str) -> String {
         let name = handler.trim_end_matches("Handler");
         let letters = name.char_indices().flat_map(|(place, character)| {
@@ -374,30 +374,30 @@ mod tests {
     #[test]
     fn maas_cli_commands_and_parameters_are_recognized() {
         let known_differences = [
-            // What was removed long ago.
+            // MAAS removed these long ago.
             "network connect-macs: none",
             "network delete: none",
             "network disconnect-macs: none",
             "network update: none",
             "networks create: none",
-            // The content is `files read`.
+            // `files read` returns the content.
             "files get: file.get",
-            // Names are whole here.
+            // The SDK takes the FQDN.
             "dnsresource update: name",
             "dnsresource update: domain",
             "dnsresources create: name",
             "dnsresources create: domain",
             "dnsresource-records create: name",
             "dnsresource-records create: domain",
-            // MAAS wants other ones than it says.
+            // MAAS expects other parameters than it documents.
             "device set-workload-annotations: key",
             "machine set-workload-annotations: key",
             "machine mount-special: mount_option",
             "ipaddresses reserve: ip_address",
             "rack-controllers power-parameters: id",
-            // It is `--mac-address`.
+            // The option is `--mac-address`.
             "discoveries clear-by-mac-and-ip: mac",
-            // They are always in the answer.
+            // The response always includes these.
             "subnet statistics: include_ranges",
             "subnet statistics: include_suggestions",
         ];

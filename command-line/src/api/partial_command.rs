@@ -1,4 +1,4 @@
-//! Calls of which only the beginning is typed.
+//! Parses an incomplete API command for shell completion.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -10,20 +10,20 @@ use serde_json::{Map, Value};
 use super::{api_commands, build_command, call_arguments, parse_global_args, selected_command};
 use crate::api::normalize::canonicalize_command;
 
-/// A call of which only the beginning is typed.
+/// An API command whose arguments may be incomplete.
 pub(crate) struct PartialCommand {
-    /// Its name below that of the client: `machine`, `deploy`.
+    /// The subcommand names after `maas` or `palette`, such as `machine` and `deploy`.
     pub(crate) path: Vec<String>,
-    /// What each of its arguments takes.
+    /// The definition of each argument, by name.
     pub(crate) fields: BTreeMap<&'static str, &'static Field>,
     pub(crate) answer: &'static Type,
-    /// What names the object that it is about, as far as it was typed.
+    /// The arguments so far that identify the target object.
     pub(crate) keys: Map<String, Value>,
     pub(crate) profile: Option<String>,
 }
 
 impl PartialCommand {
-    /// The call that these words begin with; also answers the words with the names that it has here.
+    /// Returns the command that `words` start with, if any, and the words with canonical resource and call names.
     pub(crate) fn parse<A: Api>(
         name: &'static str,
         words: Vec<OsString>,

@@ -1,6 +1,6 @@
-//! What an answer says was not done: machines that failed, and things that were not found.
+//! Detects failures inside a successful response, such as machines that failed or were not found.
 //!
-//! The answer is written as it is. These sentences go to standard error, and the command ends with 1.
+//! The response is printed unchanged. The failures go to standard error, and the command exits with status 1.
 
 use std::collections::BTreeSet;
 
@@ -10,18 +10,17 @@ use serde_json::{Map, Value};
 
 use crate::api::machine_names::{MachineNames, refers_to_nodes};
 
-/// A call with what it was given.
+/// An API call and its arguments.
 pub(crate) struct CallRequest<'a> {
     pub(crate) keys: &'static [Field],
     pub(crate) call: &'static Definition,
     pub(crate) given: &'a Map<String, Value>,
     pub(crate) machine_names: &'a MachineNames,
-    /// Whether a deletion may find nothing.
     pub(crate) ignores_not_found: bool,
 }
 
 impl CallRequest<'_> {
-    /// A sentence for each thing that was not done.
+    /// Returns a message for each failure in the response.
     pub(crate) fn partial_failures(&self, response: &Value) -> Vec<String> {
         match (&self.call.answer, response) {
             (_, Value::Array(rows)) => self.row_failures(rows),
@@ -39,7 +38,7 @@ impl CallRequest<'_> {
         }
     }
 
-    /// The same for a list.
+    /// Returns a message for each failed or missing machine in a list response.
     pub(crate) fn row_failures(&self, rows: &[Value]) -> Vec<String> {
         let ids = rows.iter().filter_map(|row| match row {
             Value::Object(row) => row.get("system_id")?.as_str(),
@@ -65,7 +64,7 @@ impl CallRequest<'_> {
         failed.chain(missing).collect()
     }
 
-    /// The machines that the call is about and its answer does not mention.
+    /// Returns a message for each requested machine that the response does not mention.
     fn unmentioned_machines<'a>(
         &'a self,
         is_mentioned: impl Fn(&str) -> bool + 'a,
@@ -84,12 +83,13 @@ impl CallRequest<'_> {
         })
     }
 
-    /// What the call is about, as it was typed, and never a secret: the last of the things that stand in its address, not what is made there.
+    /// Returns the name of the call's target as the user typed it. This is the last identifying argument, so it is
+    /// never a secret.
     pub(crate) fn target_name(&self) -> String {
         self.display_value(self.identifying_fields().next_back())
     }
 
-    /// What the server has not found: the thing whose kind it names, such as `No Fabric matches the given query`.
+    /// Returns the name of the resource that an error such as `No Fabric matches the given query` refers to.
     pub(crate) fn missing_resource_name(&self, error: &Error) -> String {
         let kind = error.message().strip_prefix("No ").unwrap_or_default();
         let kind = kind.split_whitespace().next().unwrap_or_default();
@@ -102,7 +102,8 @@ impl CallRequest<'_> {
         self.display_value(matching.or_else(|| self.identifying_fields().next_back()))
     }
 
-    /// What the call names: its keys, and what is there already.
+    /// Returns the arguments that identify existing objects: path parameters, or else keys and references, or else all
+    /// text and integer arguments.
     fn identifying_fields(&self) -> impl DoubleEndedIterator<Item = &'static Field> {
         let path = self.call.operation.as_ref().map_or("", |call| call.path);
         let fields = self.keys.iter().chain(self.call.arguments);
@@ -139,7 +140,6 @@ impl CallRequest<'_> {
     }
 }
 
-/// Whether the call removes what it names.
 pub(crate) fn is_deletion(call: &Definition) -> bool {
     call.function == "delete" || call.function.starts_with("delete_")
 }
@@ -149,7 +149,7 @@ fn is_mutation(call: &Definition) -> bool {
     operation.is_some_and(|operation| operation.method != "GET" && !operation.reads)
 }
 
-/// Whether each element of the answer says what became of one machine.
+/// Whether each element of the response is the outcome for one machine.
 fn reports_outcomes(response: &Type) -> bool {
     let Type::List(Type::Record(record)) = response.required().0 else {
         return false;
@@ -163,7 +163,7 @@ fn has_optional_field(record: &Record, name: &str) -> bool {
     fields.any(|field| field.name == name && field.kind.required().1)
 }
 
-/// What Palette says of a deletion of several things.
+/// Returns the failures that Palette reports for a batch deletion.
 fn batch_failures(response: &Map<String, Value>) -> impl Iterator<Item = String> + '_ {
     let failures = response.get("failures").and_then(Value::as_array);
     failures.into_iter().flatten().map(|failure| {

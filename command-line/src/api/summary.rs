@@ -1,17 +1,16 @@
-//! What a call does, in the words of a list of commands: `List machines`, `Switch the machine off`.
+//! Derives the one-line help of an API command from its rustdoc, such as `List machines`.
 
 use super::ApiCommand;
 
-/// Verbs that form no `s` as others do.
 const IRREGULAR_VERBS: [(&str, &str); 3] = [("Has", "Have"), ("Goes", "Go"), ("Does", "Do")];
 
-/// Words that end like a verb and are none.
+/// Words that end in `s` but are not verbs.
 const NOUNS: [&str; 5] = ["Its", "Neighbours", "Profiles", "This", "Users"];
 
-/// Questions, which are answered.
 const QUESTION_WORDS: [&str; 7] = ["How", "What", "Where", "Whether", "Which", "Who", "Why"];
 
-/// The sentence of the documentation, which says what the call does or what it answers, as a command. `resource` is its name in the shell.
+/// Turns the first sentence of a call's rustdoc into an imperative summary. `resource` is the name of its command
+/// group.
 pub(super) fn summarize_call(known: &ApiCommand, resource: &str, sentence: &str) -> String {
     match known.call.function {
         "list" if !resource.is_empty() => format!("List {}", resource.replace('_', " ")),
@@ -55,12 +54,12 @@ fn to_imperative_sentence(sentence: &str) -> String {
     }
 }
 
-/// Verbs that follow another one: `Switches it off, waits, and switches it on`.
+/// Verbs that can follow another verb, as in `Switches it off, waits, and switches it on`.
 const COORDINATED_VERBS: [&str; 6] = [
     "answers", "releases", "returns", "switches", "tests", "waits",
 ];
 
-/// The rest of a sentence, in which more verbs may stand after `and` or a comma.
+/// Makes the verbs after `and` or a comma imperative.
 fn convert_coordinated_verbs(rest: &str) -> String {
     let mut is_next = false;
     let words = rest.split(' ').map(|word| {
@@ -73,7 +72,7 @@ fn convert_coordinated_verbs(rest: &str) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// `Switches` is `Switch`; nothing if the word is no verb.
+/// Turns `Switches` into `Switch`. Returns `None` if the word is not a third-person verb.
 fn to_imperative_verb(word: &str) -> Option<String> {
     if let Some((_, other)) = IRREGULAR_VERBS.iter().find(|(verb, _)| *verb == word) {
         return Some((*other).to_owned());

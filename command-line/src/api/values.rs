@@ -1,4 +1,4 @@
-//! Values of arguments, as they are typed.
+//! Parses the argument values of API commands, including `@FILE` and `env:NAME` references.
 
 use std::ffi::OsString;
 
@@ -27,7 +27,7 @@ pub(crate) fn is_repeatable(kind: &Type) -> bool {
     )
 }
 
-/// What stands for a value in the help.
+/// Returns the value name for `--help`.
 pub(crate) fn placeholder(field: &Field) -> String {
     match field.kind.required().0 {
         Type::Boolean => "true|false".to_owned(),
@@ -44,7 +44,7 @@ pub(crate) fn placeholder(field: &Field) -> String {
     }
 }
 
-/// The value that a call gets.
+/// Converts the typed values of one argument to JSON.
 pub(crate) fn parse(field: &Field, texts: &[&str]) -> Result<Value, Error> {
     let kind = field.kind.required().0;
     let with_option_name = |error: Error| {
@@ -62,14 +62,14 @@ pub(crate) fn parse(field: &Field, texts: &[&str]) -> Result<Value, Error> {
             .try_for_each(|text| file_arguments::reject_file_name(text))
             .map_err(with_option_name)?;
     }
-    // Objects may be named where MAAS wants their numbers.
+    // An object can be given by name where MAAS expects its numeric ID.
     let kind = match kind {
         Type::Integer | Type::Count if !field.of.is_empty() => &Type::Key,
         Type::List(Type::Integer | Type::Count) if !field.of.is_empty() => &Type::List(&Type::Key),
         kind => kind,
     };
     match kind {
-        // Neither names nor choices have commas.
+        // Names and choices cannot contain commas.
         Type::List(element)
             if is_name_type(element)
                 && texts.iter().any(|text| is_comma_separated(field, text)) =>
@@ -96,11 +96,11 @@ pub(crate) fn parse(field: &Field, texts: &[&str]) -> Result<Value, Error> {
         Type::CommaList => Ok(json!(texts)),
         Type::Map(element) => parse_pairs(element, texts),
         Type::Secrets => parse_pairs(&Type::Secrets, texts),
-        // What the server takes as text in a grammar of its own: `007` is no 7.
+        // The API parses this text itself, so `007` must not become 7.
         Type::Json if field.written.is_some() => texts
             .last()
             .map_or(Ok(Value::Null), |text| parse_text_or_list(text)),
-        // MAAS writes those of its events in capitals.
+        // MAAS event levels are uppercase.
         Type::Text if field.name == "level" => Ok(json!(
             texts.last().copied().unwrap_or_default().to_uppercase()
         )),
@@ -118,13 +118,13 @@ pub(crate) fn parse(field: &Field, texts: &[&str]) -> Result<Value, Error> {
     .map_err(with_option_name)
 }
 
-/// Whether `ready,deployed` are several values of this argument.
+/// Whether a value such as `ready,deployed` is a list of several values.
 fn is_comma_separated(field: &Field, text: &str) -> bool {
     let is_choice = matches!(field.kind.required().0, Type::List(Type::Choice(_)));
     (is_choice || !field.of.is_empty()) && text.contains(',') && !text.starts_with('@')
 }
 
-/// `8G` where MiB are counted.
+/// Parses a size such as `8G`, in MiB.
 fn parse_mebibytes(text: &str) -> Option<u64> {
     let text = text.trim_end_matches(['B', 'b']).trim_end_matches('i');
     let unit = text.chars().last()?.to_ascii_uppercase();
@@ -133,7 +133,7 @@ fn parse_mebibytes(text: &str) -> Option<u64> {
     number.checked_mul(1024_u64.checked_pow(u32::try_from(power).ok()?)?)
 }
 
-/// `20G` as MAAS reads it: 20·10⁹ bytes.
+/// Parses a size as MAAS does: `20G` is 20·10⁹ bytes.
 fn parse_byte_size(text: &str) -> Option<u64> {
     let unit = text.chars().last()?.to_ascii_uppercase();
     let power = "KMGTPE".find(unit)? + 1;
@@ -145,7 +145,7 @@ fn is_name_type(kind: &Type) -> bool {
     matches!(kind.required().0, Type::Text | Type::Key | Type::Choice(_))
 }
 
-/// A name, or those that stand in the lines of `@FILE`; `@-` is standard input.
+/// Returns one name, or the names on the lines of `@FILE`. `@-` reads standard input.
 fn read_names(text: &str) -> Result<Vec<String>, Error> {
     let Some(file) = text.strip_prefix('@') else {
         return Ok(vec![text.to_owned()]);
@@ -156,7 +156,7 @@ fn read_names(text: &str) -> Result<Vec<String>, Error> {
     Ok(lines.map(str::to_owned).collect())
 }
 
-/// Objects, each by itself or several as one list, as `describe -o json` writes them.
+/// Parses a list of objects. Each value is one object or an array, as `describe -o json` prints it.
 fn parse_list(element: &Type, texts: &[&str]) -> Result<Value, Error> {
     let mut values = Vec::new();
     for text in texts {
@@ -168,7 +168,7 @@ fn parse_list(element: &Type, texts: &[&str]) -> Result<Value, Error> {
     Ok(values.into())
 }
 
-/// `NAME=VALUE` as often as it takes, or all at once as JSON.
+/// Parses repeated `NAME=VALUE` pairs, or one JSON or YAML object.
 fn parse_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error> {
     if let [text] = texts
         && text.starts_with(['{', '@'])
@@ -224,7 +224,7 @@ fn parse_single(kind: &Type, text: &str) -> Result<Value, Error> {
         Type::Bytes => match text.strip_prefix('@') {
             Some(file) => {
                 let bytes = read_file(file, MAX_CONTENT_BYTES)?;
-                // Neither a kernel nor cloud-init know a script that begins with a byte order mark.
+                // Neither the kernel nor cloud-init recognizes a script that starts with a byte order mark.
                 let text = bytes.strip_prefix(b"\xef\xbb\xbf");
                 let text = text
                     .filter(|text| text.starts_with(b"#"))
@@ -240,7 +240,7 @@ fn parse_single(kind: &Type, text: &str) -> Result<Value, Error> {
     }
 }
 
-/// Text as it was typed, or that of a file.
+/// Returns the literal text, or the content of `@FILE`.
 fn read_text_value(text: &str) -> Result<Value, Error> {
     Ok(match text.strip_prefix('@') {
         Some(file) => {
@@ -250,7 +250,7 @@ fn read_text_value(text: &str) -> Result<Value, Error> {
     })
 }
 
-/// The same; `[a, b]` has several values.
+/// Like [`read_text_value`], but `[a, b]` is a list.
 fn parse_text_or_list(text: &str) -> Result<Value, Error> {
     let list = Some(text).filter(|text| text.starts_with('[') && text.ends_with(']'));
     let list = list.and_then(|text| read_tree(text).ok()?.to_json().as_array().cloned());
@@ -260,7 +260,7 @@ fn parse_text_or_list(text: &str) -> Result<Value, Error> {
     })
 }
 
-/// `90`, `30s`, `2h 15m`, `3d`.
+/// Parses `90`, `30s`, `2h 15m` or `3d` as seconds.
 fn parse_seconds(text: &str) -> Result<Value, Error> {
     if let Ok(seconds) = text.parse::<f64>() {
         return Ok(json!(seconds));
@@ -271,13 +271,14 @@ fn parse_seconds(text: &str) -> Result<Value, Error> {
     Ok(json!(duration.as_secs_f64()))
 }
 
-/// `30s`, `2h 15m`, `3d`. A day has 24 hours.
+/// Parses `30s`, `2h 15m` or `3d`. A day has 24 hours.
 pub(crate) fn parse_duration(text: &str) -> Option<SignedDuration> {
     let span: Span = text.parse().ok()?;
     span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()
 }
 
-/// A secret by its place: arguments are seen by everybody who can list processes.
+/// Reads a secret from `env:NAME` or `@FILE`. Literals are rejected, because other users can see arguments in the
+/// process list.
 fn read_secret_reference(text: &str) -> Result<Value, Error> {
     let source = if let Some(name) = text.strip_prefix("env:") {
         SecretSource::Env(name.to_owned())
@@ -300,7 +301,7 @@ fn read_file(file: &str, limit: usize) -> Result<Vec<u8>, Error> {
     read.map_err(|error| Error::invalid_input(format!("cannot read {file}: {error}")))
 }
 
-/// What stands for the content of a file, also where text is wanted.
+/// Converts `name@=FILE` to an option value: the file's content for a text argument, and `@FILE` otherwise.
 pub(crate) fn file_argument(field: &Field, file: &str) -> Result<OsString, Error> {
     let kind = field.kind.required().0;
     let is_text = is_name_type(kind) && !is_repeatable(kind);
@@ -312,7 +313,7 @@ pub(crate) fn file_argument(field: &Field, file: &str) -> Result<OsString, Error
     })
 }
 
-/// The options in a document. What is not said there, or is nothing, is left out.
+/// Reads the options in a JSON or YAML file. Null values are skipped.
 pub(crate) fn read_options_file(
     file: &str,
     arguments: &[(&'static Field, bool)],
@@ -322,7 +323,7 @@ pub(crate) fn read_options_file(
         return Err(Error::invalid_input(format!("{file} has no options")));
     };
     let mut given = Map::new();
-    // What this version has no name for stands in `extra`.
+    // `extra` holds the fields that this version does not know, and is usually empty.
     let is_set =
         |name: &str, value: &Value| !value.is_null() && (name != "extra" || *value != json!({}));
     for (name, value) in options
@@ -341,7 +342,7 @@ pub(crate) fn read_options_file(
     Ok(given)
 }
 
-/// JSON or YAML, written here or in a file.
+/// Parses inline JSON or YAML, or the content of `@FILE`.
 fn parse_json_or_yaml(text: &str) -> Result<Value, Error> {
     let text = match text.strip_prefix('@') {
         Some(file) => decode(&read_file(file, MAX_FILE_BYTES)?, file)?,

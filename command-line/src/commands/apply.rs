@@ -1,4 +1,4 @@
-//! Documents are applied: all plans are shown, one question is asked, and the end says what became of each.
+//! `palette-maas apply`: shows all plans, prompts once, applies each document and prints the results.
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -25,7 +25,6 @@ use crate::output::run_report::RunReport;
 use crate::output::{confirm_plan, render_hints};
 use crate::session::{ExitReason, Session};
 
-/// Where the manifest of a gateway is written, unless another file is named.
 const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
 
 #[derive(Args, Debug, Default)]
@@ -69,7 +68,7 @@ pub(crate) struct ApplyArguments {
     backend: BackendArgs,
 }
 
-/// A document and who carries it out.
+/// A document and the driver that applies it.
 struct ApplyJob {
     document: AnyDocument,
     driver: AnyDriver,
@@ -175,7 +174,7 @@ impl ApplyJob {
 }
 
 impl ApplyArguments {
-    /// For a document that was made of what runs.
+    /// Returns the arguments for applying a document that was generated from a running cluster.
     pub(crate) fn for_generated_document(yes: bool, backend: BackendArgs) -> Self {
         Self {
             yes,
@@ -184,7 +183,7 @@ impl ApplyArguments {
         }
     }
 
-    /// Refuses options that would do nothing.
+    /// Rejects options that would have no effect.
     fn check_options(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [
             ("--watch", self.watch, OptionScope::Pools),
@@ -221,18 +220,17 @@ impl ApplyArguments {
     }
 }
 
-/// What may be done.
+/// The changes that the user has approved.
 #[derive(Default)]
 struct Approval {
-    /// Whether nodes may be replaced.
     approves_repave: bool,
-    /// Whether somebody was asked, and can be asked again.
+    /// Whether the user was prompted, and can therefore be prompted again if a plan changes.
     was_prompted: bool,
-    /// For each document; none without a limit.
+    /// The approved plan of each document. Empty if the run is not limited to a plan.
     plans: Vec<Option<Agreement>>,
 }
 
-/// Shows what would happen and asks whether it shall, unless a plan says what was agreed to.
+/// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
 async fn review_and_approve(
     session: &Session,
     jobs: &[ApplyJob],
@@ -286,7 +284,7 @@ async fn review_and_approve(
     }
     let planned = || previews.iter().flatten();
     let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
-    // Whoever goes on may wait for what is missing.
+    // `--despite-blockers` and `--watch` wait for missing resources.
     if !is_feasible && !arguments.despite_blockers && !arguments.watch {
         if jobs.len() > 1 {
             log!("Nothing was changed: mend what cannot be done, or leave it out.");

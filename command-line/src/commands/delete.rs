@@ -1,4 +1,4 @@
-//! Clusters, gateways and pools are deleted: all are listed, one question is asked, and the end says what became of each.
+//! `palette-maas delete`: lists the clusters, gateways and machine pools, prompts once, and deletes them.
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
@@ -53,7 +53,7 @@ pub(crate) struct DeleteArguments {
     backend: BackendArgs,
 }
 
-/// What is to go, and who sees to it.
+/// A resource to delete, and its driver.
 struct DeletionTarget {
     name: String,
     document: Option<AnyDocument>,
@@ -75,7 +75,7 @@ pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result
     Ok(())
 }
 
-/// What would be deleted.
+/// Implements `--dry-run`.
 async fn preview(session: &Session, arguments: &DeleteArguments) -> Result<(), ExitReason> {
     let (mut previews, mut targets) = (Vec::new(), Targets::default());
     for (name, document) in arguments.requested_resources()? {
@@ -98,7 +98,8 @@ async fn preview(session: &Session, arguments: &DeleteArguments) -> Result<(), E
 
 type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
 
-/// Deletes what is there, and says whether all of it is gone. Nothing if nothing was there, and nobody minds.
+/// Deletes the targets, and returns the results and whether everything is gone. Returns `None` if `--ignore-not-found`
+/// leaves nothing to report.
 async fn delete(
     session: &Session,
     arguments: &DeleteArguments,
@@ -129,7 +130,7 @@ async fn delete(
         let is_missing =
             matches!(&snapshot, Err(error) if servers::is_missing_object(error, false));
         match snapshot {
-            // What an earlier deletion has left can go, if there is anything.
+            // An earlier deletion may have left resources behind.
             Err(_)
                 if is_missing
                     && resource
@@ -159,7 +160,7 @@ async fn delete(
                 }
                 continue;
             }
-            // One that was created a moment ago, or whose gateway is gone, can be deleted all the same.
+            // A cluster that was just created, or whose gateway is gone, can still be deleted.
             Err(error) => log!("{} cannot be read: {}", resource.name, error.message()),
         }
         if !is_single {
@@ -174,7 +175,7 @@ async fn delete(
         }
     } else if !arguments.yes && !existing.is_empty() {
         for resource in existing.iter_mut().filter(|_| arguments.force.is_none()) {
-            // What cannot be looked at, or not deleted like this, says so itself.
+            // If the preview fails, the deletion itself reports the problem.
             let plan = resource
                 .preview()
                 .await
@@ -208,7 +209,7 @@ fn is_not_found(outcome: &Result<AnyOutcome, Error>) -> bool {
 }
 
 impl DeleteArguments {
-    /// What is named, in the order in which it goes: clusters before the gateways that they need.
+    /// Returns the names and documents in deletion order: clusters before the gateways that they need.
     fn requested_resources(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
         let (names, files): (Vec<&String>, Vec<&String>) =
             self.name.iter().partition(|name| is_resource_name(name));
@@ -247,7 +248,7 @@ impl DeleteArguments {
         Ok(named.collect())
     }
 
-    /// Who sees to it that this goes, and how it is now.
+    /// Selects the driver of a resource and fetches its status.
     async fn resolve_resource(
         &self,
         session: &Session,
@@ -257,7 +258,8 @@ impl DeleteArguments {
         let backend = &self.backend;
         let status =
             async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
-        // A script that deletes a cluster means no pools of its name. A person sees whose machines they are, and is asked.
+        // With `--yes`, a name must not fall back to machine pools of the same name. Without it, the user sees the
+        // machines before confirming.
         let assumes_cluster = document.is_none() && self.yes && session.servers()?.has_palette();
         let (driver, snapshot) = if self.force.is_some() || assumes_cluster {
             let driver = session.driver(backend, document.as_ref())?;
@@ -272,7 +274,7 @@ impl DeleteArguments {
                 Ok((driver, snapshot)) => (driver, Ok(snapshot)),
                 Err(error) => {
                     let driver = match session.driver_for_existing(backend, document.as_ref()) {
-                        // Without Palette only pools have names.
+                        // Without Palette, a name can only refer to machine pools.
                         Err(_) if servers::is_missing_object(&error, false) => {
                             let driver = PoolDriver::new(session.servers()?.maas()?);
                             AnyDriver::Pools(Box::new(driver))
@@ -319,7 +321,7 @@ impl DeletionTarget {
         matches!(self.driver, AnyDriver::Pools(_))
     }
 
-    /// In which project of Palette a cluster is, if that is known.
+    /// Returns the Palette project of a cluster, if it is known.
     async fn project(&self) -> Option<String> {
         let is_gateway = self
             .document
@@ -364,7 +366,7 @@ impl DeletionTarget {
             return Ok(forced.await?.into());
         }
         match run_with_progress(session, driver.delete(name, document.as_ref())?).await {
-            // What is still being created is stopped instead.
+            // A cluster that is still being created must be aborted.
             Err(error) if error.code() == Code::DeleteNotProvisioned.as_str() => {
                 let aborted = run_with_progress(session, driver.palette("abort")?.abort(name));
                 Ok(aborted.await?.into())

@@ -1,4 +1,4 @@
-//! The document of what runs, and the kubeconfig of a cluster.
+//! `palette-maas describe` and `palette-maas kubeconfig`.
 
 use std::path::Path;
 

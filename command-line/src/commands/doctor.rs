@@ -1,4 +1,4 @@
-//! Whether the servers answer as this program expects: each call that it reads with is made once. Nothing is changed.
+//! `palette-maas doctor`: sends each read-only request of the driver once, and reports unexpected responses.
 
 use lifecycle_driver::doctor::{Calls, Made, NEWEST_MAAS, OLDEST_MAAS, read_maas, read_palette};
 use sdk_transport::Error;

@@ -1,4 +1,4 @@
-//! `palette-maas login` and `palette-maas logout`.
+//! `palette-maas login`, `logout` and `profiles`.
 
 use std::time::Duration;
 
@@ -11,13 +11,12 @@ use crate::output::results::is_human_readable;
 use crate::output::{can_prompt, prompt_line, prompt_secret};
 use crate::session::{ExitReason, Session};
 
-/// So often a question is asked before the command gives up.
 const MAX_PROMPT_ATTEMPTS: usize = 5;
 
-/// So long a server may take to show whether an answer is right.
+/// Maximum time to verify one value against its API.
 const VERIFY_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// What is asked for each of the [`VARIABLES`].
+/// The prompt for each of the [`VARIABLES`].
 const PROMPTS: [&str; 5] = [
     "Address of MAAS, such as http://10.11.12.13:5240/MAAS (empty: none): ",
     "API key of MAAS, from your user's preferences: ",
@@ -28,7 +27,7 @@ const PROMPTS: [&str; 5] = [
 
 const COLUMNS: &str = "NAME:.name,MAAS:.maas,PALETTE:.palette,PROJECT:.project,IN-USE:.in_use";
 
-/// Lists what is stored, without keys.
+/// Lists the stored profiles, without their API keys.
 pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
     let profiles = Profiles::read()?;
     let is_named = VARIABLES.iter().any(|name| non_empty_var(name).is_some());
@@ -52,11 +51,11 @@ pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
     session.output.print_table(COLUMNS, rows)
 }
 
-/// Asks for what the environment does not say, tries each answer, and stores what works.
+/// Prompts for the values that are not in the environment, verifies each value, and stores the profile.
 pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
     let name = session.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let can_prompt = can_prompt();
-    // What could not be stored is not asked for.
+    // Fail before prompting if the profile file is unreadable.
     let profiles_before = Profiles::read()?;
     let names = profiles_before.names();
     if can_prompt && names.contains(&name) {
@@ -113,7 +112,7 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
     Ok(())
 }
 
-/// The addresses that are stored, and those variables of the environment that nobody was asked for.
+/// Lists the stored URLs, and says which of them came from the environment.
 fn describe_servers(stored: &Variables, exported: &[&str]) -> String {
     let urls = [("MAAS", "MAAS_URL"), ("Palette", "PALETTE_URL")];
     let urls = urls.iter().filter_map(|(server, variable)| {
@@ -127,7 +126,6 @@ fn describe_servers(stored: &Variables, exported: &[&str]) -> String {
     urls.collect::<Vec<_>>().join("; ")
 }
 
-/// Asks until the answer works.
 async fn prompt_until_valid(
     variable: &str,
     question: &str,
@@ -140,7 +138,7 @@ async fn prompt_until_valid(
         } else {
             prompt_line(question).await?
         };
-        // Ctrl-D ends the line without a break.
+        // Input that ends with Ctrl-D has no line break.
         if !is_secret && !answer.ends_with('\n') {
             return Err(Error::invalid_input("the answers ended before the questions").into());
         }
@@ -162,7 +160,7 @@ async fn prompt_until_valid(
     Err(Error::invalid_input(message).into())
 }
 
-/// What shows that a variable is right, together with those before it.
+/// Verifies a variable together with the preceding ones, and returns a confirmation message.
 async fn verify_with_timeout(variable: &str, stored: &Variables) -> Result<String, Error> {
     match tokio::time::timeout(VERIFY_TIMEOUT, verify(variable, stored)).await {
         Ok(result) => result,
@@ -191,7 +189,7 @@ async fn verify(variable: &str, stored: &Variables) -> Result<String, Error> {
             format!("MAAS at {} knows you as {}", url("MAAS_URL"), user.username)
         }
         "PALETTE_URL" => {
-            // Palette tells nobody anything without a key: it is enough that it refuses this one.
+            // Every Palette endpoint needs a key, so rejecting a dummy key shows that this is Palette.
             let anonymous = palette_client::Client::builder(value)
                 .api_key("none")
                 .build()?;
@@ -221,7 +219,7 @@ async fn verify(variable: &str, stored: &Variables) -> Result<String, Error> {
     })
 }
 
-/// Forgets the servers of a profile.
+/// Deletes a stored profile.
 pub(crate) fn logout(session: &Session) -> Result<(), ExitReason> {
     let name = session.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let profiles = Profiles::read()?;

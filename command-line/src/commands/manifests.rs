@@ -1,4 +1,4 @@
-//! Clusters as manifests for Cluster API, and back.
+//! `palette-maas manifests`: converts a cluster document to Cluster API manifests, and back.
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
@@ -55,7 +55,7 @@ pub(crate) async fn run(
     match session.output.format {
         None | Some(Format::Table | Format::Yaml) => session.output.print_text(&manifests.yaml),
         Some(Format::Name) => session.output.print_text(&cluster.name),
-        // As `kubectl` takes several objects in JSON.
+        // kubectl expects several JSON objects in a `List`.
         Some(format) => {
             let list = json!({"apiVersion": "v1", "kind": "List", "items": manifests.objects});
             session.output.print_data(format, &list)
@@ -63,7 +63,7 @@ pub(crate) async fn run(
     }
 }
 
-/// One line for everything that the profile of a document for Palette says, and Cluster API has to be told.
+/// Returns one error for all fields that Cluster API needs and that Palette would take from the cluster profile.
 fn missing_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> {
     let has_image = cluster
         .image

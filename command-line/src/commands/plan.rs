@@ -1,4 +1,4 @@
-//! Whether documents can be applied, and what that would do. Nothing is changed.
+//! `palette-maas check` and `palette-maas plan`. Neither changes any infrastructure.
 
 use std::fmt::{self, Display, Formatter};
 use std::path::PathBuf;
@@ -123,7 +123,7 @@ pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(
     }
 }
 
-/// Writes plans below the servers that they are for.
+/// Prints the plans as text, below a heading that names the endpoints.
 fn print_plans(
     session: &Session,
     targets: &Targets,
@@ -144,7 +144,7 @@ fn print_plans(
     results::print_results(session, planned, code)
 }
 
-/// What applying this document would do, once the gateways are installed that are described beside it.
+/// Previews a document, assuming that the gateways of the same run are installed first.
 pub(crate) async fn preview(
     driver: &AnyDriver,
     document: &AnyDocument,
@@ -154,7 +154,7 @@ pub(crate) async fn preview(
     Ok(gateways.adjust_preview(document, preview))
 }
 
-/// What there is before anything is done.
+/// Returns the status before the document is applied, or `None` if the resource does not exist.
 pub(crate) async fn current_status(
     driver: &AnyDriver,
     document: &AnyDocument,
@@ -165,7 +165,7 @@ pub(crate) async fn current_status(
     }
 }
 
-/// What would happen, then when.
+/// A preview and its timed steps. Only the preview is serialized.
 #[derive(Serialize)]
 #[serde(transparent)]
 struct PreviewWithSteps {
@@ -174,14 +174,14 @@ struct PreviewWithSteps {
     steps: Plan,
 }
 
-/// So many steps are written out; more are counted, unless all are wanted.
+/// Longer plans show only the number of steps, unless the format is `wide`.
 const MAX_LISTED_STEPS: usize = 16;
 
 impl Display for PreviewWithSteps {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let Self { preview, steps } = self;
         f.write_str(&format_preview(preview, f.alternate()))?;
-        // Pools say it themselves.
+        // The preview of machine pools already includes its steps.
         let lists_own_steps = matches!(preview, AnyPreview::PoolsPreview(_));
         if lists_own_steps || !preview.feasible() || steps.steps.is_empty() {
             return Ok(());
@@ -201,10 +201,9 @@ impl Display for PreviewWithSteps {
     }
 }
 
-/// After the number of steps: how to see them.
 const WIDE_OUTPUT_HINT: &str = " steps: `-o wide` shows them";
 
-/// A preview for people; `is_whole` with all names and steps, however many there are.
+/// Formats a preview as text. With `show_all`, lists of names and steps are not abbreviated.
 pub(crate) fn format_preview(preview: &AnyPreview, show_all: bool) -> String {
     let text = match show_all {
         true => format!("{preview:#}"),

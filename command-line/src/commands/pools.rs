@@ -1,4 +1,4 @@
-//! Pools of machines on MAAS, without Palette.
+//! `palette-maas pools`, and the hooks and watch mode of machine pools.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -23,7 +23,7 @@ use crate::output::shell;
 use crate::output::watch::{WatchLine, watch_list};
 use crate::session::{ExitReason, Session};
 
-/// Commands for single machines of pools.
+/// Shell commands that run for individual machines of a pool.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct HookArgs {
     /// Of machine pools: run this before a machine that was in use is given back; it finds MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID
@@ -34,7 +34,7 @@ pub(crate) struct HookArgs {
     pub(crate) after_deploy: Option<String>,
 }
 
-/// The driver, which runs these commands for single machines if it is one of pools.
+/// Adds the hooks to a machine pool driver. Other drivers are returned unchanged.
 pub(crate) fn with_hooks(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
     let AnyDriver::Pools(mut pools) = driver else {
         return driver;
@@ -60,7 +60,7 @@ fn redact_hook_command(command: &str) -> String {
     }
 }
 
-/// Runs a command in a shell, which finds the machine in its environment.
+/// Runs a hook in a shell, with the machine's details in environment variables.
 pub(crate) async fn run_hook(command: String, machine: NodeSeen) -> Result<(), Error> {
     let mut process = shell::shell_command(&command);
     process
@@ -83,7 +83,7 @@ pub(crate) async fn run_hook(command: String, machine: NodeSeen) -> Result<(), E
     }
 }
 
-/// Keeps pools as described until Ctrl-C, also after their file has changed.
+/// Implements `apply --watch`: reconciles machine pools until Ctrl-C, and picks up changes to their file.
 pub(crate) async fn reconcile_continuously(
     session: &Session,
     driver: &AnyDriver,
@@ -169,7 +169,7 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
     Ok(())
 }
 
-/// The name of pools that there are, or that in their document.
+/// Returns the name in a machine pool document, or checks that machine pools with this name exist.
 async fn resolve_pools_name(driver: &PoolDriver, name: &str) -> Result<String, Error> {
     match resolve_name_or_file(name)? {
         (_, Some(document)) => Ok(document.pools()?.document.name),
@@ -180,8 +180,7 @@ async fn resolve_pools_name(driver: &PoolDriver, name: &str) -> Result<String, E
     }
 }
 
-/// Shows all pools that machines belong to.
-/// With a clock also each change from there on.
+/// Lists all pools that have machines. With a clock in `watch`, also prints later changes.
 async fn list_pools(
     session: &Session,
     driver: &PoolDriver,
@@ -209,7 +208,6 @@ async fn list_pools(
         .print_table(columns, all.iter().map(|row| json!(row)).collect())
 }
 
-/// A pool in a list.
 #[derive(Serialize)]
 struct PoolRow {
     name: String,

@@ -1,4 +1,4 @@
-//! Servers that do not answer any more are brought back.
+//! `palette-maas repair`: restarts, power-cycles or replaces unreachable machines.
 
 use std::net::SocketAddr;
 
@@ -52,12 +52,12 @@ pub(crate) struct RepairArguments {
     backend: BackendArgs,
 }
 
-/// The servers among which one of machine pools is that has this host name; nothing if none has.
+/// Returns the machines of the machine pool document that owns `hostname`, or `None` if no document owns it.
 async fn find_targets_by_hostname(
     session: &Session,
     hostname: &str,
 ) -> Result<Option<Servers>, Error> {
-    // Whoever only reaches a cluster has no key of MAAS.
+    // A user who only has access to a cluster has no MAAS API key.
     let Ok(maas) = session.servers().and_then(|servers| servers.maas()) else {
         return Ok(None);
     };
@@ -115,7 +115,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         log_lines!("{}", session.output.format_display(&preview).trim_end());
         session.record_printed(&preview.warnings);
     }
-    // What the document allows needs no further word.
+    // Repairs that the policy allows need no confirmation; explicitly named machines do.
     if !options.machines.is_empty() && !arguments.yes {
         let names = options.machines.join(", ");
         confirm(&format!(

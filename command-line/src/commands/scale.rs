@@ -1,4 +1,4 @@
-//! Another size for a worker pool of a running cluster: the cluster's document, with this number in it, is applied.
+//! `palette-maas scale`: resizes a worker pool by describing its cluster and applying the modified document.
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
@@ -33,7 +33,7 @@ pub(crate) struct ScaleArguments {
 }
 
 impl ScaleArguments {
-    /// The same with `--replicas`.
+    /// Parses the positional arguments together with `--replicas`.
     fn parse_pool_and_size(&self) -> Result<(Option<String>, u32), Error> {
         let mut wanted = self.wanted.clone();
         wanted.extend(self.replicas.map(|size| size.to_string()));
@@ -41,7 +41,7 @@ impl ScaleArguments {
     }
 }
 
-/// What `workers 5`, `workers=5` and `5` say; an error shows the example.
+/// Parses `workers 5`, `workers=5` or `5`. `example` is shown in the error.
 pub(crate) fn parse_pool_and_size(
     wanted: &[String],
     example: &str,
@@ -78,7 +78,7 @@ pub(crate) async fn run(session: &Session, arguments: ScaleArguments) -> Result<
     Ok(())
 }
 
-/// Gives the pool its new size, and answers its name.
+/// Sets the size of a worker pool in the document, and returns the pool's name.
 fn resize_pool(
     cluster: &mut ClusterDocument,
     name: Option<&str>,

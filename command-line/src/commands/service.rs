@@ -1,4 +1,4 @@
-//! Servers are restarted or tested in turns.
+//! `palette-maas service`: rolling restarts and hardware tests.
 
 use std::collections::BTreeMap;
 
@@ -88,7 +88,7 @@ pub(crate) fn parse_seconds(text: &str) -> Result<u32, String> {
 }
 
 impl ServiceArguments {
-    /// Servers that this command can have shut down.
+    /// Adds the `--shut-down` hook, if it was given.
     fn with_shutdown_hook(&self, servers: Servers) -> Servers {
         match self.shut_down.clone() {
             Some(command) => servers.shut_down(move |machine| run_hook(command.clone(), machine)),
@@ -111,7 +111,7 @@ impl ServiceArguments {
     }
 }
 
-/// Where the servers are, and the cluster whose workers they are.
+/// Returns the endpoints and the Palette project for the heading and the prompt.
 async fn resolve_targets(
     session: &Session,
     backend: &BackendArgs,
@@ -121,7 +121,7 @@ async fn resolve_targets(
     let mut targets = Targets::default();
     targets.add(session, backend, driver, None)?;
     if let AnyDriver::Clusters(driver) = driver {
-        // It is known as far as this key may see it.
+        // The API key may not be allowed to see the project.
         targets.add_project(driver.place_of(name).await.ok().flatten());
     }
     Ok(targets)

@@ -1,4 +1,4 @@
-//! Clusters, gateways and pools as they are, and each change from there on.
+//! `palette-maas status`: shows or watches clusters, gateways and machine pools.
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
@@ -63,7 +63,7 @@ pub(crate) async fn run(session: &Session, arguments: StatusArguments) -> Result
     }
 }
 
-/// The nodes and machines of what has this name.
+/// Fetches the nodes and machines of a cluster, a gateway or machine pools.
 pub(crate) async fn fetch_status(
     driver: &AnyDriver,
     name: &str,
@@ -81,7 +81,6 @@ pub(crate) async fn fetch_status(
 
 const COLUMNS: &str = "NAME:.name,STATE:.state,HEALTH:.health,NODES:.nodes,HEALTHY:.healthy_nodes,CREATED:.created,+PROJECT:.project,+UID:.uid";
 
-/// A cluster in a list.
 #[derive(Clone, PartialEq, Serialize)]
 struct ClusterRow {
     name: String,
@@ -91,7 +90,7 @@ struct ClusterRow {
     nodes: u32,
     healthy_nodes: u32,
     created: Option<Timestamp>,
-    /// Empty outside all projects.
+    /// Empty for a cluster in the tenant scope.
     project: String,
 }
 

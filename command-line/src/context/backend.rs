@@ -1,4 +1,4 @@
-//! Who carries documents out: Palette, Cluster API without it, or this program on MAAS alone.
+//! Selects and creates the driver for a document: Palette, Cluster API, or machine pools directly on MAAS.
 
 use std::path::PathBuf;
 
@@ -25,7 +25,7 @@ pub(crate) enum BackendKind {
     ClusterApi,
 }
 
-/// Options of all commands for clusters.
+/// Options that select the back end of a cluster.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct BackendArgs {
     /// Who carries the cluster out [default: what `managed_by` in the document says, or else Palette]
@@ -43,13 +43,13 @@ pub(crate) struct BackendArgs {
 }
 
 impl BackendArgs {
-    /// Who carries out this document, or a cluster that was named.
+    /// Returns the back end for a document, or for a cluster that was given by name.
     pub(crate) fn managed_by(&self, document: Option<&AnyDocument>) -> ManagedBy {
         let described = document.map_or(ManagedBy::Palette, AnyDocument::managed_by);
         let is_cluster =
             document.is_none_or(|document| matches!(document.described, Described::Cluster(_)));
         match self.through {
-            // Nobody else carries gateways and pools out.
+            // The options apply only to clusters.
             _ if !is_cluster => described,
             Some(BackendKind::Palette) => ManagedBy::Palette,
             Some(BackendKind::ClusterApi) => ManagedBy::ClusterApi,
@@ -58,7 +58,7 @@ impl BackendArgs {
         }
     }
 
-    /// The first option that names a management cluster.
+    /// Returns the first Cluster API option that was given.
     fn management_option(&self) -> Option<&'static str> {
         let management = self.management.as_ref().map(|_| "--management");
         let context = self.context.as_ref().map(|_| "--context");
@@ -66,7 +66,7 @@ impl BackendArgs {
         management.or(context).or(namespace)
     }
 
-    /// `the management cluster https://10.0.0.1:6443`, or else its context.
+    /// Describes the management cluster by its URL, or else by its context.
     pub(crate) fn describe_management_cluster(&self) -> String {
         let context = self.context.as_deref();
         let server =
@@ -79,7 +79,7 @@ impl BackendArgs {
         }
     }
 
-    /// Its options, for [`option_scope::check`](crate::input::option_scope::check).
+    /// Returns the first option that was given, in the form that [`option_scope::check`] takes.
     pub(crate) fn scoped_option(&self) -> (&'static str, bool, OptionScope) {
         let through = self.through.map(|_| "--through");
         let option = through.or_else(|| self.management_option());
@@ -90,7 +90,7 @@ impl BackendArgs {
         )
     }
 
-    /// Refuses to name a management cluster for what Palette carries out.
+    /// Rejects Cluster API options together with `--through palette`.
     pub(crate) fn check(&self) -> Result<(), Error> {
         match (self.through, self.management_option()) {
             (Some(BackendKind::Palette), Some(option)) => {
@@ -103,7 +103,7 @@ impl BackendArgs {
 }
 
 impl Session {
-    /// The driver that is asked for, or that a document needs.
+    /// Creates the driver that the options or the document select.
     pub(crate) fn driver(
         &self,
         backend: &BackendArgs,
@@ -125,7 +125,7 @@ impl Session {
         })
     }
 
-    /// The same for a command that knows no more than the name in the document: of a gateway, that is one in the Palette that the document names.
+    /// Creates the driver for an existing resource. For a gateway, it uses the Palette that the document names.
     pub(crate) fn driver_for_existing(
         &self,
         backend: &BackendArgs,
@@ -140,7 +140,8 @@ impl Session {
         })
     }
 
-    /// The same for a document that is checked, planned or applied: the key that a gateway gets is asked for if the document wants that.
+    /// Creates the driver for `check`, `plan` and `apply`. Prompts for a gateway's MAAS API key if its document says
+    /// so.
     pub(crate) async fn driver_for_apply(
         &self,
         backend: &BackendArgs,
@@ -161,13 +162,14 @@ impl Session {
                 let key = key.map_err(|_| Error::invalid_input("the key was not typed"))?;
                 driver.account_api_key(key.trim())
             }
-            // The check says that it is missing.
+            // The preflight check reports the missing key.
             false => driver,
         };
         Ok(AnyDriver::Clusters(Box::new(driver)))
     }
 
-    /// The driver of what has this name, with the answer of this call: that of its document, or else of a cluster, or else of machine pools.
+    /// Runs `call` with the driver of a document or a name, and returns the driver and the result. A name is tried as a
+    /// cluster first, and then as machine pools.
     pub(crate) async fn with_resolved_driver<T>(
         &self,
         backend: &BackendArgs,
@@ -200,7 +202,7 @@ impl Session {
         Ok((driver, result))
     }
 
-    /// Checks a document. Nobody needs a management cluster to learn what MAAS lacks, unless one was named.
+    /// Runs the preflight checks. If no management cluster is available and none was specified, only MAAS is checked.
     pub(crate) async fn check_document(
         &self,
         backend: &BackendArgs,

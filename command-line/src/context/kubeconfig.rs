@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::context::servers::non_empty_var;
 
-/// This file, or those that count if none is named. What cannot be read is left out: whoever connects says why.
+/// Reads the file at `path`, or the default files. Unreadable files are skipped, because connecting reports the error.
 pub(crate) fn read(path: Option<&Path>) -> Vec<Value> {
     let default_path = || Some(std::env::home_dir()?.join(".kube").join("config"));
     let files: Vec<_> = match (path, non_empty_var("KUBECONFIG")) {
@@ -22,7 +22,7 @@ pub(crate) fn read(path: Option<&Path>) -> Vec<Value> {
     read.collect()
 }
 
-/// The address of the cluster to which a context leads, or else the current one.
+/// Returns the API server URL of a context, or of the current context.
 pub(crate) fn server_address(files: &[Value], context: Option<&str>) -> Option<String> {
     let current = || {
         files
@@ -34,7 +34,6 @@ pub(crate) fn server_address(files: &[Value], context: Option<&str>) -> Option<S
     Some(cluster["server"].as_str()?.to_owned())
 }
 
-/// What the first entry of this kind and name holds.
 fn find_entry<'a>(files: &'a [Value], kind: &str, name: &str) -> Option<&'a Value> {
     let lists = files
         .iter()

@@ -1,7 +1,7 @@
-//! Servers that are stored under a name, in a file that only its owner can read.
+//! Profiles: named endpoints and API keys, stored in a file that only its owner can read.
 //!
-//! The file is an object with a profile under each name: `{"lab": {"version": "1", "MAAS_URL": "…", "MAAS_API_KEY": "…"}}`. The first
-//! version of this command refuses a file with anything but texts in its profiles, so that each of them has a version of its own.
+//! The file maps names to profiles: `{"lab": {"version": "1", "MAAS_URL": "…", "MAAS_API_KEY": "…"}}`. The first
+//! release rejects a file with anything but strings in its profiles, so each profile has its own version, as a string.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -13,16 +13,15 @@ use serde_json::{Map, Value, json};
 
 use crate::context::servers::{VARIABLES, non_empty_var};
 
-/// The name of what is stored without one.
+/// The profile that is used without `--profile`.
 pub(crate) const DEFAULT: &str = "default";
 
-/// What this program writes, and the newest that it reads.
+/// The format version that is written, and the newest that can be read.
 const VERSION: u64 = 1;
 
-/// The variables of a profile.
 pub(crate) type Variables = BTreeMap<String, String>;
 
-/// All profiles. One that only another version understands spoils no other, and stays as it is.
+/// The profile file. A profile in a newer format is preserved and does not affect the others.
 pub(crate) struct Profiles {
     file: PathBuf,
     entries: Map<String, Value>,
@@ -48,13 +47,12 @@ impl Profiles {
         Ok(Self { file, entries })
     }
 
-    /// The names of all.
     pub(crate) fn names(&self) -> Vec<&str> {
         let profiles = self.entries.iter().filter(|(_, entry)| entry.is_object());
         profiles.map(|(name, _)| &**name).collect()
     }
 
-    /// What is stored under this name; `None` if nothing is.
+    /// Returns the variables of a profile, or `None` if it does not exist.
     pub(crate) fn get(&self, name: &str) -> Result<Option<Variables>, Error> {
         let Some(Value::Object(entry)) = self.entries.get(name) else {
             return Ok(None);
@@ -74,13 +72,12 @@ impl Profiles {
         variables.collect::<Result<_, Error>>().map(Some)
     }
 
-    /// The same where somebody has named it.
+    /// Returns the variables of a profile, and fails if it does not exist.
     pub(crate) fn require(&self, name: &str) -> Result<Variables, Error> {
         self.get(name)?
             .ok_or_else(|| self.unknown_profile_error(name))
     }
 
-    /// That nothing is stored under this name.
     pub(crate) fn unknown_profile_error(&self, name: &str) -> Error {
         let error = Error::invalid_input(format!("no servers are stored as `{name}`"));
         let names = self.names();
@@ -91,7 +88,8 @@ impl Profiles {
         })
     }
 
-    /// Stores servers under a name, or forgets it, and answers what there is then. Several programs do so one after the other.
+    /// Stores a profile, or deletes it for `None`, and returns the updated profiles. A file lock serializes concurrent
+    /// updates.
     pub(crate) fn update(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
         let file = profiles_path()?;
         let write_error = |error: std::io::Error| {
@@ -123,7 +121,7 @@ impl Profiles {
     }
 }
 
-/// Refuses what a newer version has written. What has no version is of the first one.
+/// Rejects data in a newer format. Data without a version has version 1.
 fn check_version(location: &str, fields: &Map<String, Value>) -> Result<(), Error> {
     let version = match fields.get("version") {
         Some(Value::Number(number)) => number.to_string(),

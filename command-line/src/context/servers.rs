@@ -1,17 +1,17 @@
-//! The servers that a command talks to.
+//! Creates the MAAS and Palette clients from environment variables or a stored profile.
 
 use lifecycle_driver::Driver;
 use sdk_transport::{Error, ErrorKind};
 
 use crate::context::profiles::{DEFAULT, Profiles, Variables};
 
-/// What this program calls itself.
+/// The application name for the `User-Agent` header.
 const APPLICATION: &str = concat!("palette-maas/", env!("CARGO_PKG_VERSION"));
 
-/// Names a file with certificates of authorities that the system does not know.
+/// Environment variables that name a file with additional CA certificates.
 const CA_VARIABLES: &[&str] = &["SSL_CERT_FILE"];
 
-/// The variables that name servers.
+/// The environment variables for endpoints and credentials.
 pub(crate) const VARIABLES: [&str; 5] = [
     "MAAS_URL",
     "MAAS_API_KEY",
@@ -20,16 +20,16 @@ pub(crate) const VARIABLES: [&str; 5] = [
     "PALETTE_PROJECT",
 ];
 
-/// Other names of these variables, which other programs use.
+/// Alternative variable names that other tools use.
 const VARIABLE_ALIASES: [&str; 3] = ["MAAS_API_URL", "SPECTROCLOUD_HOST", "SPECTROCLOUD_APIKEY"];
 
-/// Where addresses and keys come from: variables of the environment, or those that were stored.
+/// The endpoints and credentials of MAAS and Palette. `stored` is `None` if they come from the environment.
 pub(crate) struct ApiServers {
     stored: Option<Variables>,
 }
 
 impl ApiServers {
-    /// Those of this profile; without one those of the environment, else those that were stored without a name.
+    /// Uses the given profile, or else the environment, or else the default profile.
     pub(crate) fn resolve(profile: Option<&str>) -> Result<Self, Error> {
         let names = VARIABLES.iter().chain(&VARIABLE_ALIASES);
         let is_in_environment = names.clone().any(|name| non_empty_var(name).is_some());
@@ -49,24 +49,23 @@ impl ApiServers {
         Ok(Self { stored })
     }
 
-    /// Those of these variables.
     pub(crate) fn from_variables(variables: Variables) -> Self {
         Self {
             stored: Some(variables),
         }
     }
 
-    /// Also one that is set and empty: a client refuses it rather than take another one in its place.
+    /// Returns a variable even if it is empty, so that the client rejects it and does not fall back to an alias.
     fn variable(&self, name: &str) -> Option<String> {
         let value = match &self.stored {
             Some(stored) if VARIABLES.contains(&name) => stored.get(name).cloned(),
             _ => std::env::var(name).ok(),
         };
-        // A key that was read from a file of some editors begins with a byte order mark.
+        // Some editors start a key file with a byte order mark.
         value.map(|value| value.trim_start_matches('\u{feff}').to_owned())
     }
 
-    /// Whether MAAS is among them.
+    /// Whether a MAAS URL is configured.
     pub(crate) fn has_maas(&self) -> bool {
         ["MAAS_URL", "MAAS_API_URL"].iter().any(|name| {
             self.variable(name)
@@ -74,7 +73,7 @@ impl ApiServers {
         })
     }
 
-    /// Whether Palette is among them.
+    /// Whether a Palette URL is configured.
     pub(crate) fn has_palette(&self) -> bool {
         ["PALETTE_URL", "SPECTROCLOUD_HOST"].iter().any(|name| {
             self.variable(name)
@@ -97,7 +96,7 @@ impl ApiServers {
             .build()
     }
 
-    /// A driver, whose cloud accounts get the same key of MAAS.
+    /// Creates a Palette driver, which uses the configured MAAS API key for new cloud accounts.
     pub(crate) fn driver(&self) -> Result<Driver, Error> {
         let driver = Driver::new(self.maas()?, self.palette()?);
         let key = self
@@ -110,7 +109,7 @@ impl ApiServers {
     }
 }
 
-/// Refuses variables that are set and empty: they were to name servers, and the stored ones are others.
+/// Rejects variables that are set but empty. Falling back to the default profile could target the wrong servers.
 fn reject_empty_variables<'a>(names: impl Iterator<Item = &'a &'a str>) -> Result<(), Error> {
     let empty = names.filter(|name| std::env::var_os(name).is_some());
     let empty: Vec<&str> = empty.copied().collect();
@@ -124,18 +123,18 @@ fn reject_empty_variables<'a>(names: impl Iterator<Item = &'a &'a str>) -> Resul
     )))
 }
 
-/// Whether a server says that there is no such object. Whatever else answers at a wrong URL has no object either.
+/// Whether the API itself reports that an object does not exist, as opposed to a 404 from a wrong URL.
 pub(crate) fn is_missing_object(error: &Error, is_maas: bool) -> bool {
     if is_maas {
         return maas_client::is_gone(error);
     }
-    // Palette has words for it, and routers the number of the status.
+    // Palette's error codes are words, whereas routers repeat the HTTP status.
     let code = error.server_code();
     let is_from_palette = code.is_some_and(|code| code.parse::<u16>().is_err());
     error.kind() == ErrorKind::NotFound && (error.status().is_none() || is_from_palette)
 }
 
-/// A variable that is set and not empty.
+/// Returns an environment variable unless it is unset or blank.
 pub(crate) fn non_empty_var(name: &str) -> Option<String> {
     std::env::var(name).ok().filter(|value| is_non_blank(value))
 }

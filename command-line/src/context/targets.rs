@@ -1,4 +1,4 @@
-//! On which servers a command works: the first line of what it says to people, and a part of its question.
+//! Describes the endpoints that a command acts on, for headings and confirmation prompts.
 
 use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
@@ -11,7 +11,7 @@ use url::Url;
 use crate::context::backend::BackendArgs;
 use crate::session::Session;
 
-/// Servers and projects, without keys and passwords.
+/// The display names of endpoints and projects, without credentials.
 #[derive(Default)]
 pub(crate) struct Targets {
     /// `MAAS http://maas:5240/MAAS`
@@ -25,7 +25,7 @@ pub(crate) struct Targets {
 }
 
 impl Targets {
-    /// Adds the servers of this driver.
+    /// Adds the endpoints that a driver uses.
     pub(crate) fn add(
         &mut self,
         session: &Session,
@@ -58,24 +58,24 @@ impl Targets {
         Ok(())
     }
 
-    /// Adds a project of Palette, such as `in the project Default`.
+    /// Adds a Palette project, in the form `in the project Default`.
     pub(crate) fn add_project(&mut self, project: Option<String>) {
         self.projects.extend(project);
     }
 
-    /// Adds the project in which a cluster is, or is to be.
+    /// Adds the project of a previewed cluster.
     pub(crate) fn add_preview_project(&mut self, preview: &AnyPreview) {
         if let AnyPreview::ClusterPreview(preview) = preview {
             self.add_project(preview.place());
         }
     }
 
-    /// The project in which all clusters are, as far as that is known.
+    /// Returns the project if exactly one is known.
     pub(crate) fn project(&self) -> Option<&String> {
         self.projects.first().filter(|_| self.projects.len() == 1)
     }
 
-    /// Has a preview not repeat the project that [`Site::heading`] names.
+    /// Removes the project from a preview if [`Targets::heading`] already names it.
     pub(crate) fn omit_shared_project(&self, preview: &mut AnyPreview) {
         if let (Some(_), AnyPreview::ClusterPreview(preview)) = (self.project(), preview) {
             preview.project = None;
@@ -111,7 +111,7 @@ impl Display for Targets {
     }
 }
 
-/// A URL for people, without anything secret.
+/// Formats a URL without credentials, query or API path.
 pub(crate) fn display_url(url: &Url) -> String {
     let path = url.path().trim_end_matches('/');
     let path = path.strip_suffix("/api/2.0").unwrap_or(path);

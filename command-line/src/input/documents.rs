@@ -1,4 +1,4 @@
-//! Which documents a command is about: those in files, in folders and on standard input, in the order in which they are applied.
+//! Reads documents from files, folders and standard input, and sorts them in the order in which they are applied.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -14,7 +14,6 @@ use serde_json::json;
 
 use crate::input::plan_file::is_saved_plan;
 
-/// Endings of the names of documents.
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
 #[derive(Args, Clone, Debug, Default)]
@@ -37,17 +36,17 @@ pub(crate) struct FilenameArgs {
 }
 
 impl DocumentArgs {
-    /// Reads all documents. What should be known of them is printed.
+    /// Reads all documents and logs their warnings.
     ///
     /// # Errors
-    /// Everything that is wrong with any of them.
+    /// One error that lists the problems of all documents.
     pub(crate) fn read(&self) -> Result<Vec<AnyDocument>, Error> {
         let paths = [&*self.file, &*self.filename_args.filename].concat();
         read_documents(&paths, self.filename_args.recursive)
     }
 }
 
-/// The documents in these files and folders: gateways first, then clusters, which need them, then pools.
+/// Reads the documents in files and folders. Gateways come first, then the clusters that need them, then machine pools.
 pub(crate) fn read_documents(
     paths: &[PathBuf],
     recursive: bool,
@@ -98,7 +97,7 @@ fn read_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
     let mut documents = Vec::new();
     for file in list_document_files(path, recursive)? {
         let (text, file) = read_text(&file)?;
-        // They lie beside documents that name them.
+        // Add-ons, saved plans and user data are often stored next to the documents.
         if is_kubernetes_manifest(&text)
             || is_saved_plan(&text)
             || text.starts_with("#cloud-config")
@@ -119,7 +118,7 @@ fn read_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
     Ok(documents)
 }
 
-/// The files of a folder that can be documents, in the order of their names.
+/// Returns the YAML and JSON files of a folder, sorted by name.
 fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
     let failed = |error: std::io::Error| {
         Error::invalid_input(format!(
@@ -157,7 +156,7 @@ fn is_kubernetes_manifest(text: &str) -> bool {
     objects.len() > 0 && objects.all(is_object)
 }
 
-/// Two documents with one name would undo each other.
+/// Rejects two documents of the same kind and name, which would undo each other.
 fn check_unique_names(documents: &[AnyDocument]) -> Result<(), Error> {
     let location = |document: &AnyDocument| {
         let position = document.positions.locate("/name");
@@ -183,7 +182,6 @@ fn check_unique_names(documents: &[AnyDocument]) -> Result<(), Error> {
     Err(Error::invalid_input(message).with_hint("give one another name, or leave it out"))
 }
 
-/// What a document describes, in a word.
 pub(crate) fn kind_name(document: &AnyDocument) -> &'static str {
     match document.described {
         Described::Gateway(_) => "gateway",
@@ -192,7 +190,6 @@ pub(crate) fn kind_name(document: &AnyDocument) -> &'static str {
     }
 }
 
-/// Several errors as one, which says all that they say.
 fn merge_errors(mut errors: Vec<Error>) -> Option<Error> {
     if errors.len() < 2 {
         return errors.pop();
@@ -211,7 +208,7 @@ fn merge_errors(mut errors: Vec<Error>) -> Option<Error> {
     Some(error.with_details(json!({ "problems": problems })))
 }
 
-/// What is meant on the command line: a name, which has neither dots nor slashes, or the document in a file with the name that it says.
+/// Resolves an argument that is either a resource name or a file with one document. Returns the name and the document.
 pub(crate) fn resolve_name_or_file(name: &str) -> Result<(String, Option<AnyDocument>), Error> {
     if is_resource_name(name) {
         return Ok((name.to_owned(), None));
@@ -226,13 +223,13 @@ pub(crate) fn resolve_name_or_file(name: &str) -> Result<(String, Option<AnyDocu
     }
 }
 
-/// Whether this is the name of something, and no file.
+/// Whether an argument is a resource name. Arguments with a dot or a path separator, and `-`, are files.
 pub(crate) fn is_resource_name(name: &str) -> bool {
     name != "-"
         && !name.contains(|character| character == '.' || std::path::is_separator(character))
 }
 
-/// The text of a file, and how that is called; `-` is standard input.
+/// Reads a file, or standard input for `-`. Returns the text and a file name for messages.
 pub(crate) fn read_text(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
     let (file, read) = if file == "-" {
@@ -263,7 +260,7 @@ pub(crate) fn log_problems(file: &str, problems: impl Iterator<Item = Problem>) 
         let line = problem
             .position
             .map_or_else(String::new, |position| format!(":{position}"));
-        // Its place stands before it already.
+        // The position is already in the prefix.
         let problem = Problem {
             position: None,
             ..problem

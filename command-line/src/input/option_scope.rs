@@ -1,9 +1,9 @@
-//! Options that count for some documents only. One that would do nothing is refused.
+//! Rejects options that apply to none of the given documents.
 
 use lifecycle_driver::any::{AnyDocument, Described};
 use sdk_transport::Error;
 
-/// What an option is for.
+/// The kinds of document that an option applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OptionScope {
     Clusters,
@@ -15,7 +15,7 @@ pub(crate) enum OptionScope {
 impl OptionScope {
     fn applies_to(self, document: Option<&AnyDocument>) -> bool {
         match document.map(|document| &document.described) {
-            // A name without a document is that of a cluster.
+            // A name without a document refers to a cluster.
             None | Some(Described::Cluster(_)) => {
                 matches!(self, Self::Clusters | Self::ClustersAndGateways)
             }
@@ -37,7 +37,7 @@ impl OptionScope {
     }
 }
 
-/// Refuses an option that was given and is for nothing that the command is about.
+/// Fails if an option was given but applies to none of `documents`. Each tuple is `(flag, is_given, scope)`.
 pub(crate) fn check<'a>(
     options: &[(&str, bool, OptionScope)],
     documents: impl IntoIterator<Item = Option<&'a AnyDocument>>,

@@ -1,4 +1,4 @@
-//! Plans that somebody has agreed to: what `plan`, and `--dry-run` of other commands, have written as JSON or YAML.
+//! Saved plans: the JSON or YAML output of `plan`, or of `--dry-run` in other commands.
 
 use std::fs::{self, Permissions};
 use std::path::{Path, PathBuf};
@@ -25,10 +25,10 @@ impl PlanFileArgs {
         self.plan.is_some()
     }
 
-    /// What was agreed to about each of these, in their order.
+    /// Reads one agreement for each of `names`, in the same order. Returns `None` without `--plan`.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a file that is no plan, or one for something else.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is not a plan for exactly these names.
     pub(crate) fn read(&self, names: &[&str]) -> Result<Option<Vec<Agreement>>, Error> {
         let Some(path) = &self.plan else {
             return Ok(None);
@@ -37,7 +37,6 @@ impl PlanFileArgs {
     }
 }
 
-/// Whether this is the text of a saved plan.
 pub(crate) fn is_saved_plan(text: &str) -> bool {
     let has_agreement = |plans: Value| {
         let first = plans.get(0).unwrap_or(&plans);
@@ -49,7 +48,7 @@ pub(crate) fn is_saved_plan(text: &str) -> bool {
 /// The file that `plan --out` writes.
 pub(crate) struct PlanOutput {
     path: PathBuf,
-    /// The permissions of the plan that was there before.
+    /// The permissions of the previous plan file.
     permissions: Option<Permissions>,
 }
 

@@ -1,4 +1,4 @@
-//! Clusters whose gateway is described beside them: it is installed first, and nothing is missing for them.
+//! Accounts for gateways that the same command installs before their clusters.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use lifecycle_core::{Code, Severity};
 use lifecycle_driver::any::{AnyDocument, AnyPreview, Described};
 use lifecycle_driver::{CheckOutcome, Preflight, Problem};
 
-/// The names of the gateways that are described.
+/// The names of the gateways that have a document in this run.
 pub(crate) struct PlannedGateways(BTreeSet<String>);
 
 impl PlannedGateways {
@@ -21,7 +21,7 @@ impl PlannedGateways {
         )
     }
 
-    /// Makes a warning of a gateway that only has to be installed before.
+    /// Turns a missing or unhealthy gateway into a warning if the gateway is applied first. Returns whether it did.
     fn downgrade_missing_gateway(&self, document: &AnyDocument, problem: &mut Problem) -> bool {
         let Described::Cluster(cluster) = &document.described else {
             return false;

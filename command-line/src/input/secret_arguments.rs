@@ -9,7 +9,7 @@ use sdk_transport::redact::{MASK, names_secret};
 
 use crate::api::file_arguments;
 
-/// The characters that people put between a name and its value.
+/// The characters that can separate a name from its value.
 const SEPARATORS: [char; 3] = ['=', ':', ' '];
 
 static ARGUMENT_SECRETS: LazyLock<Redactor> = LazyLock::new(Redactor::new);

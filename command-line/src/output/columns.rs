@@ -1,6 +1,6 @@
-//! The columns of each list: what its readers look for.
+//! The default columns of each resource type, and the parser for column specifications.
 //!
-//! Columns with `+` appear in `-o wide` and `-o csv` alone. The unit after `as` is for people: in CSV the number stands as it is.
+//! Columns marked `+` are omitted from the default table. The unit after `as` formats a number, except in CSV.
 
 use sdk_transport::Error;
 use sdk_transport::definition::{Record, Type};
@@ -427,7 +427,7 @@ const PALETTE_COLUMNS: &[(&str, &str)] = &[
     ),
 ];
 
-/// In what a number is counted.
+/// The unit of a size field.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Unit {
     Bytes,
@@ -435,25 +435,24 @@ pub(crate) enum Unit {
     Mebibytes,
 }
 
-/// A column of a list.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Column {
     pub(crate) title: String,
     pub(crate) path: FieldPath,
     pub(crate) unit: Option<Unit>,
-    /// Whether there is room for it in wide tables alone.
+    /// Whether the default table omits this column.
     pub(crate) is_wide: bool,
 }
 
 impl Column {
-    /// Whether this is its title, in whichever case, and with whatever stands between the words.
+    /// Compares the title with `name`, ignoring case and treating `_`, `-` and space as equal.
     pub(crate) fn has_title(&self, name: &str) -> bool {
         let letters = |text: &str| text.to_ascii_uppercase().replace(['_', ' '], "-");
         letters(&self.title) == letters(name)
     }
 }
 
-/// Reads `NAME:.hostname,MAC:.interface_set[*].mac_address`.
+/// Parses a specification such as `NAME:.hostname,MAC:.interface_set[*].mac_address`.
 pub(crate) fn parse(text: &str) -> Result<Vec<Column>, Error> {
     split_columns(text).into_iter().map(parse_column).collect()
 }
@@ -478,7 +477,7 @@ fn parse_column(text: &str) -> Result<Column, Error> {
     })
 }
 
-/// The title and the path of `NAME:.hostname`. Without a title that is the last name of the path.
+/// Splits `NAME:.hostname` into title and path. The default title is the last field of the path.
 pub(crate) fn split_title(text: &str) -> (String, &str) {
     let pair = text
         .split_once(':')
@@ -492,7 +491,7 @@ pub(crate) fn split_title(text: &str) -> (String, &str) {
     (last.unwrap_or(text).to_uppercase(), text)
 }
 
-/// The parts between commas, but those within brackets and quotes.
+/// Splits at the commas that are outside brackets and quotes.
 pub(crate) fn split_columns(text: &str) -> Vec<&str> {
     let (mut parts, mut begin, mut depth) = (Vec::new(), 0, 0);
     for (at, character) in unquoted_chars(text) {
@@ -510,7 +509,7 @@ pub(crate) fn split_columns(text: &str) -> Vec<&str> {
     parts
 }
 
-/// The columns for what a call answers; none if it has no fields.
+/// Returns the default columns for a response type. Scalar types have none.
 pub(crate) fn default_columns(kind: &Type) -> Result<Vec<Column>, Error> {
     match kind.required().0 {
         Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => default_columns(inner),
@@ -527,12 +526,11 @@ pub(crate) fn default_columns(kind: &Type) -> Result<Vec<Column>, Error> {
     }
 }
 
-/// Whether there are lists of such objects.
 pub(crate) fn has_default_columns(kind: &Type) -> bool {
     matches!(kind.required().0, Type::Record(record) if column_spec(record()).is_some())
 }
 
-/// Whether such objects have a name that says enough.
+/// Whether the first default column is `NAME`, so that the name identifies an object.
 pub(crate) fn has_name_column(kind: &Type) -> bool {
     let columns = match kind.required().0 {
         Type::Record(record) => column_spec(record()),

@@ -1,4 +1,4 @@
-//! How answers are written: what `-o`, `--sort-by` and the like say.
+//! The output options: `-o`, `--sort-by` and `--no-headers`.
 
 use std::ffi::OsStr;
 
@@ -25,22 +25,21 @@ pub(crate) enum Format {
 }
 
 impl Format {
-    /// Whether it has all fields, for programs.
+    /// Whether the format contains all fields and not selected columns.
     pub(crate) fn is_structured(self) -> bool {
         matches!(self, Self::Json | Self::Yaml | Self::Html)
     }
 }
 
-/// A format, with the columns that stand after it.
+/// The value of `-o`: a format and optional columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FormatChoice {
     pub(crate) format: Format,
     pub(crate) columns: Option<String>,
-    /// Whether the values alone are wanted.
     pub(crate) omits_headers: bool,
 }
 
-/// The columns that `kubectl`'s `jsonpath={.items[*].hostname}` stands for: here rows are no `items`, and each has a line.
+/// Converts a kubectl template such as `jsonpath={.items[*].hostname}` to columns. Each item becomes one line.
 fn jsonpath_to_columns(template: &str) -> String {
     let paths = template
         .split('{')
@@ -53,7 +52,7 @@ fn jsonpath_to_columns(template: &str) -> String {
     columns.collect::<Vec<_>>().join(",")
 }
 
-/// Options of every command that answers something.
+/// Options that control how results are printed.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct OutputArgs {
     /// How the answer is written: `table`, `wide`, `csv`, `custom-columns=NAME:.hostname,…`, `json`, `yaml` or `name`
@@ -65,7 +64,7 @@ pub(crate) struct OutputArgs {
     /// Leave the titles of the columns out
     #[arg(long, global = true)]
     pub(crate) no_headers: bool,
-    /// Whether passwords and keys within answers are shown; calls alone have them.
+    /// Whether secrets in responses are shown. Only API commands have this option.
     #[arg(skip)]
     pub(crate) show_secrets: bool,
 }

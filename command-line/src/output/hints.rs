@@ -1,11 +1,11 @@
-//! Words of the libraries as this command has them: its calls are commands here, and its fields are options.
+//! Rewrites library messages for the CLI: method names become commands, and field names become options.
 
 use clap::{Args, Command};
 use sdk_transport::definition::{Api, Definition};
 
 use crate::commands::apply::ApplyArguments;
 
-/// What no definition says.
+/// Replacements that cannot be derived from the call definitions.
 const PHRASES: [(&str, &str); 13] = [
     (
         "maas <profile> dnsresource ",
@@ -34,7 +34,7 @@ const PHRASES: [(&str, &str); 13] = [
     ("their `LogRequest`", "their request"),
 ];
 
-/// A message or a hint of a library, with commands that can be typed. What is said on standard error is translated by itself.
+/// Rewrites a library message or hint in terms of CLI commands. `log!` applies this to everything on standard error.
 pub(crate) fn render_hints(text: &str) -> String {
     let text = &quote_delete_requests(&replace_phrases(text));
     if !text.contains('`') {
@@ -57,7 +57,7 @@ fn replace_phrases(text: &str) -> String {
     })
 }
 
-/// The text with each `DELETE /v1/…` of it between backticks, where commands are looked for.
+/// Wraps each `DELETE /v1/…` in backticks, because only code spans are translated to commands.
 fn quote_delete_requests(text: &str) -> String {
     const BEGIN: &str = "DELETE /v1/";
     let mut parts = text.split(BEGIN);
@@ -72,7 +72,7 @@ fn quote_delete_requests(text: &str) -> String {
     })
 }
 
-/// The same for a call that takes these options.
+/// Like [`render_hints`], but also rewrites the field names in `options` as flags.
 pub(crate) fn render_call_hints(text: &str, options: &[&str]) -> String {
     render_hints(&replace_code_spans(
         text,
@@ -81,19 +81,19 @@ pub(crate) fn render_call_hints(text: &str, options: &[&str]) -> String {
     ))
 }
 
-/// Messages quote names of users as well, which may be those of short options.
+/// Drops single-word options. Messages also quote user-chosen names, which could equal such an option.
 fn multiword_options<'a>(options: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     options.filter(|option| option.contains('_')).collect()
 }
 
-/// What the documentation says of a call with these options; `client` is the name of its client.
+/// Rewrites the rustdoc of a call as help text. `client` is `maas` or `palette`.
 pub(crate) fn render_help<A: Api>(client: &str, text: &str, options: &[&str]) -> String {
     replace_code_spans(text, options, &|code| {
         translate_rust_path::<A>(client, code).or_else(|| resource_command::<A>(client, code))
     })
 }
 
-/// Replaces what stands between backticks: names of options, and whatever else `translate` knows.
+/// Rewrites code spans: names in `options` become flags, and other spans go through `translate`.
 fn replace_code_spans(
     text: &str,
     options: &[&str],
@@ -111,8 +111,8 @@ fn replace_code_spans(
     parts.collect::<Vec<_>>().join("`")
 }
 
-/// The command for `MachineHandle::deploy`, `machines.list()`, or `block_devices().set_boot_disk()`, the option for
-/// `MachineFilter::agent_name`, and the value for `LinkMode::Static`.
+/// Translates a Rust path. `MachineHandle::deploy`, `machines.list()` and `block_devices().set_boot_disk()` become
+/// commands, `MachineFilter::agent_name` becomes an option, and `LinkMode::Static` becomes a value.
 fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
     let full_command = |place: String| format!("palette-maas {client} {place}");
     if let Some((class, name)) = code.trim_end_matches("()").split_once("::") {
@@ -148,7 +148,8 @@ fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
     None
 }
 
-/// The same, also for a bare `plan_each`, unless that is an argument, for `GET /v1/projects` and for `DELETE /v1/overlords/` with a uid.
+/// Like [`translate_rust_path`], but also translates requests such as `GET /v1/projects`, and bare function names such
+/// as `plan_each` unless an argument has the same name.
 fn translate_call_reference<A: Api>(client: &str, code: &str) -> Option<String> {
     let bare = || {
         let place =
@@ -179,7 +180,7 @@ fn translate_call_reference<A: Api>(client: &str, code: &str) -> Option<String> 
         .or_else(request)
 }
 
-/// What a path has in the places of a template's names; nothing if it is another one.
+/// Returns the segments of `path` that fill the placeholders of `template`, or `None` if the path does not match.
 fn match_path_template<'a>(template: &str, path: &'a str) -> Option<Vec<&'a str>> {
     let mut values = Vec::new();
     let (mut wanted, mut parts) = (template.split('/'), path.split('/'));
@@ -193,14 +194,14 @@ fn match_path_template<'a>(template: &str, path: &'a str) -> Option<Vec<&'a str>
     }
 }
 
-/// The calls of a class: `Interfaces`.
+/// Returns the command group for an SDK class such as `Interfaces`.
 fn resource_command<A: Api>(client: &str, class: &str) -> Option<String> {
     let block = A::BLOCKS.iter().find(|block| block.class == class)?;
     let accessor = block.accessor?.replace('_', "-");
     Some(format!("palette-maas {client} {accessor}"))
 }
 
-/// Where the call stands that is meant, by its definition, class and resource.
+/// Returns `RESOURCE CALL` for the first public call whose definition, class and resource match.
 fn find_command_path<A: Api>(
     matches_call: impl Fn(&Definition, &str, &str) -> bool,
 ) -> Option<String> {
@@ -214,7 +215,7 @@ fn find_command_path<A: Api>(
     })
 }
 
-/// `FailedTesting` has two.
+/// Splits `FailedTesting` into `failed` and `testing`.
 fn split_camel_case(name: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     for character in name.chars() {
@@ -238,12 +239,11 @@ mod tests {
     use crate::api::{self, ApiCall};
     use crate::args::Arguments;
 
-    /// What stands between backticks.
     fn code_spans(text: &str) -> impl Iterator<Item = &str> {
         text.split('`').skip(1).step_by(2)
     }
 
-    /// Whether only somebody who knows Rust understands it.
+    /// Whether a code span is SDK syntax that a CLI user cannot use.
     fn is_rust_identifier(code: &str) -> bool {
         let is_name = |text: &str| {
             let mut letters = text.chars();
@@ -260,10 +260,9 @@ mod tests {
             || code.starts_with("GET /")
     }
 
-    /// Whether a command that is named somewhere is there.
     fn is_valid_command(command: &str) -> bool {
         let words = command.split_whitespace().enumerate();
-        // The name of a command cannot be put in later, a value can.
+        // A placeholder can stand for a value, but not for the name of a command.
         let is_end = |(place, word): &(usize, &str)| {
             ["|", ">", "&&"].contains(word) || word.contains('…') && *place < 3
         };
@@ -319,7 +318,7 @@ mod tests {
         assert!(invalid.is_empty(), "{invalid:#?}");
     }
 
-    /// The texts within the code of a file, without its tests and comments.
+    /// Returns the string literals of a source file, excluding tests and comments.
     fn string_literals(code: &str) -> Vec<String> {
         let code = code.split("#[cfg(test)]").next().unwrap();
         let lines = code
@@ -331,7 +330,7 @@ mod tests {
         texts.map(str::to_owned).collect()
     }
 
-    /// With `…` in the place of what is put in.
+    /// Replaces each format placeholder with `…`.
     fn elide_placeholders(text: &str) -> String {
         let mut parts = text.split('{');
         let first = parts.next().unwrap().to_owned();
@@ -380,7 +379,7 @@ mod tests {
                 }
             }
         }
-        // This stands in the published table of error codes alone.
+        // `code()` appears only in the published table of error codes.
         invalid.remove("code()");
         assert!(count > 300, "{count}");
         assert!(invalid.is_empty(), "{invalid:#?}");

@@ -1,4 +1,4 @@
-//! Plans or runs as one HTML page that needs nothing else: nodes over time, and how many are ready.
+//! Renders plans and runs as a self-contained HTML page, with a timeline of the nodes and a graph of ready nodes.
 
 use std::fmt::Write;
 
@@ -6,7 +6,7 @@ use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
 use lifecycle_driver::{Event, EventKind, Look};
 
-/// What a node does for a while.
+/// The state of a node during part of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
     Provisioning,
@@ -37,7 +37,7 @@ impl Phase {
 struct Node {
     name: String,
     pool: String,
-    /// Since when it does what, or is not there; times are seconds from the beginning.
+    /// The phase changes, with times in seconds from the start. `None` means that the node does not exist.
     phases: Vec<(f64, Option<Phase>)>,
 }
 
@@ -49,16 +49,15 @@ impl Node {
     }
 }
 
-/// What a page says of one document.
+/// The part of a page for one document.
 #[derive(Debug)]
 pub(crate) struct Section {
     pub(crate) title: String,
-    /// Text for people.
     pub(crate) summary: String,
     pub(crate) timeline: Timeline,
 }
 
-/// Nodes over time.
+/// The phases of all nodes over time, and the steps of a plan or run.
 #[derive(Debug)]
 pub(crate) struct Timeline {
     start_ms: Millis,
@@ -108,7 +107,7 @@ impl Timeline {
         &mut self.nodes[index]
     }
 
-    /// What is to happen; `words` is the same plan in words.
+    /// Builds the timeline of a plan. `described` is the same plan with readable action names.
     pub(crate) fn from_plan(plan: &Plan, described: &Plan, before: Option<&Look>) -> Self {
         let mut timeline = Self::new(plan.steps.first().map(|step| step.at_ms), before);
         let start = timeline.start_ms;
@@ -116,7 +115,7 @@ impl Timeline {
         timeline.end = f64::from(plan.duration_p50_s);
         for (index, step) in plan.steps.iter().enumerate() {
             let now = seconds(step.at_ms);
-            // The next step begins when this one has done its work.
+            // A step ends when the next step starts.
             let next = plan
                 .steps
                 .get(index + 1)
@@ -151,7 +150,7 @@ impl Timeline {
         timeline
     }
 
-    /// What has happened.
+    /// Builds the timeline of a run from its events.
     pub(crate) fn from_events(events: &[Event], before: Option<&Look>) -> Self {
         let mut timeline = Self::new(events.first().map(|event| event.at_ms), before);
         let start = timeline.start_ms;
@@ -182,7 +181,7 @@ impl Timeline {
         timeline
     }
 
-    /// How many nodes are ready, from each moment at which that changes.
+    /// Returns the number of ready nodes at each phase change.
     fn ready_counts(&self) -> Vec<(f64, usize)> {
         let is_ready = |node: &Node, at: f64| {
             let phase = node.phases.iter().rfind(|(since, _)| *since <= at);
@@ -294,7 +293,6 @@ impl Section {
     }
 }
 
-/// The page.
 pub(crate) fn render_page(sections: &[Section]) -> String {
     let titles: Vec<&str> = sections.iter().map(|section| &*section.title).collect();
     let sections: Vec<String> = sections.iter().map(Section::to_html).collect();

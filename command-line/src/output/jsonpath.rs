@@ -1,10 +1,10 @@
-//! Paths to fields of an answer, written as kubectl writes them: `.interface_set[*].mac_address`.
+//! The JSONPath subset of kubectl, such as `.interface_set[*].mac_address`.
 
 use sdk_transport::definition::{Record, Type};
 use sdk_transport::{Error, input};
 use serde_json::Value;
 
-/// Leads from an object to some of what it holds.
+/// A path that selects values within a JSON object.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct FieldPath(Vec<Step>);
 
@@ -12,7 +12,7 @@ pub(crate) struct FieldPath(Vec<Step>);
 enum Step {
     /// `.name`
     Field(String),
-    /// `['name']`: also a field that this version does not know.
+    /// `['name']`, which may name a field that this version does not know.
     QuotedField(String),
     /// `[*]`
     Each,
@@ -27,7 +27,7 @@ enum Step {
 }
 
 impl FieldPath {
-    /// Reads `.a.b[*]`, `a.b[*]`, `{.a.b[*]}` and `$.a.b[*]`. A dot within a name is written `\.`.
+    /// Parses `.a.b[*]`, `a.b[*]`, `{.a.b[*]}` or `$.a.b[*]`. A dot within a name is escaped as `\.`.
     pub(crate) fn parse(text: &str) -> Result<Self, Error> {
         let invalid = |what: &str| {
             Error::invalid_input(format!("`{text}` is no path to a field: {what}"))
@@ -65,11 +65,12 @@ impl FieldPath {
         Ok(Self(steps))
     }
 
-    /// The same with the names that answers have here, also where the server's own were written. A name that there is not is refused.
+    /// Validates the path against a type, and replaces the API's field names with the SDK's. Fails for an unknown
+    /// field.
     pub(crate) fn resolve(mut self, kind: &Type) -> Result<Self, Error> {
         let mut kinds = vec![*kind];
         for step in &mut self.0 {
-            // A name after a list means that of each element.
+            // A field name after a list applies to each element.
             if let Step::Field(name) = step {
                 kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
                 let fields = matching_fields(&kinds, name);
@@ -100,7 +101,7 @@ impl FieldPath {
         Ok(self)
     }
 
-    /// The field of the object with which it begins; nothing if it begins with any.
+    /// Returns the top-level field of the path, or `None` if the path starts with a wildcard, index or filter.
     pub(crate) fn first_field(&self) -> Option<&str> {
         match self.0.first()? {
             Step::Field(name) | Step::QuotedField(name) => Some(name),
@@ -108,7 +109,7 @@ impl FieldPath {
         }
     }
 
-    /// All values to which it leads; nothing where there is none.
+    /// Returns all non-null values that the path selects.
     pub(crate) fn find<'a>(&self, value: &'a Value) -> Vec<&'a Value> {
         let mut found = vec![value];
         for step in &self.0 {
@@ -171,7 +172,7 @@ fn scalar_text(value: &Value) -> String {
     }
 }
 
-/// The letters that stand in no quotes, with their places.
+/// Returns the characters outside quotes, with their byte offsets.
 pub(crate) fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> + '_ {
     let mut quote = None;
     text.char_indices().filter(move |(_, character)| {
@@ -184,7 +185,7 @@ pub(crate) fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> 
     })
 }
 
-/// The place of the bracket that closes this one, past quotes and other brackets.
+/// Returns the offset of the `]` that closes a bracket opened before `text`, skipping quotes and nested brackets.
 fn find_closing_bracket(text: &str) -> Option<usize> {
     let mut depth = 0;
     let mut letters = unquoted_chars(text);
@@ -232,7 +233,7 @@ fn strip_quotes(text: &str) -> Option<&str> {
     within('\'').or_else(|| within('"'))
 }
 
-/// The name at the beginning, and what follows it.
+/// Splits `text` into the leading field name and the rest.
 fn split_field_name(text: &str) -> (String, &str) {
     let mut name = String::new();
     let mut letters = text.char_indices();
@@ -246,7 +247,7 @@ fn split_field_name(text: &str) -> (String, &str) {
     (name, "")
 }
 
-/// What a list or names with values hold; else the type itself.
+/// Returns the element type of a list, or else the type itself.
 fn element_type(kind: &Type) -> &Type {
     match kind.required().0 {
         Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => inner.required().0,
@@ -262,7 +263,6 @@ fn record_types(kind: &Type) -> Vec<&'static Record> {
     }
 }
 
-/// Whether all names are known that there can be.
 fn has_fixed_fields(kind: &Type) -> bool {
     !matches!(kind.required().0, Type::Map(_) | Type::Json | Type::Secrets)
 }

@@ -1,4 +1,4 @@
-//! Answers on standard output; everything else goes to standard error.
+//! Terminal input and output. Results go to standard output; logs and prompts go to standard error.
 
 pub(crate) mod columns;
 pub(crate) mod format;
@@ -49,7 +49,7 @@ impl Output {
         }
     }
 
-    /// Writes the bytes. Whoever reads them may go away: then the rest is not wanted.
+    /// Writes bytes to standard output. A closed pipe ends the command with status 0.
     pub(crate) fn write(&self, bytes: &[u8]) -> Result<(), ExitReason> {
         let mut out = std::io::stdout().lock();
         match out.write_all(bytes).and_then(|()| out.flush()) {
@@ -63,7 +63,7 @@ impl Output {
         }
     }
 
-    /// Writes text as it is, with a line break at its end.
+    /// Prints text with exactly one trailing line break.
     pub(crate) fn print_text(&self, text: &str) -> Result<(), ExitReason> {
         let text = format!("{}\n", text.trim_end_matches('\n'));
         self.write(escape_if_terminal(&text).as_bytes())
@@ -78,7 +78,7 @@ impl Output {
         self.write(text.as_bytes())
     }
 
-    /// Writes a list that was made here, in columns such as `NAME:.name,STATE:.state`; programs get its rows.
+    /// Prints rows with columns such as `NAME:.name,STATE:.state`. JSON and YAML contain the complete rows.
     pub(crate) fn print_table(
         &self,
         columns: &str,
@@ -94,7 +94,7 @@ impl Output {
         }
     }
 
-    /// The words of a value; with `-o wide` also what they leave out where there is much.
+    /// Formats a value with `Display`. `-o wide` selects the alternate form, which does not abbreviate.
     pub(crate) fn format_display(&self, value: &impl Display) -> String {
         match self.format {
             Some(Format::Wide) => format!("{value:#}"),
@@ -102,7 +102,7 @@ impl Output {
         }
     }
 
-    /// Writes a value: its words for people, else its fields or its name.
+    /// Prints a value as text, as its name or as data, depending on the output format.
     pub(crate) fn print_value<T: Serialize + Display>(
         &self,
         name: &str,
@@ -117,7 +117,7 @@ impl Output {
         }
     }
 
-    /// Writes the fields of a value.
+    /// Serializes a value and prints it in `format`.
     pub(crate) fn print_data(
         &self,
         format: Format,
@@ -150,10 +150,9 @@ impl Output {
     }
 }
 
-/// Whether each message is an object: what a program writes into a log belongs to the whole process.
+/// Whether `--log-format json` is set. It is global because the whole process shares standard error.
 static JSON_LOGS: AtomicBool = AtomicBool::new(false);
 
-/// Writes messages as JSON from now on.
 pub(crate) fn enable_json_logs() {
     JSON_LOGS.store(true, Ordering::Relaxed);
 }
@@ -162,7 +161,7 @@ pub(crate) fn has_json_logs() -> bool {
     JSON_LOGS.load(Ordering::Relaxed)
 }
 
-/// Writes a line to standard error, if anybody listens there.
+/// Writes a message to standard error, with secrets masked and hints rendered. Write errors are ignored.
 pub(crate) fn write_log(text: &str) {
     let text = &secret_arguments::mask(text);
     let shown = mask_url_passwords(text);
@@ -175,7 +174,7 @@ pub(crate) fn write_log(text: &str) {
     drop(writeln!(std::io::stderr(), "{shown}"));
 }
 
-/// Writes an event with its fields, beside the words that people read.
+/// Writes an event to standard error as JSON, with its time and message.
 pub(crate) fn log_event(event: &Event) {
     let mut fields = serde_json::to_value(event).unwrap_or_default();
     let at = Timestamp::from_millisecond(event.at_ms).unwrap_or_default();
@@ -184,7 +183,7 @@ pub(crate) fn log_event(event: &Event) {
     drop(writeln!(std::io::stderr(), "{fields}"));
 }
 
-/// Text as it is for programs, and without characters that steer a terminal for people.
+/// Escapes control characters if standard output is a terminal. Pipes get the text unchanged.
 fn escape_if_terminal(text: &str) -> String {
     if std::io::stdout().is_terminal() {
         escape_control_chars(text)
@@ -193,12 +192,11 @@ fn escape_if_terminal(text: &str) -> String {
     }
 }
 
-/// Whether there is a terminal to ask on.
 pub(crate) fn can_prompt() -> bool {
     std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
-/// Asks on the terminal; everything but yes is no.
+/// Prompts for confirmation. Any reply other than `y` or `yes` exits with status 1.
 pub(crate) async fn confirm(question: &str) -> Result<(), ExitReason> {
     if !can_prompt() {
         let error = Error::invalid_input("there is no terminal to ask on");
@@ -214,10 +212,10 @@ pub(crate) async fn confirm(question: &str) -> Result<(), ExitReason> {
     }
 }
 
-/// So long a question stands that comes after an answered one: whoever said yes may have left.
+/// Maximum time to wait at a repeated prompt. The user may have left after confirming the first one.
 const RECONFIRM_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// Asks; `is_again` if things are no longer as they were shown before an earlier question.
+/// Prompts for approval of a plan. `is_repeat` means that the plan changed after an earlier approval.
 pub(crate) async fn confirm_plan(question: &str, is_repeat: bool) -> Result<(), ExitReason> {
     if !is_repeat {
         return confirm(question).await;
@@ -234,7 +232,6 @@ pub(crate) async fn confirm_plan(question: &str, is_repeat: bool) -> Result<(), 
 /// Maximum length of the reply to a prompt.
 const MAX_REPLY_BYTES: usize = 1 << 20;
 
-/// Asks for a line on the terminal.
 pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{}", one_line(question));
     read_on_thread(|| {
@@ -248,13 +245,13 @@ pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
     .await
 }
 
-/// Asks for a secret, which does not appear.
+/// Prompts for a secret without echoing it.
 pub(crate) async fn prompt_secret(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{question}");
     read_on_thread(|| console::Term::stderr().read_secure_line()).await
 }
 
-/// Reads on a thread of its own: the program can end while it waits for the answer.
+/// Runs a blocking read on its own thread, so that the process can exit while it waits for input.
 async fn read_on_thread(
     answer: impl FnOnce() -> std::io::Result<String> + Send + 'static,
 ) -> Result<String, ExitReason> {
@@ -269,7 +266,7 @@ async fn read_on_thread(
     }
 }
 
-/// Text of servers and users for a terminal, without characters that would steer it.
+/// Escapes control characters other than line breaks, so that untrusted text cannot control the terminal.
 pub(crate) fn escape_control_chars(text: &str) -> String {
     let visible = |character: char| {
         if needs_escape(character) && character != '\n' {

@@ -1,4 +1,4 @@
-//! The nodes of a cluster, or the machines of pools, in columns.
+//! The table of a cluster's nodes, or of the machines in machine pools.
 
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::{Look, NodeSeen};
@@ -16,7 +16,7 @@ const POOL_COLUMNS: &str =
     "MACHINE:.name,POOL:.pool,STATUS:.state,ZONE:.zone,ID:.uid,ADDRESSES:.addresses";
 
 pub(crate) struct NodeTable {
-    /// What is to be said of all together.
+    /// A summary line above the table.
     headline: Option<String>,
     pub(crate) columns: &'static str,
     pub(crate) rows: Vec<Value>,
@@ -51,7 +51,7 @@ impl NodeTable {
         }
     }
 
-    /// For people, sorted as they want it.
+    /// Renders the headline and the sorted table.
     pub(crate) fn render(mut self, output_args: &OutputArgs) -> Result<String, Error> {
         let mut table_writer =
             TableWriter::new(output_args, &columns::parse(self.columns)?, &Type::Json)?;

@@ -1,4 +1,4 @@
-//! What happens while an operation runs: a bar on a terminal, plain lines elsewhere.
+//! Reports the progress of an operation, with a progress bar on a terminal and with log lines elsewhere.
 
 use std::io::IsTerminal;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use tracing::instrument::WithSubscriber;
 use crate::output::{self, escape_control_chars, render_hints};
 use crate::session::Session;
 
-/// How much is told of an operation.
+/// Options that control logging.
 #[derive(Args, Clone, Copy, Debug, Default)]
 pub(crate) struct LogArgs {
     /// Tell every change of every machine, not only when a node is ready or gone
@@ -35,7 +35,7 @@ pub(crate) enum LogFormat {
     Json,
 }
 
-/// Carries an operation out and tells what happens; an interruption names what it leaves.
+/// Runs an operation and reports its events. After an interruption, the session lists the resources that remain.
 pub(crate) async fn run_with_progress<T>(
     session: &Session,
     operation: Operation<T>,
@@ -43,7 +43,7 @@ pub(crate) async fn run_with_progress<T>(
     run_with_listener(session, operation, |_| ()).await
 }
 
-/// The same; `also` gets each event too.
+/// Like [`run_with_progress`], but also passes each event to `on_event`.
 pub(crate) async fn run_with_listener<T>(
     session: &Session,
     mut operation: Operation<T>,
@@ -74,7 +74,7 @@ pub(crate) async fn run_with_listener<T>(
             _ if is_json => output::log_event(&event),
             (_, EventKind::Warning { problem }) if session.take_printed(problem) => {}
             (Some(bar), _) => show_on_bar(bar, &event),
-            // A log needs no line for each of a hundred steps.
+            // Log progress only once for every 10 percent.
             (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}
             (None, kind) => {
                 if let EventKind::Progress { percent, .. } = kind {
@@ -91,10 +91,10 @@ pub(crate) async fn run_with_listener<T>(
     operation.finish().await
 }
 
-/// How the steps begin that are about one machine, whose end has a line.
+/// Prefixes of steps that concern a single machine, whose result gets its own line.
 const INTERMEDIATE_STEP_PREFIXES: [&str; 3] = ["taking ", "deploying ", "calling "];
 
-/// Whether the event lies on the way to one that is told: a node that is ready or gone.
+/// Whether an event is shown only with `--verbose`, such as an intermediate state of a node.
 fn is_verbose_event(event: &EventKind) -> bool {
     match event {
         EventKind::Machine { reason, .. } => reason.is_none(),
@@ -117,7 +117,6 @@ fn is_verbose_event(event: &EventKind) -> bool {
     }
 }
 
-/// Whether there is a terminal that can draw a line anew.
 fn supports_progress_bar() -> bool {
     let is_dumb = std::env::var_os("TERM").is_some_and(|terminal| terminal == "dumb");
     std::io::stderr().is_terminal() && !is_dumb
@@ -133,7 +132,7 @@ fn new_progress_bar() -> ProgressBar {
     bar
 }
 
-/// Moves the bar, or writes a line above it.
+/// Updates the bar for a progress event, and prints other events above it.
 fn show_on_bar(bar: &ProgressBar, event: &Event) {
     if let EventKind::Progress {
         percent,
@@ -163,7 +162,8 @@ fn show_on_bar(bar: &ProgressBar, event: &Event) {
     bar.println(format!("{} {mark} {words}", time.dim()));
 }
 
-/// A line for each thing, and one for what the servers go on with; nothing if nothing is left.
+/// Describes what an interrupted operation leaves behind, with a command for each resource. Returns `None` if it leaves
+/// nothing.
 pub(crate) fn describe_remainder(remainder: &Left) -> Option<String> {
     let resources = remainder.created.resources().iter();
     let resources = resources.map(|resource| format!("{resource}: {}", next_step_hint(resource)));

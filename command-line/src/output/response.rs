@@ -1,4 +1,4 @@
-//! Answers of any call, in the format that was asked for.
+//! Prints the response of an API command in the selected format.
 
 use std::collections::BTreeSet;
 
@@ -15,25 +15,25 @@ use crate::output::table::{TableWriter, format_value, object_name};
 use crate::output::{Output, columns};
 use crate::session::ExitReason;
 
-/// Writes what comes, page by page.
+/// Collects the pages of a response and prints them.
 pub(crate) struct ResponsePrinter<'a> {
     output: &'a Output,
     kind: Type,
     row: Type,
     table_writer: TableWriter,
-    /// Whether each page is written as it comes: there is no last one.
+    /// Whether the call runs until it is stopped, so that each page is printed when it arrives.
     is_streaming: bool,
-    /// The fields that are written, unless all are: the machines of a large region take much memory.
+    /// The fields to keep in each row, or `None` for all. Dropping the others saves much memory in a large region.
     retained_fields: Option<BTreeSet<String>>,
-    /// The rows that are meant, unless all are.
+    /// A client-side filter for the rows.
     pub(crate) row_filter: Option<RowFilter>,
     rows: Vec<Value>,
-    /// What the user calls the machines of which the answer says what became of them.
+    /// The names to show for the machines in a batch result.
     pub(crate) machine_names: MachineNames,
 }
 
 impl<'a> ResponsePrinter<'a> {
-    /// For the answer of this call, which may have one more column. Columns that it cannot have are refused before it is made.
+    /// Creates a printer for the response of `call`. Invalid columns are rejected here, before the request is sent.
     pub(crate) fn new(
         output: &'a Output,
         call: &Definition,
@@ -73,7 +73,7 @@ impl<'a> ResponsePrinter<'a> {
         })
     }
 
-    /// How to learn why a machine is in a state that nobody wants.
+    /// Suggests `machine diagnose` for a failed, broken or missing machine.
     fn suggest_diagnose(&self, value: &Value) {
         let is_machine = matches!(self.row, Type::Record(record) if record().name == "Machine");
         let is_shown = matches!(
@@ -88,7 +88,7 @@ impl<'a> ResponsePrinter<'a> {
         }
     }
 
-    /// One value. People see what is told of it in lists, or short YAML.
+    /// Prints a complete response. By default, an object is shown with its list columns or as abbreviated YAML.
     pub(crate) fn print_value(mut self, mut value: Value) -> Result<(), ExitReason> {
         if let (Type::List(_), Value::Array(rows)) = (self.kind.required().0, &mut value) {
             std::mem::take(rows)
@@ -96,7 +96,7 @@ impl<'a> ResponsePrinter<'a> {
                 .for_each(|row| self.add_row(row));
             return self.finish();
         }
-        // People and scripts want what is on a page, not where the next one is.
+        // Tables show the items of a page without its continuation token.
         if let Some((name, _)) = page_items_field(&self.kind)
             && !self.output.format.is_some_and(Format::is_structured)
             && let Value::Array(rows) = value[name].take()
@@ -107,7 +107,7 @@ impl<'a> ResponsePrinter<'a> {
         if let Type::Bytes = self.kind.required().0 {
             return self.output.write(&decode_base64(&value)?);
         }
-        // Who asks for a secret gets it; those within other things stay hidden.
+        // A response that is itself a secret was requested explicitly, so only nested secrets are masked.
         if !self.output.output_args.show_secrets && !matches!(self.kind.required().0, Type::Secret)
         {
             mask_secrets(&self.kind, &mut value);
@@ -134,7 +134,7 @@ impl<'a> ResponsePrinter<'a> {
         }
     }
 
-    /// Some of a list.
+    /// Adds one page of a list. A streaming call prints the page immediately.
     pub(crate) fn add_page(&mut self, items: Vec<Box<str>>) -> Result<(), ExitReason> {
         for item in items {
             let row = serde_json::from_str(&item);
@@ -174,12 +174,10 @@ impl<'a> ResponsePrinter<'a> {
         self.rows.push(row);
     }
 
-    /// Whether the call goes on until it is stopped.
     pub(crate) fn is_streaming(&self) -> bool {
         self.is_streaming
     }
 
-    /// What has come so far.
     pub(crate) fn buffered_rows(&self) -> &[Value] {
         &self.rows
     }
@@ -207,7 +205,6 @@ impl<'a> ResponsePrinter<'a> {
         }
     }
 
-    /// Writes rows of a list that has no end.
     fn print_streamed_rows(&mut self, rows: &[Value]) -> Result<(), ExitReason> {
         match self.output.format {
             Some(Format::Json) => rows
@@ -224,15 +221,15 @@ impl<'a> ResponsePrinter<'a> {
     }
 }
 
-/// Whether a call goes on until it is stopped.
+/// Whether a call runs until it is stopped.
 pub(crate) fn is_streaming(call: &Definition) -> bool {
     ["watch", "follow_events"].contains(&call.function)
 }
 
-/// Fields that say what became of a row, which is named beside the answer.
+/// The fields that are needed to report partial failures, even if no column shows them.
 const OUTCOME_FIELDS: [&str; 5] = ["system_id", "hostname", "code", "message", "unchanged"];
 
-/// The list that is all of a page but its place among the others.
+/// Returns the name and element type of the list field, if `kind` is a page.
 fn page_items_field(kind: &Type) -> Option<(&'static str, &'static Type)> {
     let Type::Record(record) = kind.required().0 else {
         return None;
@@ -245,7 +242,7 @@ fn page_items_field(kind: &Type) -> Option<(&'static str, &'static Type)> {
     list.filter(|_| record.name.ends_with("Page"))
 }
 
-/// The same without what is not there, and with names in the place of objects that have a list of their own.
+/// Removes null fields, and replaces objects that have their own list command with their names.
 fn summarize(kind: &Type, value: Value) -> Value {
     match (kind.required().0, value) {
         (Type::Record(_), value) if columns::has_name_column(kind) && value.is_object() => {
@@ -288,7 +285,7 @@ mod tests {
     use super::*;
     use crate::output::format::{FormatChoice, OutputArgs};
 
-    /// The machines of a large region have 100 MiB.
+    /// The machine list of a large region is 100 MiB.
     #[test]
     fn name_output_discards_other_fields() {
         let chosen = FormatChoice {

@@ -1,4 +1,4 @@
-//! What comes of several documents at once: the answer of one as it is, of several as a list.
+//! Prints the results of a command for one or more documents. Several results are printed as a list.
 
 use std::fmt::{Display, Formatter, Result as FormatResult};
 
@@ -14,10 +14,10 @@ use crate::output::format::Format;
 use crate::output::{escape_control_chars, render_hints};
 use crate::session::{ExitReason, Session};
 
-/// What came of one document: its answer, or why there is none.
+/// The result of a command for one document.
 pub(crate) struct DocumentResult<T> {
     pub(crate) name: String,
-    /// What was asked about, where several answers of many lines stand one below the other.
+    /// Identifies the document when several multi-line results are printed.
     pub(crate) heading: String,
     pub(crate) result: Result<T, Error>,
 }
@@ -32,7 +32,7 @@ impl<T> DocumentResult<T> {
     }
 }
 
-/// Whether something was left undone because it is no longer what somebody was shown. Says what, before the new plan.
+/// Logs the results that failed because their plan changed after approval, and returns whether there were any.
 pub(crate) fn report_changed_plans<T: Display>(results: &[DocumentResult<T>]) -> bool {
     let mut is_changed = false;
     for outcome in results {
@@ -47,7 +47,7 @@ pub(crate) fn report_changed_plans<T: Display>(results: &[DocumentResult<T>]) ->
     is_changed
 }
 
-/// What a document describes and where it stands.
+/// Formats the file, kind and name of a document.
 pub(crate) fn document_heading(document: &AnyDocument) -> String {
     into_one_line(format!(
         "{}: {} {}",
@@ -66,7 +66,7 @@ impl<T: Serialize> Serialize for DocumentResult<T> {
                 json!({"error": {"code": code, "message": message, "hint": hint}})
             }
         };
-        // Some answers are about one thing only, which does not need a name there.
+        // Some result types have no name field.
         if value.get("name").is_none() {
             value["name"] = json!(self.name);
         }
@@ -83,10 +83,10 @@ impl<T: Display> Display for DocumentResult<T> {
     }
 }
 
-/// Writes what came of each document, and ends with this exit code, or with 1 if one has failed, whoever read the answer.
+/// Prints the results and exits with `code`, or with 1 if any result is an error, even if standard output is closed.
 ///
 /// # Errors
-/// A single failure as it is; [`Stop::Exit`] with the code.
+/// The error of the only result, or [`ExitReason::Exit`] with a nonzero exit code.
 pub(crate) fn print_results<T: Serialize + Display>(
     session: &Session,
     mut results: Vec<DocumentResult<T>>,
@@ -101,7 +101,7 @@ pub(crate) fn print_results<T: Serialize + Display>(
     with_exit_code(written, if has_failed { 1 } else { code })
 }
 
-/// The end of a command whose answer was written.
+/// Applies a nonzero exit code after printing, unless the write failed with an error.
 pub(crate) fn with_exit_code(written: Result<(), ExitReason>, code: u8) -> Result<(), ExitReason> {
     match written {
         Ok(()) | Err(ExitReason::Exit(_)) if code != 0 => Err(ExitReason::Exit(code)),
@@ -137,7 +137,7 @@ fn print_all<T: Serialize + Display>(
     }
 }
 
-/// Whether the answer is read by people, not by a program.
+/// Whether the output format is a table and not data for a script.
 pub(crate) fn is_human_readable(session: &Session) -> bool {
     matches!(
         session.output.format,

@@ -1,4 +1,4 @@
-//! The page of a run: written when it begins, and again at its end, also if it fails or is stopped.
+//! The HTML report of `apply --report`. It is written at the start, and again when the run ends for any reason.
 
 use std::path::{Path, PathBuf};
 
@@ -13,7 +13,7 @@ pub(crate) struct RunReport {
     runs: Vec<DocumentRun>,
 }
 
-/// What happened to one document.
+/// The events and result of applying one document.
 struct DocumentRun {
     name: String,
     before: Option<Look>,
@@ -22,13 +22,14 @@ struct DocumentRun {
 }
 
 impl RunReport {
-    /// Begins the page, if one is wanted.
+    /// Creates the report. Without a file, the report is disabled.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if it cannot be written: nothing should begin then.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be written, so that the run does not
+    /// start.
     pub(crate) fn create(file: Option<PathBuf>) -> Result<Self, Error> {
         let runs = Vec::new();
-        // What cannot be written now is not tried again at the end. A pipe gets one page.
+        // Fail before `Self` exists, or `drop` would retry the write. A pipe gets only the final page.
         if let Some(file) = file
             .as_ref()
             .filter(|path| stored_file::is_regular(path) || !path.exists())
@@ -42,7 +43,6 @@ impl RunReport {
         self.file.is_some()
     }
 
-    /// Begins with the next document.
     pub(crate) fn start_document(&mut self, name: &str, before: Option<Look>) {
         self.runs.push(DocumentRun {
             name: name.to_owned(),
@@ -84,7 +84,7 @@ fn write_report(file: &Path, runs: &[DocumentRun]) -> Result<(), Error> {
     })
 }
 
-/// Whatever ends the run, also a signal, drops it.
+/// Writes the final page. This also happens after an error or a signal.
 impl Drop for RunReport {
     fn drop(&mut self) {
         if let Some(file) = &self.file

@@ -1,4 +1,4 @@
-//! Secrets within answers, which are shown to those alone who ask for them.
+//! Masks secrets in API responses and passwords in URLs.
 
 use maas_client::PowerParameters;
 use sdk_transport::definition::{Record, Type};
@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 const MASK: &str = "***";
 
-/// Puts asterisks in the place of secrets.
+/// Replaces the secrets in a value of type `kind` with asterisks.
 pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
     let by_record = |record: &Record, value: &mut Value| {
         for field in record.fields {
@@ -20,7 +20,7 @@ pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
         (Type::Secret, value) => *value = json!(MASK),
         (Type::Secrets, Value::Object(parameters)) => {
             for (name, value) in parameters {
-                // Those of several machines, by their ids.
+                // The power parameters of several machines are nested under their system IDs.
                 if value.is_object() {
                     mask_secrets(kind, value);
                 } else if PowerParameters::is_secret(name) {
@@ -49,7 +49,7 @@ pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
     }
 }
 
-/// The same with those in addresses, wherever one stands.
+/// Masks URL passwords in every string of a JSON value.
 fn mask_passwords_in_value(value: &mut Value) {
     match value {
         Value::String(text) => {
@@ -63,14 +63,14 @@ fn mask_passwords_in_value(value: &mut Value) {
     }
 }
 
-/// Text whose addresses have no password, such as `http://user:***@proxy`; `None` if nothing was to hide.
+/// Masks the passwords in URLs, as in `http://user:***@proxy`. Returns `None` if the text is unchanged.
 pub(crate) fn mask_url_passwords(text: &str) -> Option<String> {
     let mut hidden = String::new();
     let mut rest = text;
     while let Some(at) = rest.find("://") {
         let (before, after) = rest.split_at(at + 3);
         hidden.push_str(before);
-        // A password may hold anything but what ends the host.
+        // A password can contain any character that does not end the authority.
         let end = after
             .find(|character: char| character.is_whitespace() || "/?#\"'<>`".contains(character));
         let (authority, after) = after.split_at(end.unwrap_or(after.len()));

@@ -1,4 +1,4 @@
-//! The words of shells: lines that set variables, and what runs a command.
+//! Shell support: formats variable assignments, and runs hook commands.
 
 use std::ffi::OsString;
 use std::io::{self, Read};
@@ -6,7 +6,7 @@ use std::process::{Command, ExitStatus, Stdio};
 
 use clap::ValueEnum;
 
-/// Whose words a line has.
+/// The syntax in which variables are printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Shell {
     /// sh, bash, zsh and fish
@@ -20,7 +20,7 @@ pub(crate) enum Shell {
 }
 
 impl Shell {
-    /// The one that people most likely use here. Git Bash and MSYS2 set `SHELL` on Windows, too.
+    /// Returns the likely shell on this platform. Git Bash and MSYS2 also set `SHELL` on Windows.
     pub(crate) fn platform_default() -> Self {
         match cfg!(windows) && std::env::var_os("SHELL").is_none() {
             true => Self::Powershell,
@@ -28,7 +28,7 @@ impl Shell {
         }
     }
 
-    /// The one that `--shell` names among words that cannot be understood as a whole.
+    /// Reads `--shell` from a command line that clap has rejected.
     pub(crate) fn from_raw_args(words: &[OsString]) -> Self {
         let named = words.iter().skip_while(|word| *word != "--shell").nth(1);
         let named = named.and_then(|name| Self::from_str(name.to_str()?, true).ok());
@@ -43,9 +43,9 @@ impl Shell {
         }
     }
 
-    /// One line after which these variables name nothing, and the last one is gone.
+    /// Formats one line that blanks the variables in `emptied` and unsets `removed`.
     pub(crate) fn format_reset(self, emptied: &[&str], removed: &str) -> String {
-        // Windows takes an empty variable for none, and stored servers would count then: a blank is a value.
+        // Windows treats an empty variable as unset, which would activate the default profile. Use a space instead.
         let blank = |between: &str| {
             let blank: Vec<String> = emptied
                 .iter()
@@ -66,7 +66,6 @@ impl Shell {
         }
     }
 
-    /// What begins a line that it skips.
     pub(crate) const fn comment_prefix(self) -> &'static str {
         match self {
             Self::Sh | Self::Powershell => "#",
@@ -75,7 +74,7 @@ impl Shell {
     }
 }
 
-/// What runs a user's command in the shell that every machine of this kind has.
+/// Builds a command that runs a user's command line in the system shell.
 #[cfg(unix)]
 pub(crate) fn shell_command(command: &str) -> Command {
     let mut shell = Command::new("sh");
@@ -83,7 +82,7 @@ pub(crate) fn shell_command(command: &str) -> Command {
     shell
 }
 
-/// `cmd` knows no `\"`: with `/S` it takes all between the first and the last quote as it is.
+/// `cmd` does not support `\"`. With `/S`, it takes everything between the first and the last quote literally.
 #[cfg(windows)]
 pub(crate) fn shell_command(command: &str) -> Command {
     use std::os::windows::process::CommandExt;

@@ -1,4 +1,4 @@
-//! Lists in columns: for people, for spreadsheets and for scripts.
+//! Sorts rows and renders them as an aligned table or as CSV.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -13,20 +13,20 @@ use crate::output::escape_control_chars;
 use crate::output::format::{Format, OutputArgs};
 use crate::output::jsonpath::FieldPath;
 
-/// How the rows of a list are written.
+/// Renders rows with the selected columns, format and sort order.
 pub(crate) struct TableWriter {
     format: Format,
     columns: Vec<Column>,
     sort_by: Vec<(FieldPath, IsDescending)>,
     has_headers: bool,
-    /// Those of the lines that were written already.
+    /// The column widths of earlier output, so that streamed rows stay aligned.
     widths: Vec<usize>,
 }
 
 type IsDescending = bool;
 
 impl TableWriter {
-    /// For rows of this type, whose usual columns these are. What is not there is refused before anything is asked of a server.
+    /// Creates a writer for rows of type `row`. Fails if a selected column or sort key does not exist.
     pub(crate) fn new(
         output_args: &OutputArgs,
         defaults: &[Column],
@@ -67,7 +67,7 @@ impl TableWriter {
         })
     }
 
-    /// The fields of a row of which anything is written, or by which rows are sorted; nothing if any can be.
+    /// Returns the top-level fields that are needed to sort and print a row, or `None` if any field may be needed.
     pub(crate) fn required_fields(&self) -> Option<BTreeSet<String>> {
         let columns = self.columns.iter();
         let columns = columns.filter(|column| match self.format {
@@ -86,7 +86,7 @@ impl TableWriter {
         Some(read?.into_iter().chain(names.map(str::to_owned)).collect())
     }
 
-    /// Puts rows into the order that was asked for.
+    /// Sorts rows as `--sort-by` specifies.
     pub(crate) fn sort(&self, rows: &mut [Value]) {
         if self.sort_by.is_empty() {
             return;
@@ -94,7 +94,7 @@ impl TableWriter {
         rows.sort_by(|a, b| {
             let orders = self.sort_by.iter().map(|(path, is_descending)| {
                 match (path.find(a).first(), path.find(b).first()) {
-                    // What has no value stands at the end in either direction.
+                    // Missing values come last in both directions.
                     (None, None) => Ordering::Equal,
                     (None, _) => Ordering::Greater,
                     (_, None) => Ordering::Less,
@@ -106,7 +106,7 @@ impl TableWriter {
         });
     }
 
-    /// The text of some rows; the first ones have the titles above them.
+    /// Renders rows. Only the first call includes the headers.
     pub(crate) fn render(&mut self, rows: &[Value]) -> String {
         let has_headers = std::mem::take(&mut self.has_headers);
         let columns = self.columns.iter();
@@ -128,7 +128,7 @@ impl TableWriter {
         align_columns(&lines, &mut self.widths)
     }
 
-    /// The text of one object: a line for each column, also for those of wide tables.
+    /// Renders one object with a line for each column, including wide columns.
     pub(crate) fn render_record(&self, row: &Value) -> String {
         let lines = self.columns.iter().map(|column| {
             let cell = self.format_cell(column, row);
@@ -150,14 +150,14 @@ impl TableWriter {
         match self.format {
             Format::Csv => cell,
             _ if !cell.is_empty() => cell,
-            // As kubectl writes it.
+            // As in kubectl.
             Format::CustomColumns => "<none>".to_owned(),
             _ => "-".to_owned(),
         }
     }
 }
 
-/// The columns that somebody chose: by their usual titles or by paths.
+/// Parses user-selected columns, each given as a default column's title or as a path.
 fn parse_custom_columns(text: &str, defaults: &[Column], row: &Type) -> Result<Vec<Column>, Error> {
     let chosen = columns::split_columns(text).into_iter().map(|text| {
         let (title, path) = columns::split_title(text);
@@ -172,7 +172,7 @@ fn parse_custom_columns(text: &str, defaults: &[Column], row: &Type) -> Result<V
     chosen.collect()
 }
 
-/// The column of this title, or that of a path.
+/// Returns the column with this title, or else parses `name` as a path.
 fn find_column<'a>(
     name: &str,
     mut known: impl Iterator<Item = &'a Column>,
@@ -190,7 +190,7 @@ fn find_column<'a>(
     })
 }
 
-/// A value in a few words: objects by their names.
+/// Formats a value for a table cell. An object is shown by its name, if it has one.
 pub(crate) fn format_value(value: &Value) -> String {
     let joined = |cells: Vec<String>| cells.join(",");
     match value {
@@ -215,7 +215,7 @@ pub(crate) fn format_value(value: &Value) -> String {
     }
 }
 
-/// Where the name of an object stands, the best first.
+/// JSON pointers to the fields that can name an object, in order of preference.
 const NAME_POINTERS: [&str; 12] = [
     "/hostname",
     "/name",
@@ -231,7 +231,7 @@ const NAME_POINTERS: [&str; 12] = [
     "/filename",
 ];
 
-/// What people call an object, and the next call takes.
+/// Returns the name of an object, which other commands accept as an argument.
 pub(crate) fn object_name(value: &Value) -> Option<String> {
     let found = NAME_POINTERS
         .iter()
@@ -277,7 +277,7 @@ fn escape_formula(cell: &str) -> String {
     }
 }
 
-/// A cell of a CSV file, as RFC 4180 has it.
+/// Quotes a CSV cell as specified in RFC 4180.
 fn quote_csv(cell: &str) -> String {
     if cell.contains([',', '"', '\n', '\r']) {
         format!("\"{}\"", cell.replace('"', "\"\""))
@@ -286,7 +286,7 @@ fn quote_csv(cell: &str) -> String {
     }
 }
 
-/// Numbers by their size, also within text: `node9` stands before `node10`.
+/// Compares numbers by value, including numbers in text: `node9` comes before `node10`.
 fn natural_order(a: &Value, b: &Value) -> Ordering {
     if let (Some(a), Some(b)) = (a.as_f64(), b.as_f64()) {
         return a.total_cmp(&b);
@@ -297,7 +297,7 @@ fn natural_order(a: &Value, b: &Value) -> Ordering {
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum SortToken {
-    /// The digits without leading zeros, the shorter first.
+    /// The digit count and the digits, without leading zeros.
     Number(usize, String),
     Letter(char),
 }
@@ -321,7 +321,7 @@ fn sort_tokens(text: &str) -> impl Iterator<Item = SortToken> + '_ {
     })
 }
 
-/// These lines with their cells below each other. The widths count for lines that follow later.
+/// Pads cells to form columns. `widths` carries the column widths over to later calls.
 pub(crate) fn align_columns(lines: &[Vec<String>], widths: &mut Vec<usize>) -> String {
     let lines: Vec<Vec<String>> = lines
         .iter()

@@ -1,4 +1,4 @@
-//! A line for each change as it happens, also into a pipe: nothing is drawn anew.
+//! Output for `--watch`: appends one line for each change, so that it also works in a pipe.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,10 +14,10 @@ use crate::output::escape_control_chars;
 use crate::output::format::Format;
 use crate::session::{ExitReason, Session};
 
-/// The time between two looks at a list, on the servers' clock.
+/// The time between two polls of a list, on the API's clock.
 const POLL_INTERVAL: Duration = Duration::from_secs(20);
 
-/// Writes what happens until the operation ends, or nobody reads it.
+/// Prints the events of an operation until it ends or standard output is closed.
 pub(crate) async fn watch_events(
     session: &Session,
     operation: Operation<()>,
@@ -28,7 +28,7 @@ pub(crate) async fn watch_events(
 async fn write_events(session: &Session, mut operation: Operation<()>) -> Result<(), ExitReason> {
     let mut last_failure = None;
     while let Some(event) = operation.next().await {
-        // An outage is one change, however often it is asked.
+        // Report an outage once, however many polls fail.
         if let EventKind::LookFailed { message, .. } = &event.kind {
             if last_failure.replace(message.clone()).as_ref() == Some(message) {
                 continue;
@@ -41,7 +41,7 @@ async fn write_events(session: &Session, mut operation: Operation<()>) -> Result
     Ok(operation.finish().await?)
 }
 
-/// Something in a list that is watched.
+/// One item of a watched list.
 pub(crate) struct WatchLine {
     name: String,
     text: String,
@@ -58,7 +58,7 @@ impl WatchLine {
     }
 }
 
-/// Writes each line of a list, and again when it changes, until the program is stopped or nobody reads it.
+/// Polls a list and prints each item that is new, changed or gone, until standard output is closed.
 pub(crate) async fn watch_list(
     session: &Session,
     clock: &Clock,
@@ -111,7 +111,7 @@ async fn write_changes(
     }
 }
 
-/// Writes one change: a line of words, or its fields on one line of JSON.
+/// Prints one change as a line of text, a line of JSON or a YAML document.
 fn print_change(session: &Session, text: &str, value: &impl Serialize) -> Result<(), ExitReason> {
     match session.output.format {
         Some(Format::Json) => {
@@ -133,7 +133,7 @@ fn print_change(session: &Session, text: &str, value: &impl Serialize) -> Result
     }
 }
 
-/// Works until the end, or until nobody reads standard output any more.
+/// Runs `work` until it finishes or standard output is closed. A reader such as `grep -m1` exits before the next write.
 pub(crate) async fn until_stdout_closed(
     work: impl Future<Output = Result<(), ExitReason>>,
 ) -> Result<(), ExitReason> {
@@ -143,7 +143,7 @@ pub(crate) async fn until_stdout_closed(
     }
 }
 
-/// Never ends where the system does not tell, as for files.
+/// Never completes if the system does not report closure, as for regular files.
 #[cfg(unix)]
 async fn stdout_closed() {
     use std::os::fd::AsFd;

@@ -1,4 +1,4 @@
-//! The command as people run it, on simulated servers.
+//! End-to-end tests of the CLI against simulated servers.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

@@ -1,4 +1,4 @@
-//! What a watch serves while it runs.
+//! `/metrics` and `/healthz` during `--watch`.
 
 use std::{
     io::{Read, Write},
@@ -13,7 +13,7 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::{cli_for, run};
 
-/// Asks as Prometheus and Kubernetes do; nothing while nobody listens.
+/// Returns the raw HTTP response, or `None` if the server is not listening.
 fn http_get(port: u16, path: &str) -> Option<String> {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).ok()?;
     write!(
@@ -26,7 +26,7 @@ fn http_get(port: u16, path: &str) -> Option<String> {
     Some(answer)
 }
 
-/// Servers, a folder with `pools.yaml`, and a free port.
+/// Returns a testbed, a folder with `pools.yaml`, and a free port.
 async fn setup() -> (Testbed, TempDir, u16) {
     let testbed = Testbed::builder().speed(2000.0).healthy(true);
     let folder = tempfile::tempdir().unwrap();
@@ -100,7 +100,7 @@ async fn watch_serves_metrics_without_hostnames() {
         let log = std::fs::read_to_string(folder.path().join("log")).unwrap();
         let is_there =
             metrics.contains("palette_maas_machines{pool=\"storage\",state=\"Running\"} 2");
-        // The machines may be counted before anybody is told.
+        // The machines may be counted before the event is logged.
         if is_there && log.contains("\"kind\":\"node\"") {
             break;
         }
@@ -123,7 +123,7 @@ async fn watch_serves_metrics_without_hostnames() {
     );
     assert!(http_get(port, "/").unwrap().starts_with("HTTP/1.1 404"));
 
-    // The same port once more ends the command before it has done anything.
+    // A second command on the same port fails before it changes anything.
     let (code, _, err) = run(cli_for(&testbed, folder.path(), &watch[..])).await;
     assert!(code == 1 && err.contains("cannot listen at"), "{err}");
 

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::support::parse_output;
 
-/// Runs a script of `examples/shell`, and gives what it printed.
+/// Runs a script from `examples/shell` and returns its output.
 fn run_example(script: &str) -> String {
     let program = Path::new(env!("CARGO_BIN_EXE_palette-maas"));
     let path = std::env::var("PATH").unwrap();

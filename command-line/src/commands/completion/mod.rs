@@ -1,4 +1,4 @@
-//! `palette-maas completion`: what makes a shell complete this command, and the answers to what it asks then.
+//! `palette-maas completion`: prints the completion script of a shell, or the candidates that the script requests.
 
 mod object_names;
 mod shell_line;
@@ -31,7 +31,6 @@ pub(crate) struct CompletionArguments {
     typed: Vec<String>,
 }
 
-/// Writes what a shell has to know, or answers what can stand at the end of a line.
 pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(), ExitReason> {
     let CompletionArguments { shell, typed } = arguments;
     if typed.is_empty() {
@@ -53,7 +52,7 @@ pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(
     session.output.write(text.as_bytes())
 }
 
-/// What a shell reads once. It may be kept in a file: later versions answer what it asks.
+/// Returns the completion script. Users save it in files, so later versions must keep supporting its requests.
 fn completion_script(shell: Shell) -> Vec<u8> {
     match shell {
         Shell::Bash => include_bytes!("bash.sh").to_vec(),
@@ -67,7 +66,7 @@ fn completion_script(shell: Shell) -> Vec<u8> {
     }
 }
 
-/// The command with every call of MAAS and Palette.
+/// Builds the top-level command, including all API commands.
 pub(crate) fn full_command() -> Command {
     Arguments::command()
         .mut_subcommand("maas", |_| {
@@ -78,7 +77,6 @@ pub(crate) fn full_command() -> Command {
         })
 }
 
-/// What can stand in the place of the last word.
 fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
     let Some((current, before)) = words.split_last() else {
         return Vec::new();
@@ -122,7 +120,7 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
             values::add_command_completers(Arguments::command(), "", supports_html, &context)
         }
     };
-    // Where a word names no command, nothing can follow.
+    // Nothing can follow an unknown subcommand.
     let read = command.clone().try_get_matches_from(&before);
     if read.is_err_and(|error| error.kind() == ErrorKind::InvalidSubcommand) {
         return Vec::new();
@@ -134,14 +132,14 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
     let mut found = found.unwrap_or_default();
     let is_option =
         |found: &CompletionCandidate| found.get_value().as_encoded_bytes().starts_with(b"-");
-    // Whoever wants options begins with a dash, unless there is nothing else.
+    // Offer options only after a dash, or if there are no other candidates.
     if current.is_empty() && !found.iter().all(is_option) {
         found.retain(|found| !is_option(found));
     }
     found
 }
 
-/// The command with the calls of this client, and with what can stand in the arguments of the one that is typed.
+/// Builds the top-level command with the API commands of one client, and adds completers to the selected command.
 fn with_api_completers<A: Api>(
     name: &'static str,
     profile: Option<String>,
@@ -157,7 +155,7 @@ fn with_api_completers<A: Api>(
     let calls = api::build_command::<A>(name);
     let calls = match partial {
         None => {
-            // Names of calls may be typed with underscores.
+            // Command names can be typed with underscores.
             *current = current.replace('_', "-");
             calls
         }
@@ -185,7 +183,7 @@ fn with_api_completers<A: Api>(
     Arguments::command().mut_subcommand(name, |_| calls)
 }
 
-/// Changes the command at this place below another one.
+/// Applies `change` to the subcommand at `path`.
 fn modify_subcommand(
     command: Command,
     path: &[String],

@@ -1,4 +1,4 @@
-//! Names of what there is on the servers, asked for while somebody types.
+//! Fetches object names from MAAS and Palette for shell completion.
 
 use std::time::Duration;
 
@@ -13,20 +13,19 @@ use crate::context::servers::ApiServers;
 use crate::output::columns;
 use crate::output::table::format_value;
 
-/// So long a shell waits for names at most; the program has to start as well.
+/// Maximum time that completion waits for the APIs. Process startup adds to the delay.
 pub(super) const LOOKUP_TIMEOUT: Duration = Duration::from_millis(1500);
 
-/// The workload annotation of a machine that says to which pools it belongs: `lab/workers/3`.
+/// The workload annotation that records pool membership, such as `lab/workers/3`.
 const NODE_ANNOTATION: &str = "palette-maas.node";
 
-/// What stands before the word that is being typed.
+/// Settings that are derived from the words before the cursor.
 pub(super) struct CompletionContext {
-    /// When the shell gets what has come by then.
     pub(super) deadline: Instant,
     pub(super) profile: Option<String>,
-    /// What names the object that the call is about.
+    /// The arguments that identify the parent object, such as the machine of an interface.
     pub(super) keys: Map<String, Value>,
-    /// Whether Cluster API is meant, of which Palette knows nothing.
+    /// Whether the command uses Cluster API, in which case Palette is not queried.
     pub(super) uses_cluster_api: bool,
 }
 
@@ -34,16 +33,16 @@ pub(super) struct CompletionContext {
 pub(super) enum ApiScope {
     Maas,
     Palette,
-    /// Palette, for what belongs to no project.
+    /// Palette, outside any project.
     Tenant,
 }
 
-/// The objects of a kind.
+/// A type of object that can be listed.
 #[derive(Clone, Copy)]
 pub(super) struct ObjectKind {
     server: ApiScope,
     kind: RecordOf,
-    /// The place of what names an object that has no name.
+    /// The path of the field that identifies an object without a name.
     key: &'static str,
 }
 
@@ -52,7 +51,7 @@ impl ObjectKind {
         Self::for_field(server, T::record, &Type::Text)
     }
 
-    /// Those whose keys a field of this type takes.
+    /// Returns the kind of object that an argument of type `key_type` refers to.
     pub(super) fn for_field(server: ApiScope, kind: RecordOf, key_type: &Type) -> Self {
         Self {
             server,
@@ -61,7 +60,7 @@ impl ObjectKind {
         }
     }
 
-    /// Their names, with a word on each.
+    /// Returns the object names, each with a short description.
     pub(super) fn names(self, context: &CompletionContext) -> Vec<CompletionCandidate> {
         let columns = columns::default_columns(&Type::Record(self.kind)).unwrap_or_default();
         let help = |object: &Value| {
@@ -78,7 +77,7 @@ impl ObjectKind {
         let named = listed.iter().filter_map(|object| {
             let key = || object.pointer(&format!("/{}", self.key)).map(format_value);
             let name = name_of(object).map(str::to_owned).or_else(key)?;
-            // So a call takes an image that somebody has uploaded.
+            // MAAS expects the prefix `custom/` for uploaded images.
             let is_uploaded = object.get("kind").is_some_and(|kind| kind == "Uploaded");
             let name = if is_uploaded && !name.contains('/') {
                 format!("custom/{name}")
@@ -92,7 +91,7 @@ impl ObjectKind {
         named
     }
 
-    /// The names of the pools to which these machines belong.
+    /// Returns the names of the machine pool documents that own the listed machines.
     pub(super) fn pool_names(self, context: &CompletionContext) -> Vec<String> {
         let machines = self.list(context);
         let members = machines.iter().filter_map(|machine| {
@@ -108,7 +107,7 @@ impl ObjectKind {
         names
     }
 
-    /// As many as one request lists; none if no server answers in time.
+    /// Lists the objects with one request. Returns nothing after an error or a timeout.
     fn list(self, context: &CompletionContext) -> Vec<Value> {
         if context.uses_cluster_api && self.server != ApiScope::Maas {
             return Vec::new();

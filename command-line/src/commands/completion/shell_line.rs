@@ -1,21 +1,22 @@
-//! The words of a line as a shell hands them over, and how answers are quoted for it.
+//! Parses the command line that a shell passes for completion, and quotes candidates for that shell.
 
 use clap_complete::Shell;
 use sdk_transport::text::needs_escape;
 
-/// What was typed up to the cursor.
+/// The command line up to the cursor.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct ShellLine {
-    /// Without quotes; the last one is being typed, and may be empty.
+    /// The unquoted words. The last word is being completed and may be empty.
     pub(crate) words: Vec<String>,
-    /// So much of the last word the shell keeps: bash replaces only what stands after `=`, `:` or `@`.
+    /// The length of the last word's prefix that bash keeps. It replaces only the text after `=`, `:` or `@`.
     prefix_len: usize,
-    /// The quote within which the cursor stands.
+    /// The quote that is open at the cursor.
     quote: Option<char>,
 }
 
 impl ShellLine {
-    /// From bash the whole line, and the part of it that an answer replaces; from other shells the words.
+    /// Parses the arguments of a completion script. Bash passes the line and the text to replace; other shells pass
+    /// words.
     pub(crate) fn new(shell: Shell, mut typed: Vec<String>) -> Self {
         if shell != Shell::Bash {
             // Other shells split the line, and leave the quotes in the last word.
@@ -61,7 +62,7 @@ impl ShellLine {
                 };
                 value + if is_whole { " " } else { "" }
             }
-            // It quotes by itself, and would quote this sign as well.
+            // zsh normally quotes candidates itself, but it would also quote the `~`.
             Shell::Zsh if value.starts_with('~') => escape_unquoted(value),
             _ => format!("{value}{tab}{help}"),
         })
@@ -85,7 +86,7 @@ fn escape_in_quotes(quote: char, value: &str) -> Option<String> {
     Some(escaped)
 }
 
-/// Splits a line as shells do, without expanding anything; also answers the quote that is still open.
+/// Splits a line into words without expanding them. Also returns the quote that is still open.
 fn split_words(line: &str) -> (Vec<String>, Option<char>) {
     let (mut words, mut quote, mut is_between) = (vec![String::new()], None, true);
     let mut letters = line.chars();
@@ -116,7 +117,7 @@ fn split_words(line: &str) -> (Vec<String>, Option<char>) {
     (words, quote)
 }
 
-/// With a backslash before each letter that means something to a shell; `~` at the beginning keeps its meaning.
+/// Escapes shell metacharacters with backslashes. A leading `~` keeps its meaning.
 fn escape_unquoted(value: &str) -> String {
     let mut escaped = String::new();
     for character in value.chars() {

@@ -1,4 +1,4 @@
-//! What can stand in an argument: names that the servers have, values of a set, files.
+//! Completers for argument values: object names, choices, columns and files.
 
 use std::ffi::OsStr;
 use std::sync::Arc;
@@ -14,34 +14,33 @@ use crate::context::profiles::Profiles;
 use crate::output::columns;
 use crate::output::format::Format;
 
-/// What an argument takes.
+/// A source of completion candidates.
 enum ValueSource {
     Names(ObjectKind),
-    /// The names of machine pools that run.
+    /// The names of existing machine pools.
     Pools(ObjectKind),
-    /// Servers that `login` has stored.
+    /// Profiles that `login` has stored.
     Profiles,
     /// Contexts of a kubeconfig.
     Contexts,
     Choices(&'static [Choice]),
-    /// How an answer is written, with the columns that it has.
+    /// Output formats, and the available columns.
     Formats(Vec<String>, SupportsHtml),
-    /// The column by which a list is sorted.
+    /// Columns for `--sort-by`.
     Columns(Vec<String>),
-    /// A file in the place of a name.
+    /// A YAML or JSON file.
     Document,
     File,
-    /// A file after a sign that tells it from text.
+    /// A file name after a prefix such as `@`.
     FileAfter(&'static str),
-    /// A variable of the environment after `env:`.
+    /// An environment variable after `env:`.
     Variable,
 }
 
-/// Whether the answer can be written as a page for a browser.
 type SupportsHtml = bool;
 
 impl ValueSource {
-    /// What begins with the text, or all.
+    /// Returns the candidates that start with `current`.
     fn candidates(&self, context: &CompletionContext, current: &str) -> Vec<CompletionCandidate> {
         let plain = |values: Vec<String>| values.into_iter().map(CompletionCandidate::new);
         let mut candidates: Vec<CompletionCandidate> = match self {
@@ -87,7 +86,7 @@ impl ValueSource {
     }
 }
 
-/// Formats, and after `csv=` the columns.
+/// Completes a format name, or a column after `csv=` or `custom-columns=`.
 fn format_candidates(
     columns: &[String],
     supports_html: SupportsHtml,
@@ -119,7 +118,7 @@ fn format_candidates(
     formats.collect()
 }
 
-/// Files that can be documents. Folders come where one was begun to be typed: most people want a name.
+/// Completes YAML and JSON files. Folders are omitted for an empty word, where most users want a resource name.
 fn document_candidates(current: &str) -> Vec<CompletionCandidate> {
     let is_document = |path: &std::path::Path| {
         let extension = path.extension().and_then(OsStr::to_str);
@@ -134,7 +133,6 @@ fn document_candidates(current: &str) -> Vec<CompletionCandidate> {
     files
 }
 
-/// Has the argument complete what it takes.
 fn with_completer(
     argument: Arg,
     sources: Vec<ValueSource>,
@@ -153,7 +151,7 @@ fn with_completer(
     }))
 }
 
-/// An argument of a call.
+/// Adds a completer to an argument of an API command.
 pub(super) fn add_field_completer(
     argument: Arg,
     field: &'static Field,
@@ -206,7 +204,7 @@ pub(super) fn add_field_completer(
     with_completer(argument, sources, context)
 }
 
-/// An option that all commands have, and the columns of what this one answers.
+/// Adds a completer to a global option or a path option. `answer` is the response type, which provides the columns.
 pub(super) fn add_option_completer(
     argument: Arg,
     answer: &Type,
@@ -229,7 +227,7 @@ pub(super) fn add_option_completer(
     with_completer(argument, sources, context)
 }
 
-/// A command that is no single call, and those below it; `place` is what stands before its name.
+/// Adds completers to a non-API command and its subcommands. `command_path` holds the names of its parents.
 pub(super) fn add_command_completers(
     command: Command,
     command_path: &str,
@@ -252,7 +250,7 @@ pub(super) fn add_command_completers(
     })
 }
 
-/// The names that an argument of such a command takes.
+/// Returns the sources for an argument of a non-API command.
 fn name_sources(command_path: &str, argument: &str) -> Vec<ValueSource> {
     let machines = || ObjectKind::new::<maas_client::Machine>(ApiScope::Maas);
     let clusters = || {

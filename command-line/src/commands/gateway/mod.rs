@@ -1,4 +1,4 @@
-//! Private cloud gateways: asked for, installed, upgraded and deleted.
+//! `palette-maas gateway`: configures, lists, upgrades and deletes private cloud gateways.
 
 mod prompts;
 

@@ -1,4 +1,4 @@
-//! The questions of `palette-maas gateway init` on a terminal.
+//! The interactive prompts of `palette-maas gateway init`.
 
 use lifecycle_driver::gateway::{AnswerKind, Choice, GatewayQuestion, Reply};
 use sdk_transport::Error;
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::output::{escape_control_chars, prompt_line};
 use crate::session::ExitReason;
 
-/// Shows a question with what there is to choose from, and reads the answer.
+/// Shows a question and its choices, and reads the reply.
 pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply, Error> {
     log_lines!(
         "\n{}\n  {}",
@@ -40,7 +40,7 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
         Err(ExitReason::Failed(error)) => return Err(error),
         Err(ExitReason::Exit(_)) => String::new(),
     };
-    // Ctrl-D ends the line without a break.
+    // Input that ends with Ctrl-D has no line break.
     if !answer.ends_with('\n') {
         let message = "the answers ended before the questions";
         return Err(Error::invalid_input(message));
@@ -48,7 +48,7 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
     Ok(parse_reply(&question, answer.trim()))
 }
 
-/// Whether choices can be named by their place. Where one is a number itself, that would mean two things; and text is taken as it is.
+/// Whether choices can be selected by number. That would be ambiguous for free text, or if a choice is itself a number.
 fn is_numbered(question: &GatewayQuestion) -> bool {
     let is_number = |choice: &Choice| format_answer(&choice.value).parse::<f64>().is_ok();
     question.kind != AnswerKind::Text && !question.choices.iter().any(is_number)
@@ -90,7 +90,7 @@ fn parse_reply(question: &GatewayQuestion, answer: &str) -> Reply {
     })
 }
 
-/// As it is typed: a secret by its place, like everywhere in this command.
+/// Formats a value as the user would type it. A secret reference becomes `env:NAME` or `@FILE`.
 fn format_answer(value: &Value) -> String {
     match value {
         Value::Object(place) => match (&place.get("env"), &place.get("file")) {
@@ -143,7 +143,7 @@ mod tests {
             parsed_answer("secret", &places, "@key"),
             json!({"file": "key"})
         );
-        // Sizes are numbers themselves, and a pool may be called like one.
+        // Sizes are numbers, and a pool can have a numeric name.
         assert_eq!(parsed_answer("one", &json!([1, 3]), "3"), 3);
         assert_eq!(parsed_answer("one", &json!([1, 3]), "2"), "2");
         assert_eq!(parsed_answer("one", &json!(["default", "1"]), "1"), "1");

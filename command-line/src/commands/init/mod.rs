@@ -1,4 +1,4 @@
-//! Documents to begin with, filled with what the servers have.
+//! `palette-maas init`: writes a starter document with values from MAAS and Palette.
 
 mod unique_name;
 
@@ -17,7 +17,7 @@ use crate::context::servers::ApiServers;
 use crate::session::{ExitReason, Session};
 use unique_name::{choose_name, existing_names};
 
-/// What there is of each kind, the best first.
+/// The candidates for each template placeholder, best first.
 type TemplateValues = BTreeMap<&'static str, Vec<String>>;
 
 pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(), ExitReason> {
@@ -59,7 +59,7 @@ pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(
     Ok(())
 }
 
-/// Refuses a name that nothing can have, before a document with it is there.
+/// Rejects an invalid name before the document is written.
 fn check_name(text: &str) -> Result<(), Error> {
     let Err(error) = AnyDocument::parse(text, "") else {
         return Ok(());
@@ -75,7 +75,7 @@ fn check_name(text: &str) -> Result<(), Error> {
     Err(Error::invalid_input(text("message")).with_hint(text("hint")))
 }
 
-/// Writes a new file; what is there already stays.
+/// Writes a new file, or standard output for `-`. Fails if the file exists.
 pub(crate) fn write_new_file(session: &Session, file: &Path, text: &str) -> Result<(), ExitReason> {
     if file.as_os_str() == "-" {
         return session.output.print_text(text);
@@ -110,7 +110,7 @@ async fn fetch_template_values(
     let mut subnets = subnets;
     subnets.sort_by_key(subnet_rank);
     let mut images: Vec<String> = images.iter().map(BootResource::deployed_as).collect();
-    // Releases of Ubuntu follow the alphabet: the newest comes first.
+    // Ubuntu release names are alphabetical, so reversing the order puts the newest first.
     images.sort_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
     images.reverse();
     images.dedup();
@@ -179,7 +179,7 @@ async fn fetch_template_values(
     Ok(values)
 }
 
-/// Machines are mostly in managed IPv4 subnets with a router.
+/// Returns a sort key that prefers managed IPv4 subnets with a gateway, where machines usually are.
 fn subnet_rank(subnet: &Subnet) -> (bool, bool, bool) {
     (
         subnet.cidr.contains(':'),
@@ -188,7 +188,7 @@ fn subnet_rank(subnet: &Subnet) -> (bool, bool, bool) {
     )
 }
 
-/// What stands in a document where the servers say nothing.
+/// Example values for placeholders that have no candidates.
 const FALLBACK_VALUES: [(&str, &str); 10] = [
     ("profile", "maas-infra"),
     ("account", "maas"),
@@ -202,10 +202,11 @@ const FALLBACK_VALUES: [(&str, &str); 10] = [
     ("palette_url", "https://api.spectrocloud.com"),
 ];
 
-/// Begins a comment that lists what there is of a kind.
+/// Starts a template comment that lists all candidates for a placeholder.
 const LIST_MARKER: &str = "# There are: @";
 
-/// Puts the first of each kind in its place, and all of them into the comment beside it. What is put in is not looked at again.
+/// Replaces each placeholder with its first candidate, and lists all candidates in the marked comments. Inserted text
+/// is not expanded again.
 fn render_template(template: &str, values: &TemplateValues) -> String {
     let lines = template.split_inclusive('\n');
     let lines = lines.filter_map(|line| match line.split_once(LIST_MARKER) {
@@ -232,7 +233,7 @@ fn render_line(line: &str, values: &TemplateValues) -> String {
     filled
 }
 
-/// What a document says of a kind, as YAML.
+/// Returns the value of a placeholder as YAML.
 fn placeholder_value(kind: &str, values: &TemplateValues) -> String {
     match (kind, values.get(kind).and_then(|choices| choices.first())) {
         ("keys", Some(key)) => format!("[{}]", quote_yaml(key)),
@@ -245,7 +246,7 @@ fn placeholder_value(kind: &str, values: &TemplateValues) -> String {
     }
 }
 
-/// A name as YAML, in quotes where it would be something else without.
+/// Quotes a string unless YAML would read it unchanged.
 fn quote_yaml(text: &str) -> String {
     let is_plain =
         |character: char| character.is_ascii_alphanumeric() || "-_./:".contains(character);

@@ -1,4 +1,4 @@
-//! Names for new documents: what has a name already is not to be changed by a document that begins.
+//! Chooses an unused name for a new document, so that applying it cannot change existing resources.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,10 @@ use sdk_transport::Error;
 use crate::args::DocumentKind;
 use crate::context::servers::ApiServers;
 
-/// What servers have of a kind: under each name what that is, for people.
+/// Names that are in use, each with a description for messages.
 pub(crate) type ExistingNames = BTreeMap<String, String>;
 
-/// What has a name of this kind that begins with `name`.
+/// Fetches the names that could conflict with `name` or its numbered variants.
 pub(crate) async fn existing_names(
     servers: &ApiServers,
     kind: DocumentKind,
@@ -61,7 +61,7 @@ async fn existing_pool_names(
         if let Some(machine) = snapshot.machines.first().filter(|_| found == name) {
             let machine = maas.machine(&machine.system_id).get().await?;
             let user = machine.owner.unwrap_or_default();
-            // As programs note it: since when, and host/process.
+            // The annotation has the format `TIME HOST/PROCESS`.
             let controller = machine.workload_annotations.get("palette-maas.by");
             let host = controller.and_then(|value| value.split_once(' ')?.1.split_once('/'));
             let host = host.map_or_else(String::new, |(host, _)| format!(" from the host {host}"));
@@ -72,10 +72,10 @@ async fn existing_pool_names(
     Ok(existing)
 }
 
-/// The name that was given; else the usual one, or one like it that is free.
+/// Returns the given name, or else the default name, with a number appended if the default is in use.
 ///
 /// # Errors
-/// That the given name is taken.
+/// Fails if the given name is in use, except for a gateway.
 pub(crate) fn choose_name(
     kind: DocumentKind,
     given: Option<&str>,
@@ -94,7 +94,7 @@ pub(crate) fn choose_name(
             log!("{description}: the new document says {free}.");
             Ok(free)
         }
-        // One that was installed otherwise gets its document so.
+        // This is how a gateway that was installed by other means gets its document.
         (Some(_), DocumentKind::Gateway) => {
             log!("Warning: {description}. Applied, the document would change it.");
             Ok(name.to_owned())

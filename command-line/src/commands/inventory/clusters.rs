@@ -1,4 +1,4 @@
-//! Which machines are nodes of which cluster, as Palette says.
+//! Maps MAAS machines to the nodes of Palette clusters.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -12,10 +12,9 @@ use super::groups::Group;
 use super::warn;
 use crate::context::servers::ApiServers;
 
-/// Machines are listed without their clusters if Palette takes longer.
+/// If Palette takes longer than this, machines are listed without their clusters.
 const PALETTE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A node of a cluster.
 #[derive(Clone, Debug)]
 pub(super) struct ClusterNode {
     pub(super) cluster: String,
@@ -23,19 +22,19 @@ pub(super) struct ClusterNode {
     addresses: Vec<String>,
 }
 
-/// What is known of clusters.
+/// The Palette clusters on MAAS, and their nodes.
 #[derive(Debug, Default)]
 pub(super) struct Clusters {
-    /// The names of all clusters on MAAS; `None` if there is no Palette that says them.
+    /// The cluster names, or `None` if Palette is not configured or not reachable.
     pub(super) names: Option<Vec<String>>,
-    /// The groups of all clusters and their pools, also of those without machines.
+    /// The groups of all clusters and node pools, including empty ones.
     pub(super) groups: Vec<Group>,
-    /// By host name, which machines in different domains can share.
+    /// The nodes by hostname. Machines in different domains can share a hostname.
     nodes: BTreeMap<String, Vec<ClusterNode>>,
 }
 
 impl Clusters {
-    /// Asks Palette, if it is among the servers. What cannot be read is left out, with a warning.
+    /// Queries Palette if it is configured. Clusters that cannot be read are skipped with a warning.
     pub(super) async fn find(servers: &ApiServers) -> Self {
         if !servers.has_palette() {
             return Self::default();
@@ -97,7 +96,7 @@ impl Clusters {
         }
     }
 
-    /// The node that runs on a machine: one with its host name, and with one of its addresses if both have any.
+    /// Returns the node on a machine. The hostname must match, and so must one address if both have addresses.
     pub(super) fn node_on(&self, machine: &Machine) -> Option<&ClusterNode> {
         let is_on = |node: &&ClusterNode| {
             let mut addresses = node.addresses.iter();
@@ -124,7 +123,7 @@ impl Clusters {
     }
 }
 
-/// A pool with the host names and addresses of its machines.
+/// A node pool, with the hostname and addresses of each machine.
 struct Pool {
     name: String,
     machines: Vec<(String, Vec<String>)>,
@@ -140,7 +139,7 @@ async fn fetch_node_pools(
     palette: &palette_client::Client,
     cluster: &ClusterSummary,
 ) -> Result<Vec<Pool>, Error> {
-    // One that was created a moment ago has no pools yet.
+    // A cluster that was just created has no node pools yet.
     let is_pending = matches!(cluster.status.state, Some(ClusterState::Pending) | None);
     let config = cluster.spec.cloud_config.as_ref();
     let Some(config) = config.filter(|_| !is_pending) else {
@@ -170,7 +169,6 @@ async fn fetch_node_pools(
     try_join_all(pools).await
 }
 
-/// Whether the machine still is the cluster's.
 fn is_not_deleted(machine: &palette_client::Machine) -> bool {
     machine.status.instance_state != Some(MachineState::Deleted)
 }

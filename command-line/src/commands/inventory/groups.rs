@@ -1,15 +1,14 @@
-//! Names of groups: letters, digits and underscores, and never one name for two things.
+//! Names for Ansible groups. They are unique and contain only letters, digits and underscores.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the names of pools of machines begin with.
 const MACHINE_POOLS_PREFIX: &str = "pools";
 
-/// Machines that have something in common: a zone, a tag, a pool of a cluster.
+/// A group of machines, such as a zone, a tag or a node pool.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Group {
     kind: &'static str,
-    /// Real names, the outer one first; a slash stands between them.
+    /// The original name, or `parent/child` for a pool.
     path: String,
 }
 
@@ -38,7 +37,7 @@ impl Group {
         Self::new("cluster", &format!("{cluster}/{pool}"))
     }
 
-    /// All machines of a document of machine pools.
+    /// The group of all machines of one machine pool document.
     pub(super) fn machine_pools(document: &str) -> Self {
         Self::new(MACHINE_POOLS_PREFIX, document)
     }
@@ -52,7 +51,7 @@ impl Group {
         Self { kind, path }
     }
 
-    /// The usual name, which another group may have as well.
+    /// Returns the preferred name, which can collide with that of another group.
     fn short_name(&self) -> String {
         let mut name = format!("{}_", self.kind);
         for character in self.path.chars() {
@@ -65,7 +64,7 @@ impl Group {
         name
     }
 
-    /// A name that no other group has: the usual one with the codes of the letters that it replaces.
+    /// Returns the short name followed by the codes of the characters that it replaces.
     fn unique_name(&self) -> String {
         let replaced = self
             .path
@@ -77,7 +76,8 @@ impl Group {
         format!("{}___{}", self.short_name(), codes.join("_"))
     }
 
-    /// Whether the usual name can be another one's, whatever there is: documents of pools are in no list that could be asked.
+    /// Whether the short name could collide with a group that is not known here. Machine pool documents cannot be
+    /// listed in advance.
     fn is_ambiguous(&self) -> bool {
         let looks_exact = self.short_name().contains("___");
         let mut words = self.path.split(['/', '-']);
@@ -91,14 +91,14 @@ impl Group {
     }
 }
 
-/// The usual names that more than one thing would have.
+/// Assigns group names. Holds the short names that more than one group would get.
 pub(super) struct GroupNamer(BTreeSet<String>);
 
 impl GroupNamer {
-    /// Looks at all groups that there could be, also at those without machines: a name is to stay when a machine comes.
+    /// Pass all possible groups, including empty ones, so that names do not change when a machine joins a group.
     pub(super) fn new(groups: impl IntoIterator<Item = Group>) -> Self {
         let mut owners: BTreeMap<String, BTreeSet<Group>> = BTreeMap::new();
-        // What is unclear by itself has no usual name.
+        // Ambiguous groups never use their short name.
         for group in groups.into_iter().filter(|group| !group.is_ambiguous()) {
             owners.entry(group.short_name()).or_default().insert(group);
         }
@@ -177,7 +177,7 @@ mod tests {
             let letters = |character: char| character.is_ascii_alphanumeric() || character == '_';
             assert!(name.chars().all(letters) && name.starts_with(group.kind));
             if group.kind == MACHINE_POOLS_PREFIX {
-                // Which documents there are is not known: a name depends on nothing else.
+                // Other documents are not known, so the name must not depend on them.
                 let alone = group_names(std::slice::from_ref(group));
                 assert_eq!(alone.first(), Some(name));
             }

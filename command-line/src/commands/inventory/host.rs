@@ -1,4 +1,4 @@
-//! What Ansible is told of one machine.
+//! The Ansible groups and variables of one machine.
 
 use lifecycle_driver::pools;
 use maas_client::{Machine, NodeStatus};
@@ -8,17 +8,16 @@ use super::clusters::ClusterNode;
 use super::groups::Group;
 use super::warn;
 
-/// The user of the machines that Palette installs.
+/// The SSH user on machines that Palette deploys.
 const PALETTE_USER: &str = "spectro";
 
-/// A machine with what is known of it beyond MAAS.
+/// A machine and the cluster node that runs on it.
 pub(super) struct Host<'a> {
     pub(super) machine: &'a Machine,
     pub(super) node: Option<&'a ClusterNode>,
 }
 
 impl Host<'_> {
-    /// All groups that it is in.
     pub(super) fn groups(&self) -> Vec<Group> {
         let Self { machine, node } = self;
         let mut groups = Vec::new();
@@ -40,7 +39,7 @@ impl Host<'_> {
         groups
     }
 
-    /// Its variables; `user` is that of all machines, if one was given.
+    /// Returns the host variables. `user` overrides the default SSH user of the image.
     pub(super) fn variables(&self, user: Option<&str>) -> Value {
         let Self { machine, node } = self;
         let addresses = ranked_addresses(machine);
@@ -85,13 +84,13 @@ impl Host<'_> {
     }
 }
 
-/// What runs on it, as it is deployed: `ubuntu/jammy`.
+/// Returns the deployed image, such as `ubuntu/jammy`.
 fn image_name(machine: &Machine) -> Option<String> {
     let (system, series) = (&machine.osystem, &machine.distro_series);
     (!system.is_empty()).then(|| format!("{system}/{series}"))
 }
 
-/// The user that an image of MAAS makes, with the owner's SSH keys. An image of somebody's own has any.
+/// Returns the user that has the owner's SSH keys in a standard MAAS image. It is unknown for custom images.
 fn image_user(system: &str, series: &str) -> Option<&'static str> {
     match system {
         "ubuntu" => Some("ubuntu"),
@@ -107,8 +106,8 @@ fn image_user(system: &str, series: &str) -> Option<&'static str> {
     }
 }
 
-/// The addresses of a machine, first the one that most people reach: in the subnet of its default route, then in others that have a router,
-/// then the rest; of the interface that it boots from first, and IPv4 before IPv6.
+/// Returns the addresses of a machine, most likely to be reachable first. The criteria are, in order: IPv4, the default
+/// route, a subnet with a gateway, and the boot interface.
 fn ranked_addresses(machine: &Machine) -> Vec<String> {
     let gateways = &machine.default_gateways;
     let boot = machine

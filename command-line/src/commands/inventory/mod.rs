@@ -1,4 +1,4 @@
-//! Machines as Ansible's inventory.
+//! `palette-maas inventory`: a dynamic inventory for Ansible.
 
 mod clusters;
 mod groups;
@@ -24,7 +24,7 @@ use host::Host;
 use jinja::is_template;
 use selection::{MachineFilterArgs, RegionNames};
 
-/// What people see of each machine.
+/// The columns for table and CSV output.
 const COLUMNS: &str = "NAME:.name,ADDRESS:.ansible_host,USER:.ansible_user,IMAGE:.maas_image,ZONE:.maas_zone,POOL:.maas_pool,CLUSTER:.cluster,+MACHINE-POOLS:.machine_pools,+OWNER:.maas_owner,+TAGS:.maas_tags,+FQDN:.maas_fqdn";
 
 #[derive(Args, Debug)]
@@ -125,7 +125,7 @@ fn print_inventory(session: &Session, format: Format, data: Value) -> Result<(),
     }
 }
 
-/// The variables of one machine; none if there is no such machine, as Ansible expects it.
+/// Returns the variables of one machine. Ansible expects an empty object for an unknown host.
 async fn host_variables(
     session: &Session,
     arguments: &InventoryArguments,
@@ -143,7 +143,7 @@ async fn host_variables(
         return Ok(json!({}));
     };
     let clusters = match lifecycle_driver::pools::owner_of(machine) {
-        // A machine of machine pools is no node of a cluster in Palette.
+        // A machine in a machine pool cannot be a node of a Palette cluster.
         Some(_) => Clusters::default(),
         None => Clusters::find(&servers).await,
     };
@@ -151,7 +151,7 @@ async fn host_variables(
     Ok(Host { machine, node }.variables(arguments.user.as_deref()))
 }
 
-/// The machines that can be read, with a warning for each other one.
+/// Skips machines that cannot be decoded or whose hostname is a Jinja template, with a warning for each.
 fn usable_machines(machines: List<Machine>) -> Vec<Machine> {
     for error in machines.unreadable() {
         warn(&format!("a machine is left out: {error}"));
@@ -171,10 +171,10 @@ fn usable_machines(machines: List<Machine>) -> Vec<Machine> {
     machines
 }
 
-/// What machines are called.
+/// Chooses between the hostname and the FQDN as the inventory name of a machine.
 struct HostNamer {
     kind: Option<HostNames>,
-    /// Host names that several machines have, in different domains.
+    /// Hostnames that occur in more than one domain.
     shared: BTreeSet<String>,
 }
 
@@ -220,7 +220,7 @@ fn build_inventory(
     inventory
 }
 
-/// Says in one line what is missing in the inventory; the rest of it is written all the same.
+/// Logs a one-line warning about data that is missing from the inventory.
 fn warn(message: &str) {
     log!("Warning: {}", render_hints(message).replace('\n', " "));
 }

@@ -5,7 +5,8 @@ use maas_client::{Client, Machine};
 use sdk_transport::Error;
 use sdk_transport::warning::warn;
 
-/// Removes the pool annotations from machines that the driver does not count as members, so that no playbook for a pool runs on them.
+/// Removes the pool annotations from machines that the driver does not count as members, so that no playbook for a pool
+/// runs on them.
 pub(super) async fn remove_foreign_pool_annotations(
     maas: &Client,
     machines: &mut [Machine],

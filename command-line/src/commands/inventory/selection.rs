@@ -1,4 +1,4 @@
-//! Which machines are listed.
+//! The machine filters of `inventory`.
 
 use clap::Args;
 use futures_util::future::try_join4;
@@ -8,10 +8,9 @@ use sdk_transport::Error;
 use super::clusters::Clusters;
 use super::groups::Group;
 
-/// So many names are shown where one is not known.
 const MAX_SUGGESTED_NAMES: usize = 20;
 
-/// Conditions for machines. Each can be given several times.
+/// The machine filters. Each option is repeatable.
 #[derive(Args, Debug)]
 #[command(next_help_heading = "Which machines, each option as often as it takes")]
 pub(crate) struct MachineFilterArgs {
@@ -41,7 +40,7 @@ fn parse_status(text: &str) -> Result<NodeStatus, String> {
     NodeStatus::from_name(text).ok_or_else(list_choices)
 }
 
-/// The names that machines of a region can be chosen by.
+/// The zones, resource pools, tags and domains of a region.
 pub(super) struct RegionNames {
     zones: Vec<String>,
     pools: Vec<String>,
@@ -73,13 +72,13 @@ impl RegionNames {
 }
 
 impl MachineFilterArgs {
-    /// The conditions that MAAS knows.
+    /// Returns the filters that MAAS can apply.
     pub(super) fn filter(&self) -> MachineFilter {
         let mut filter = MachineFilter::new().status(match &*self.status {
             [] => vec![NodeStatus::Deployed],
             given => given.to_vec(),
         });
-        // Nothing given lets everything through, and an empty list nothing.
+        // `None` matches every machine, but an empty list matches none.
         let given = |names: &[String]| (!names.is_empty()).then(|| names.to_vec());
         filter.zone = given(&self.zone);
         filter.pool = given(&self.pool);
@@ -88,7 +87,7 @@ impl MachineFilterArgs {
         filter
     }
 
-    /// Refuses names that nothing has.
+    /// Rejects filter values that do not exist.
     pub(super) fn check(&self, names: &RegionNames, clusters: &Clusters) -> Result<(), Error> {
         check_names_exist("zone", &self.zone, &names.zones)?;
         check_names_exist("pool", &self.pool, &names.pools)?;
@@ -105,7 +104,7 @@ impl MachineFilterArgs {
         }
     }
 
-    /// Whether the node of a cluster is wanted, or a machine that is none.
+    /// Whether `--cluster` admits a machine. `cluster` is `None` for a machine that is not a node.
     pub(super) fn includes_cluster(&self, cluster: Option<&str>) -> bool {
         let is_wanted = |cluster| self.cluster.iter().any(|wanted| wanted == cluster);
         self.cluster.is_empty() || cluster.is_some_and(is_wanted)

@@ -1,13 +1,14 @@
-//! A program that goes on after this one has ended, and keeps nothing of it: a shell reads this one's output until nobody has it open any more.
+//! Starts a detached process. It inherits no handles, because a shell reads our output until all writers have closed
+//! it.
 
 use std::ffi::OsString;
 use std::io;
 
-/// A program that is being started: whoever stops that, stops the program.
+/// A child process that is killed on drop unless it has been detached.
 pub(crate) struct BackgroundProcess(Option<Process>);
 
 impl BackgroundProcess {
-    /// Without input and output. A Ctrl-C in this terminal is not for it.
+    /// Starts the process without standard streams, in its own process group so that Ctrl-C does not reach it.
     pub(crate) fn new(program: &OsString, arguments: &[OsString]) -> io::Result<Self> {
         Ok(Self(Some(Process::start(program, arguments)?)))
     }
@@ -16,7 +17,7 @@ impl BackgroundProcess {
         self.0.as_mut().is_none_or(Process::has_exited)
     }
 
-    /// Leaves it running.
+    /// Lets the process outlive this one.
     pub(crate) fn detach(mut self) {
         self.0 = None;
     }
@@ -55,7 +56,7 @@ impl Process {
     }
 }
 
-/// The standard library would hand every inheritable handle on, whatever it is told about input and output.
+/// Uses `CreateProcess` directly, because `std::process` passes on every inheritable handle.
 #[cfg(windows)]
 struct Process(winsafe::guard::CloseHandlePiGuard);
 
@@ -64,13 +65,13 @@ impl Process {
     fn start(program: &OsString, arguments: &[OsString]) -> io::Result<Self> {
         use winsafe::co::{CREATE, STARTF};
 
-        // Paths and numbers: Windows allows no quote in them.
+        // The arguments are paths and numbers, which cannot contain quotes on Windows.
         let words = std::iter::once(program).chain(arguments);
         let words: Vec<String> = words
             .map(|word| format!("\"{}\"", word.to_string_lossy().trim_end_matches('\\')))
             .collect();
         let (line, inherits_handles) = (words.join(" "), false);
-        // None is named; else it would get copies of this program's.
+        // With this flag and no handles, the child gets no copies of our standard streams.
         let mut start = winsafe::STARTUPINFO::default();
         start.dwFlags = STARTF::USESTDHANDLES;
         let started = winsafe::CreateProcess(

@@ -1,4 +1,4 @@
-//! Simulated servers for a shell.
+//! `palette-maas simulate`: starts and stops simulated MAAS and Palette servers.
 
 mod background;
 
@@ -64,18 +64,19 @@ pub(crate) struct SimulateArguments {
 /// Maximum size of a region snapshot.
 const MAX_SNAPSHOT_BYTES: usize = 1 << 30;
 
-/// The names and values that lead to servers.
+/// The environment variables that point to the simulator.
 type Variables = Vec<(String, String)>;
 
-/// Where servers in the background are, or why they do not start.
+/// What a background simulator reports to its parent: its variables, or an error message.
 type StartupResult = Result<Variables, String>;
 
-/// Writes the first line, after which a shell knows no servers: whatever ends the start, `eval` never leaves it with those that it had before.
+/// Prints a line that clears the endpoint variables. It comes first, so that `eval` never leaves the previous endpoints
+/// active after a failed start.
 pub(crate) fn print_environment_reset(output: &Output, shell: Shell) -> Result<(), ExitReason> {
     output.print_text(&shell.format_reset(&VARIABLES, "PALETTE_MAAS_PROFILE"))
 }
 
-/// Whether servers were to be started by what cannot be understood.
+/// Whether a command line that clap has rejected was probably meant to start the simulator.
 pub(crate) fn was_start_intended(words: &[OsString], error: &clap::Error) -> bool {
     let has_word = |wanted: &str| words.iter().any(|word| word == wanted);
     let similar = error.get(ContextKind::SuggestedSubcommand);
@@ -130,14 +131,14 @@ async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Er
     Ok((testbed, variables.collect()))
 }
 
-/// What a shell reads, and a comment.
+/// Formats the variables as shell assignments, followed by a comment.
 fn format_environment(shell: Shell, variables: &Variables, comment: &str) -> String {
     let set = |(name, value): &(String, String)| shell.format_export(name, value) + "\n";
     let lines: String = variables.iter().map(set).collect();
     format!("{lines}{} {comment}", shell.comment_prefix())
 }
 
-/// What `twin save` has written.
+/// Reads a region snapshot that `twin save` has written.
 fn read_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     let unreadable = |reason: String| {
         let message = format!("cannot read {}: {reason}", file.display());
@@ -163,7 +164,7 @@ fn read_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     Ok(region)
 }
 
-/// Starts this program again, and leaves it running once it has said where its servers are.
+/// Runs this CLI as a child process, and detaches it once it has reported its endpoints.
 async fn start_in_background(
     session: &Session,
     arguments: &SimulateArguments,
@@ -218,7 +219,7 @@ async fn stop() -> Result<(), ExitReason> {
         Error::invalid_input(format!("{url} names no simulated servers"))
             .with_hint("set the variables that `palette-maas simulate` has printed")
     })?;
-    // Both are behind one port, whose controls ask for no key.
+    // Both APIs share one port, and its control endpoints need no key.
     server.set_path("");
     let variables = [
         ("PALETTE_URL", server.as_str()),
@@ -234,7 +235,7 @@ async fn stop() -> Result<(), ExitReason> {
     Ok(())
 }
 
-/// Simulated servers are on this machine only.
+/// The simulator listens on loopback only.
 fn is_loopback(url: &Url) -> bool {
     match url.host() {
         Some(Host::Ipv4(address)) => address.is_loopback(),

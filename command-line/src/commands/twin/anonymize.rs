@@ -1,6 +1,6 @@
-//! A region without anything that a person wrote or that names its hardware.
+//! Anonymizes a region snapshot by removing user-written text and hardware identifiers.
 //!
-//! The tables say what may stay. What they do not mention, such as a field of a later MAAS, is left out.
+//! The tables list the fields to keep. Any other field, including those of later MAAS versions, is dropped.
 
 use std::collections::BTreeMap;
 
@@ -12,35 +12,35 @@ use super::add_agent_name;
 use super::generic_names::{self, is_kernel};
 use super::pseudonyms::Pseudonyms;
 
-/// What may stay of a value. Anything else becomes nothing.
+/// How to anonymize a field. A value of an unexpected type becomes null.
 enum Rule {
-    /// A number, true or false.
+    /// Keeps a number or a Boolean.
     Plain,
-    /// One of these words; the first one in place of any other.
+    /// Keeps one of these words, and replaces any other with the first.
     Word(&'static [&'static str]),
-    /// Another name, the same for all of this kind that are called so. Names that every region has stay.
+    /// Replaces a name of this kind with a pseudonym. Generic names are kept.
     Name(&'static str),
-    /// The id of a node, as another one.
+    /// Replaces a system ID.
     SystemId,
-    /// An address, at the same place of another network.
+    /// Maps an IP address into the replacement network.
     Address,
-    /// A network, as another one of its size.
+    /// Replaces a network with another of the same size.
     Network,
-    /// A MAC address, as another one.
+    /// Replaces a MAC address.
     Mac,
-    /// A UUID, as another one.
+    /// Replaces a UUID.
     Uuid,
-    /// The system and the series of a public image; another name for others.
+    /// Keeps the OS and series of a public image, and replaces other names.
     Image,
-    /// Architectures and kernels.
+    /// Keeps well-known architectures and kernels.
     Kernels,
-    /// Where the system finds a disk or a partition: the number of the partition.
+    /// Replaces a device path, but keeps the partition number.
     DevicePath,
-    /// What is noted on machines of machine pools, with other names.
+    /// Keeps the annotations of machine pools, with pseudonyms for the names in them.
     Annotations,
-    /// Text of people, as none.
+    /// Replaces free text with an empty string.
     Empty,
-    /// The number of another object, of which some lists show more.
+    /// Keeps the ID of a referenced object, which some lists embed in full.
     Id,
     Each(&'static Rule),
     Fields(&'static [(&'static str, Rule)]),
@@ -173,7 +173,7 @@ const NODE: &[(&str, Rule)] = &[
     ("zone", REFERENCE),
 ];
 
-/// The lists of a region, with what may stay of their objects.
+/// The lists of a region, with the rules for their fields.
 const LISTS: &[(&str, &[(&str, Rule)])] = &[
     (
         "boot-resources/",
@@ -303,7 +303,6 @@ const LISTS: &[(&str, &[(&str, Rule)])] = &[
     ),
 ];
 
-/// The same region with other names and addresses.
 pub(super) fn anonymize(region: &SavedRegion) -> SavedRegion {
     let subnets = region.list("subnets/").unwrap_or_default().iter();
     let networks: Vec<Value> = subnets
@@ -328,7 +327,7 @@ pub(super) fn anonymize(region: &SavedRegion) -> SavedRegion {
     other
 }
 
-/// The path of an object, by what MAAS finds it by.
+/// Builds the `resource_uri` of an object from its key.
 fn resource_uri(list: &str, object: &Map<String, Value>) -> String {
     let (path, key) = match list {
         "tags/" | "zones/" => (list, "name"),
@@ -425,7 +424,7 @@ mod tests {
 
     use super::*;
 
-    /// The lists that a real MAAS sent, as `twin save` takes them.
+    /// Returns lists that were recorded from a real MAAS, arranged as in a snapshot.
     fn recorded_region() -> Map<String, Value> {
         let lists = [
             ("001-machines-all-initial", "machines/"),
@@ -466,7 +465,6 @@ mod tests {
         anonymize(&region.into()).write()
     }
 
-    /// All texts in a value.
     fn collect_strings(value: &Value, found: &mut BTreeSet<String>) {
         match value {
             Value::String(text) => drop(found.insert(text.clone())),
@@ -478,7 +476,7 @@ mod tests {
         }
     }
 
-    /// Writes something of a person into each text, and into fields that nobody knows yet.
+    /// Rewrites every string with `write`, and adds an unknown field to every object.
     fn inject_text(value: &mut Value, write: &mut impl FnMut(&str) -> String) {
         match value {
             Value::String(text) => *text = write(text),
@@ -495,7 +493,7 @@ mod tests {
 
     #[test]
     fn anonymization_removes_all_user_text() {
-        // As people write, and as MAAS puts names together.
+        // `_` stands for the secret and `~` for the original text. The forms imitate user input and MAAS names.
         for form in [
             "_",
             "~_",
@@ -524,7 +522,7 @@ mod tests {
                 form.replace('_', &format!("secret{number}"))
                     .replace('~', text)
             });
-            // The lists themselves keep their names.
+            // The list names are unchanged.
             let Value::Object(seeded) = region else {
                 unreachable!();
             };
@@ -547,7 +545,7 @@ mod tests {
             &mut after,
         );
         let stayed: Vec<&String> = before.intersection(&after).collect();
-        // Kernels of an image are in one text, and the server's paths begin alike.
+        // Skip kernel lists, which are one string for each image, and resource URIs.
         let is_word = |text: &str| !text.contains(",ga-") && !text.starts_with("/MAAS/api/2.0/");
         let stayed = stayed.into_iter().filter(|text| is_word(text));
         let stayed: Vec<&str> = stayed.map(|text| &**text).collect();

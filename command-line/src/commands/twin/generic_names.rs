@@ -1,4 +1,4 @@
-//! Words that say nothing of whoever runs a region.
+//! Generic names that do not identify a region or its operator, and that anonymization keeps.
 
 const ARCHITECTURES: [&str; 8] = [
     "amd64", "arm64", "armhf", "i386", "ppc64el", "riscv64", "s390x", "generic",
@@ -89,7 +89,7 @@ pub(super) const POWER_TYPES: [&str; 26] = [
     "wedge",
 ];
 
-/// Ubuntu and CentOS, as MAAS offers them to everybody.
+/// The Ubuntu and CentOS series that MAAS offers publicly.
 const SERIES: [&str; 26] = [
     "trusty",
     "xenial",
@@ -119,7 +119,7 @@ const SERIES: [&str; 26] = [
     "centos9-stream",
 ];
 
-/// What MAAS itself finds out about a disk.
+/// The disk tags that MAAS assigns automatically.
 const DISK_TAGS: [&str; 9] = [
     "ssd", "rotary", "sata", "nvme", "5400rpm", "7200rpm", "10000rpm", "15000rpm", "virtual",
 ];
@@ -152,7 +152,7 @@ const GENERIC_PATTERNS: [&str; 24] = [
     "vmbr#",
 ];
 
-/// Whether every region has this name for something of this kind, or could have.
+/// Whether any region could have this name for an object of this kind.
 pub(super) fn is_generic_name(kind: &str, name: &str) -> bool {
     match kind {
         "zone" | "pool" => name == "default",
@@ -175,7 +175,7 @@ pub(super) fn is_kernel(word: &str) -> bool {
     ARCHITECTURES.contains(&word) || is_old || matches_generic_pattern(word)
 }
 
-/// `sda`, `vdb`.
+/// Matches names such as `sda` and `vdb`.
 fn is_disk_name(name: &str) -> bool {
     let letters = ["sd", "vd", "xvd"]
         .iter()
@@ -198,7 +198,7 @@ fn matches_generic_pattern(name: &str) -> bool {
             0 => shape.push(character),
             1 => shape.push('#'),
             2 | 3 => {}
-            // No card has such a number, but a telephone.
+            // No NIC has such a long number, but it could be a phone number.
             _ => return false,
         }
     }

@@ -1,4 +1,4 @@
-//! A region in a file, from which `simulate --like` makes the same one.
+//! `palette-maas twin save`: writes a region snapshot, which `simulate --like` can load.
 
 mod allowlist;
 mod anonymize;
@@ -32,7 +32,7 @@ pub(crate) enum TwinCommand {
     },
 }
 
-/// What is read beside machines: lists that hold no secrets. Virtual networks come with their fabrics.
+/// The lists to save in addition to machines. They hold no secrets. VLANs are taken from the fabrics.
 const LIST_ENDPOINTS: [&str; 12] = [
     "zones/",
     "resourcepools/",
@@ -48,12 +48,12 @@ const LIST_ENDPOINTS: [&str; 12] = [
     "rackcontrollers/",
 ];
 
-/// So many machines are read between two lines that say how far it is.
+/// The number of machines between two progress messages.
 const PROGRESS_INTERVAL: usize = 1000;
 
 pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), ExitReason> {
     let TwinCommand::Save { file, anonymous } = command;
-    // Reading can take minutes.
+    // Fail now, because fetching the region can take minutes.
     if file.exists() {
         let error = Error::invalid_input(format!("{} exists already", file.display()));
         return Err(error
@@ -94,11 +94,11 @@ fn take_vlans(fabrics: &mut [Map<String, Value>]) -> Vec<SavedObject> {
     vlans.flatten().collect()
 }
 
-/// A machine, of which only its text is kept.
+/// A machine that is kept as JSON text, with its sort keys.
 #[derive(Deserialize)]
 #[serde(from = "Map<String, Value>")]
 struct SnapshotMachine {
-    /// The number of its first card, which grows with each machine that is added.
+    /// The lowest interface ID, which reflects the order in which machines were added.
     first_interface_id: u64,
     system_id: String,
     saved: SavedObject,
@@ -122,7 +122,8 @@ impl From<Map<String, Value>> for SnapshotMachine {
     }
 }
 
-/// All machines, in the order of MAAS. It has no pages, and takes minutes for thousands at once: they are read by zone and resource pool.
+/// Fetches all machines in the order of MAAS. MAAS has no pagination and needs minutes for thousands of machines, so
+/// they are fetched by zone and resource pool.
 async fn fetch_machines(maas: &Client, region: &SavedRegion) -> Result<Vec<SavedObject>, Error> {
     let names = |path: &str| {
         let objects = region.list(path).unwrap_or_default().iter();
@@ -156,7 +157,7 @@ async fn fetch_machines(maas: &Client, region: &SavedRegion) -> Result<Vec<Saved
     Ok(found.into_values().collect())
 }
 
-/// Adds the name by which MAAS finds a machine of machine pools, and which it does not show.
+/// Adds the agent name of a pool machine. MAAS can filter by agent name but does not return it.
 fn add_agent_name(fields: &mut Map<String, Value>) {
     let [annotations, status] = ["owner_data", "status"].map(|name| fields.get(name));
     let machine = json!({"workload_annotations": annotations, "status": status});

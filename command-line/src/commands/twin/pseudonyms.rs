@@ -1,31 +1,31 @@
-//! Other names, ids and addresses, the same wherever the old ones stood.
+//! Consistent pseudonyms for names, IDs and addresses: the same input always gets the same replacement.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use super::generic_names::is_generic_name;
 
-/// The letters and digits of system ids, without vowels: no id reads like a word.
+/// The characters for system IDs. There are no vowels, so that no ID looks like a word.
 const ID_LETTERS: &[u8] = b"34678bcdfghkmnpqrstwxyz";
 
 #[derive(Default)]
 pub(super) struct Pseudonyms {
-    /// By kind and name.
+    /// The sequence number of each name, by kind and name.
     names: BTreeMap<(&'static str, String), usize>,
-    /// How many names there are of each kind.
+    /// The number of names of each kind.
     counts: BTreeMap<&'static str, usize>,
     networks: Vec<(Network, Network)>,
 }
 
 impl Pseudonyms {
-    /// Knows the networks of a region, in which its addresses lie.
+    /// Assigns a replacement to each of the region's subnets.
     pub(super) fn for_networks<'a>(networks: impl Iterator<Item = &'a str>) -> Self {
-        // One with all addresses says nothing.
+        // A `/0` network reveals nothing.
         let old = networks
             .filter_map(Network::parse)
             .filter(|network| network.length > 0);
         let mut old: Vec<Network> = old.collect();
-        // An address is that of the smallest network around it.
+        // An address belongs to the smallest network that contains it.
         old.sort_by_key(|network| std::cmp::Reverse(network.length));
         let mut free = [
             u128::from(Ipv4Addr::new(10, 0, 0, 0).to_bits()),
@@ -62,7 +62,7 @@ impl Pseudonyms {
     }
 
     pub(super) fn system_id(&mut self, id: &str) -> String {
-        // Ids that follow one another are hard to tell apart: these are spread over all that there are, and none comes twice.
+        // Consecutive IDs are hard to tell apart. This multiplication spreads them out without collisions.
         let base = ID_LETTERS.len() as u64;
         let mut number = self.sequence_number("system id", id) as u64 * 61_803_399 % base.pow(6);
         let letters = (0..6).map(|_| {
@@ -73,7 +73,7 @@ impl Pseudonyms {
         letters.collect()
     }
 
-    /// A MAC address that no maker of cards has.
+    /// Returns a locally administered MAC address.
     pub(super) fn mac(&mut self, mac: &str) -> String {
         let number = self.sequence_number("MAC address", mac);
         let [.., a, b, c, d] = number.to_be_bytes();
@@ -96,7 +96,8 @@ impl Pseudonyms {
         Some(format!("{}/{}", new.address(0), new.length))
     }
 
-    /// The same place in the other network; far places of IPv6, which hold MAC addresses, and addresses out of all networks are numbered.
+    /// Maps an address to the same offset in the replacement network. Addresses outside all subnets are numbered
+    /// instead, as are large IPv6 offsets, which can contain MAC addresses.
     pub(super) fn address(&mut self, address: &str) -> Option<String> {
         let parsed: IpAddr = address.parse().ok()?;
         let mut known = self.networks.iter();
@@ -115,7 +116,7 @@ impl Pseudonyms {
     }
 }
 
-/// Where unique local addresses of IPv6 begin.
+/// The start of the IPv6 unique local address range.
 const UNIQUE_LOCAL: u128 = 0xfd00 << 112;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -147,7 +148,7 @@ impl Network {
         is_length.then_some(network)
     }
 
-    /// How many addresses it has.
+    /// Returns the number of addresses.
     fn size(self) -> u128 {
         let all = if self.is_v6 { 128_u32 } else { 32 };
         let host = all.saturating_sub(self.length.into());
@@ -170,7 +171,8 @@ impl Network {
         }
     }
 
-    /// Where addresses are that lie in no network of the region: one for tests of networks, and a unique local one.
+    /// Returns the network for addresses outside all subnets: the IPv4 benchmarking range, or a unique local IPv6
+    /// network.
     fn fallback(address: IpAddr) -> Self {
         let is_v6 = address.is_ipv6();
         let tests = u128::from(Ipv4Addr::new(198, 18, 0, 0).to_bits());
@@ -181,9 +183,9 @@ impl Network {
         }
     }
 
-    /// The first network of this size that begins at `free` or later and has no address of the old ones.
+    /// Returns the first network of the same size that starts at or after `free` and overlaps none of `old`.
     fn relocate(self, free: u128, old: &[Self]) -> Option<Self> {
-        // Each of IPv6 gets a site of its own.
+        // Each IPv6 network gets its own /48.
         let step = self.size().max(if self.is_v6 { 1 << 80 } else { 1 });
         let at = |start: u128| {
             let start = start.checked_next_multiple_of(step)?;
@@ -245,7 +247,7 @@ mod tests {
             );
             assert_eq!(pseudonyms.address(address), Some(other));
         }
-        // The card's MAC address is in the last one.
+        // The last address contains the NIC's MAC address.
         let far = pseudonyms.address("2001:db8::216:3eff:fe01:203").unwrap();
         assert!(!far.contains("3eff"), "{far}");
         assert_eq!(pseudonyms.address("8.8.8.8").unwrap(), "198.18.0.2");

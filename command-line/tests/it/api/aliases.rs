@@ -1,4 +1,4 @@
-//! What people type who look nothing up.
+//! Command aliases and shortcuts.
 
 use testbed::Testbed;
 
@@ -102,14 +102,14 @@ async fn aliases_do_not_shadow_real_commands_or_hide_typos() {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
         run(cli_for(&testbed, folder.path(), &words))
     };
-    // MAAS's own command has the zone first.
+    // The MAAS CLI takes the zone first.
     let (code, _, err) = maas("machines set-zone zone-b node05").await;
     assert_eq!(code, 0, "{err}");
     assert_eq!(
         testbed.region().machine_named("node05").unwrap().zone,
         "zone-b"
     );
-    // A single machine that is named twice is no list, and a mistake is no name.
+    // `get` takes one machine only, and a mistyped call is not treated as an object name.
     for (words, expected) in [
         ("machine get node01 node02", "'node02'"),
         ("machines lst", "'list'"),

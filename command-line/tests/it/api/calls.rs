@@ -17,7 +17,7 @@ async fn api_commands_accept_hostnames_and_print_tables() {
         "{out}"
     );
 
-    // A host name will do where MAAS wants its own id, and underscores where others have dashes.
+    // A hostname is accepted for a system ID, and underscores for dashes.
     let power = [
         "maas",
         "machine",
@@ -60,19 +60,19 @@ async fn maas_cli_resource_and_option_names_are_accepted() {
         ("ipranges read", "1\n"),
         ("node-scripts read", "memtester\n"),
         ("pods read", "lxdhost\n"),
-        // What has a position may be named.
+        // Positional arguments can be given as options.
         ("tags create --comment x --name fast", "fast\n"),
         (
             "machine set-storage-layout --storage-layout lvm node05",
             "node05\n",
         ),
-        // By the names that MAAS has for it, too.
+        // MAAS parameter names.
         (
             "ipranges create --type reserved --start-ip 10.10.0.90 --end-ip 10.10.0.91",
             "3\n",
         ),
         ("vlan update fabric-lab 10 --dhcp_on False", "ten\n"),
-        // As MAAS's own command has it.
+        // The `key=value` syntax of the MAAS CLI.
         ("vlan update fabric-lab 10 mtu=1400 dhcp_on=False", "ten\n"),
         ("tags create name=quick kernel_opts=a=b", "quick\n"),
         (
@@ -80,7 +80,7 @@ async fn maas_cli_resource_and_option_names_are_accepted() {
             "node05\n",
         ),
         ("users whoami", "admin\n"),
-        // And what MAAS knows by numbers and ids.
+        // Names in place of numeric IDs.
         (
             "interfaces link-subnet node05 eth1 --mode static --subnet 10.20.0.0/24 --ip-address 10.20.0.77",
             "eth1\n",
@@ -91,7 +91,7 @@ async fn maas_cli_resource_and_option_names_are_accepted() {
         let (code, out, err) = run(cli_for(&testbed, folder.path(), &words)).await;
         assert!(code == 0 && out.contains(named), "{words:?}: {out}{err}");
     }
-    // No rack controller serves this VLAN, but MAAS is told of the one that was named.
+    // No rack controller serves this VLAN, but the error shows that the name was resolved.
     let update = [
         "maas",
         "vlan",
@@ -258,7 +258,7 @@ async fn vlan_is_resolved_by_name_or_vid() {
         let vlan = answer.get("vlan").unwrap_or(&answer);
         assert_eq!(vlan["vid"], vid, "{words}");
     }
-    // A second fabric has an untagged VLAN as well.
+    // A second fabric makes `untagged` ambiguous.
     assert_eq!(maas("fabrics create --name other").await.0, 0);
     let (code, _, err) = maas("subnets create 10.99.9.0/24 --vlan untagged").await;
     assert!(code == 1 && err.contains("`other/0`"), "{err}");
@@ -271,7 +271,6 @@ async fn vlan_is_resolved_by_name_or_vid() {
     );
 }
 
-/// What is described can be given back as it is, whole or in part.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_describe_output_is_accepted_by_machine_plan() {
     let testbed = Testbed::builder().start().await.unwrap();
@@ -301,7 +300,7 @@ async fn machine_describe_output_is_accepted_by_machine_plan() {
             assert_eq!((code, &*out), (0, ""), "{plan:?}: {err}");
         }
     }
-    // What stands beside it counts more.
+    // Options take precedence over the file.
     let changed = ["plan", "node07", "-f", "machine.yaml", "--description", "x"];
     let (_, out, err) = machine(&changed).await;
     assert!(out.contains("set description"), "{out}{err}");
@@ -310,7 +309,7 @@ async fn machine_describe_output_is_accepted_by_machine_plan() {
     assert!(code == 1 && err.contains("`hostname`"), "{err}");
 }
 
-/// Notepad and PowerShell begin a file with a byte order mark, which nobody sees.
+/// Notepad and PowerShell start files with an invisible byte order mark.
 #[tokio::test(flavor = "multi_thread")]
 async fn byte_order_mark_is_stripped_from_input_files() {
     let testbed = Testbed::builder().start().await.unwrap();

@@ -1,4 +1,4 @@
-//! Machines and images by what MAAS has no filter for.
+//! Client-side filters for machines and images.
 
 use testbed::Testbed;
 
@@ -15,7 +15,7 @@ async fn hardware_and_age_filters_select_machines_and_images() {
     let deploy = "machine deploy node03 --distro-series jammy --wait";
     assert_eq!(maas(deploy).await.0, 0);
     for (words, names) in [
-        // The controllers of the recorded machines, and their addresses.
+        // BMC, IP and MAC addresses of the recorded machines.
         ("machines list --bmc 10.0.0.1", "node01\n"),
         ("machines list --bmc 10.0.0.1 --status Deployed", ""),
         ("machines find 10.0.0.1", "node01\n"),
@@ -34,7 +34,7 @@ async fn hardware_and_age_filters_select_machines_and_images() {
     let (_, out, _) = maas("machines list --older-than 0s -o json").await;
     let rows: serde_json::Value = serde_json::from_str(&out).unwrap();
     assert!(rows[0]["installed"].is_string(), "{out}");
-    // What is changed is named by its name: addresses move on.
+    // Addresses can move between machines, so a mutation must not resolve them.
     testbed.history().clear();
     let (code, _, err) = maas("machine release 10.10.0.22").await;
     assert_eq!(code, 1, "{err}");
@@ -42,7 +42,7 @@ async fn hardware_and_age_filters_select_machines_and_images() {
     let changes =
         requests.filter(|request| request.method != "GET" && !request.path.contains("10.10.0.22"));
     assert_eq!(changes.count(), 0);
-    // Images are as old as their newest version.
+    // The age of an image is that of its newest version.
     let (_, all, _) = maas("images list -o name").await;
     let (_, old, _) = maas("images list --older-than 1d -o name").await;
     assert_eq!(old, all);

@@ -1,4 +1,4 @@
-//! What was not done does not look done: it is named, and the command ends with 1.
+//! Partial failures are reported, and the command exits with status 1.
 
 use testbed::Testbed;
 
@@ -54,19 +54,19 @@ async fn partial_failures_name_the_resource_and_exit_with_1() {
             named.iter().all(|name| err.contains(name)),
             "{words}: {err}"
         );
-        // It may stand among the names that there are.
+        // node01 may appear in a list of existing names, but not as a failure.
         assert!(!err.contains("palette-maas: node01"), "{words}: {err}");
         assert!(out.contains(answer), "{words}: {out}");
     }
     let node = testbed.region().machine_named("node01").unwrap();
     assert_ne!(node.zone, "zone-b", "set-zone moves all or none");
 
-    // A script that runs twice says that it does not mind.
+    // `--ignore-not-found` makes deletion idempotent.
     for words in [
         "tags delete nowhere --ignore-not-found",
         "machine delete nobody --ignore-not-found",
         "machines delete-each nobody --ignore-not-found",
-        // A machine that is gone has lost its tags.
+        // A deleted machine has already lost its tags.
         "tags update-nodes fleet --remove abcdef",
     ] {
         let (code, _, err) = maas(words).await;
@@ -97,7 +97,7 @@ async fn listed_hostnames_are_accepted_by_other_commands_with_few_requests() {
     let sent = testbed.history().requests().len();
     assert!(sent <= 12, "{sent} requests");
 
-    // Also where a call is about one machine, and would take its absence for its success.
+    // `delete` must resolve the hostname, or it would treat the machine as already deleted.
     let (code, out, err) = palette_maas(&["maas", "machine", "delete", names[0]]).await;
     assert_eq!((code, &*out), (0, "true\n"), "{err}");
     assert!(testbed.region().machine_named(names[0]).is_none());
@@ -138,7 +138,7 @@ async fn not_found_error_names_the_missing_resource() {
         let named = format!("palette-maas: {missing}: ");
         assert!(code == 1 && err.starts_with(&named), "{words:?}: {err}");
     }
-    // Nothing is found, and nothing is written.
+    // An empty result prints nothing.
     for words in [
         &["maas", "events", "query", "--hostname", "nobody"][..],
         &["maas", "machines", "list", "--hostname", "nobody"],

@@ -1,4 +1,4 @@
-//! The main job.
+//! The lifecycle of clusters and machine pools, from `apply` to `delete`.
 
 use std::io::{BufRead, BufReader};
 use std::process::Command;
@@ -28,7 +28,7 @@ async fn detailed_exit_code_reports_pending_changes() {
     let place = format!("On MAAS {maas} and Palette {palette} in the project Default:\n");
     let plan_of_lab = out.strip_prefix(&place).unwrap();
     assert!(plan_of_lab.starts_with("lab will be created; "), "{out}");
-    // Nobody is asked where there is no terminal, and nothing begins.
+    // Without a terminal there is no prompt, and nothing starts.
     let (code, _, err) = palette_maas(&["apply", "cluster.yaml"]).await;
     assert!(code == 1 && err.contains("--yes"), "{err}");
     assert_eq!(palette_maas(&["status", "-o", "name"]).await.1.trim(), "");
@@ -38,7 +38,7 @@ async fn detailed_exit_code_reports_pending_changes() {
     let applied: serde_json::Value = serde_json::from_str(&out).unwrap();
     assert_eq!(applied["is_new"], true);
     assert_eq!(palette_maas(&plan).await.0, 0);
-    // The description of the cluster is a document that changes nothing.
+    // The output of `describe` is a document that causes no changes.
     let (_, described, _) = palette_maas(&["describe", "lab"]).await;
     std::fs::write(folder.path().join("described.yaml"), described).unwrap();
     let (code, out, _) = palette_maas(&["plan", "described.yaml", "--detailed-exitcode"]).await;
@@ -63,7 +63,7 @@ async fn machine_pools_are_found_by_name_without_palette() {
     on_maas(&["init", "pools"]).await;
     assert_eq!(on_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
     assert_eq!(on_maas(&["status", "-o", "name"]).await.1, "lab\n");
-    // Where there is Palette, a script that deletes a cluster means no pools of its name.
+    // With Palette and `--yes`, a name refers to a cluster and never to machine pools.
     let cluster = ["delete", "lab", "--yes", "--ignore-not-found"];
     let cluster = cli_for(&testbed, folder.path(), &cluster);
     assert_eq!(run(cluster).await.0, 0);
@@ -80,7 +80,7 @@ async fn machine_pools_are_found_by_name_without_palette() {
     assert!(code == 1 && err.contains("CONNECT"), "{err}");
 }
 
-/// Palette may have another cluster of that name.
+/// Palette may have an unrelated cluster with the same name.
 #[tokio::test(flavor = "multi_thread")]
 async fn force_delete_of_a_cluster_api_cluster_sends_no_requests() {
     let testbed = Testbed::builder().start().await.unwrap();
@@ -148,7 +148,7 @@ async fn check_works_before_during_and_after_cluster_creation() {
     std::fs::write(&file, elsewhere).unwrap();
     let (code, out, _) = palette_maas(&check).await;
     assert!(code == 1 && out.contains("domain"), "{out}");
-    // What MAAS lacks for Cluster API is known without a management cluster.
+    // The MAAS checks for Cluster API work without a management cluster.
     let cluster_api = format!("{text}\nmanaged_by: cluster_api\n");
     std::fs::write(&file, cluster_api.replace("name: lab\n", "name: other\n")).unwrap();
     let (_, out, _) = palette_maas(&check).await;
@@ -241,13 +241,13 @@ async fn apply_watch_runs_hooks_and_stops_on_ctrl_c() {
     assert_eq!(released.lines().count(), 5);
 }
 
-/// Runs a command until a line says this, and presses Ctrl-C. Gives the exit code and what it said from there on.
+/// Sends Ctrl-C once a log line contains `until`. Returns the exit code and the rest of the log.
 #[cfg(unix)]
 async fn interrupt_after(command: Command, until: &'static str) -> (Option<i32>, String) {
     signal_after(command, until, rustix::process::Signal::INT).await
 }
 
-/// The same with another signal.
+/// Like [`interrupt_after`], with any signal.
 #[cfg(unix)]
 async fn signal_after(
     mut command: Command,
@@ -282,19 +282,19 @@ async fn ctrl_c_exits_immediately_and_lists_created_resources() {
     let apply = cli_for(&testbed, folder.path(), &apply);
     let (code, rest) = interrupt_after(apply, "+ cluster lab").await;
     assert_eq!(code, Some(130));
-    // The way on is a command.
+    // The hints are CLI commands.
     assert!(rest.contains("`palette-maas delete lab`"), "{rest}");
     assert!(
         rest.contains("`palette-maas apply` with the same document"),
         "{rest}"
     );
     assert!(!rest.contains("DELETE /"), "{rest}");
-    // Just then one wants to know what happened, and when.
+    // The report is also written after an interruption.
     let page = std::fs::read_to_string(folder.path().join("run.html")).unwrap();
     let year = testbed.clock().now().to_string()[..5].to_owned();
     assert!(page.contains("<pre>Stopped before its end</pre>"), "{page}");
     assert!(page.contains("creating the cluster lab") && page.contains(&format!("<p>{year}")));
-    // What was begun can be taken back.
+    // The partly created cluster can be deleted.
     let (code, out, err) = run(cli_for(
         &testbed,
         folder.path(),
@@ -304,7 +304,7 @@ async fn ctrl_c_exits_immediately_and_lists_created_resources() {
     assert_eq!(code, 0, "{out}\n{err}");
 }
 
-/// `--yes` accepts the plan, and `--approve-repave` that nodes go. Whoever stops it then is told of no command that would take a new node away.
+/// `--yes` approves the plan, but replacing nodes also needs `--approve-repave`.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn repave_needs_approval_and_interruption_does_not_suggest_releasing_nodes() {
@@ -346,7 +346,7 @@ async fn repave_needs_approval_and_interruption_does_not_suggest_releasing_nodes
         rest.contains("machine ") && !rest.contains(" release "),
         "{rest}"
     );
-    // What is left of it is approved already.
+    // The rest of the repave is already approved.
     let (code, _, err) = palette_maas(&apply).await;
     assert_eq!(code, 0, "{err}");
     assert_ne!(nodes().await, before);
@@ -371,7 +371,7 @@ fn invalid_input_fails_with_an_actionable_message() {
         (&["plan"], "<FILE>"),
     ] {
         let (code, out, err) = parse_output(&cli(folder.path(), arguments).output().unwrap());
-        // A shell that has wanted new servers forgets its old ones.
+        // A failed `simulate` still clears the shell's previous endpoints.
         let is_start = arguments.contains(&"--background");
         let lines: Vec<&str> = out.lines().collect();
         assert_eq!(
@@ -388,7 +388,7 @@ fn invalid_input_fails_with_an_actionable_message() {
     }
 }
 
-/// The same command, started by another program.
+/// Runs `command` through a wrapper such as `nohup`.
 #[cfg(target_os = "linux")]
 fn wrap_command(program: &[&str], command: &Command) -> Command {
     let mut wrapper = Command::new(program[0]);
@@ -409,7 +409,6 @@ fn wrap_command(program: &[&str], command: &Command) -> Command {
     wrapper
 }
 
-/// A terminal that is closed leaves in the log what Ctrl-C does. `nohup` has the program go on.
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
 async fn hangup_logs_created_resources_unless_ignored_by_nohup() {
@@ -424,7 +423,7 @@ async fn hangup_logs_created_resources_unless_ignored_by_nohup() {
         folder.path(),
         &["apply", "pools.yaml", "--yes", "--verbose"],
     );
-    // Whoever runs these tests may have it ignored, which programs inherit.
+    // The test runner may ignore SIGHUP, and child processes inherit that.
     let apply = wrap_command(&["env", "--default-signal=HUP"], &apply);
     let (code, rest) = signal_after(apply, "taking ", hangup).await;
     assert_eq!(code, Some(130));

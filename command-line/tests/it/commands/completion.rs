@@ -1,4 +1,4 @@
-//! What shells are answered while somebody types.
+//! Shell completion.
 
 use std::net::TcpListener;
 use std::time::{Duration, Instant};
@@ -7,7 +7,7 @@ use testbed::Testbed;
 
 use crate::support::{cli, cli_for, run};
 
-/// What fish is offered after these words, without the explanations.
+/// Returns the candidates in fish's format, without their descriptions.
 fn parse_candidates(answer: &str) -> Vec<&str> {
     let lines = answer.lines().map(|line| line.split('\t').next().unwrap());
     lines.collect()
@@ -43,7 +43,7 @@ async fn commands_options_and_object_names_are_completed() {
             "maas machines list -o csv=name,po",
             &["csv=name,power", "csv=name,pool"],
         ),
-        // The interfaces of that machine alone.
+        // Only the interfaces of that machine.
         ("maas interfaces get node01 ", &["eth0"]),
         ("maas subnets get ", &["lab-ten"]),
         ("palette cluster-profiles get ", &[]),
@@ -81,7 +81,7 @@ async fn commands_options_and_object_names_are_completed() {
             "{line}: {offered:?}"
         );
     }
-    // The servers of the profile on the line, not those of the environment.
+    // Completion uses the profile on the command line.
     let words = [
         "completion",
         "fish",

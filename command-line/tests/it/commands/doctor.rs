@@ -46,7 +46,7 @@ async fn doctor_reports_each_call_and_changes_nothing() {
         assert!(!out.contains(key) && !err.contains(key));
     }
 
-    // What differs is named, and the rest goes on.
+    // An unexpected response is reported, and the other calls still run.
     let fault = Fault::new("GET", "/MAAS/api/2.0/subnets/", FaultKind::Garbage);
     testbed.faults().order(fault.times(9));
     let (code, out, err) = run(palette_maas(&["doctor"])).await;

@@ -47,20 +47,20 @@ async fn init_quotes_unusual_values_and_rejects_invalid_names() {
     );
     let (code, out, err) = palette_maas(&["check", "cluster.yaml"]).await;
     assert!(out.contains("2edge: 2 nodes"), "{code} {out}{err}");
-    // What Cluster API needs in addition is one line.
+    // The fields that Cluster API needs are reported in one line.
     let (code, _, err) = palette_maas(&["manifests", "cluster.yaml"]).await;
     assert!(code == 1 && err.lines().count() == 1, "{err}");
     assert!(
         err.contains("`image: ") && err.contains("`kubernetes_version: "),
         "{err}"
     );
-    // Nothing is written for a name that nothing can have.
+    // An invalid name creates no file.
     let (code, _, err) = palette_maas(&["init", "pools", "My Pools"]).await;
     assert!(code == 1 && err.contains("lower-case letters"), "{err}");
     assert!(!folder.path().join("pools.yaml").exists());
 }
 
-/// Two people begin: the second one's document is not about what the first one has.
+/// Two users run `init` in turn. The second document must not refer to the first user's resources.
 #[tokio::test(flavor = "multi_thread")]
 async fn init_avoids_names_that_are_in_use() {
     let testbed = Testbed::builder()

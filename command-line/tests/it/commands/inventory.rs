@@ -1,4 +1,4 @@
-//! The inventory, as Ansible reads it in `bindings-python/tests/test_command.py`.
+//! `palette-maas inventory`. `bindings-python/tests/test_command.py` tests it with Ansible itself.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::{cli_for, run};
 
-/// The inventory with these options, and what stands on standard error.
+/// Runs `inventory` and returns its output and its standard error.
 async fn inventory(testbed: &Testbed, folder: &Path, options: &[&str]) -> (Value, String) {
     let arguments = [&["inventory"], options].concat();
     let (code, out, err) = run(cli_for(testbed, folder, &arguments)).await;
@@ -23,7 +23,7 @@ fn hosts(inventory: &Value) -> Vec<&str> {
 #[tokio::test(flavor = "multi_thread")]
 async fn deployed_machines_are_grouped_by_zone_domain_and_pool() {
     let testbed = Testbed::builder()
-        // Two zones whose names are the same to Ansible.
+        // `zone_b` and `zone-b` have the same short group name.
         .objects([("zones/", json!([{"name": "zone_b", "description": ""}]))])
         .start()
         .await
@@ -55,7 +55,7 @@ async fn deployed_machines_are_grouped_by_zone_domain_and_pool() {
     assert_eq!(variables["ansible_user"], "ubuntu");
     assert_eq!(variables["maas_image"], "ubuntu/jammy");
     assert_eq!(variables["maas_owner"], "user1");
-    // Nobody knows the user of an image of somebody's own.
+    // The SSH user of a custom image is unknown.
     let own = &inventory["_meta"]["hostvars"]["static-deployed-admin"];
     assert_eq!(own.get("ansible_user"), None);
     assert_eq!(own["machine_pools"], "lab");
@@ -72,7 +72,7 @@ async fn inventory_options_filter_and_name_hosts() {
     let names = ["static-deployed-admin.maas", "static-deployed.maas"];
     assert_eq!(hosts(&both), names);
     assert_eq!(both["_meta"]["hostvars"][names[0]]["ansible_user"], "ops");
-    // Of several tags a machine needs all.
+    // A machine must have all of the tags.
     let options = [
         "--status", "ready", "--tag", "ssd", "--tag", "gpu", "--pool", "default",
     ];
@@ -132,7 +132,7 @@ async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
         assert_eq!((code, hosts(&without)), (0, hosts(&all)), "{err}");
         assert_eq!(err.lines().count(), 1, "{err}");
     }
-    // One cluster that cannot be read, and Palette as a whole.
+    // First one cluster is unreadable, and then all of Palette.
     let unavailable = FaultKind::Status {
         status: 503,
         retry_after: None,

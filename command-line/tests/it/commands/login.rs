@@ -1,4 +1,4 @@
-//! What `login` asks and stores.
+//! `palette-maas login`, `logout` and `profiles`.
 
 use serde_json::{Value, json};
 use testbed::Testbed;
@@ -64,7 +64,7 @@ async fn profiles_from_other_versions_are_preserved() {
         .collect();
     std::fs::create_dir(folder.path().join("palette-maas")).unwrap();
 
-    // The first version wrote names with variables, and no version; a later one may write anything.
+    // The first release wrote no version. A later release may write any structure.
     let newer = json!({"version": "2", "keys": ["a", "b"]});
     let there = json!({"old": servers, "version": servers, "newer": newer});
     std::fs::write(&file, there.to_string()).unwrap();
@@ -88,7 +88,7 @@ async fn profiles_from_other_versions_are_preserved() {
     assert_eq!(read()["newer"], newer);
     assert_eq!(read()["version"], json!(servers));
     assert_eq!(read()["old"], Value::Null);
-    // The first version reads texts by name, and nothing else.
+    // The first release can only read string values.
     assert!(
         read()["lab"]
             .as_object()
@@ -97,7 +97,7 @@ async fn profiles_from_other_versions_are_preserved() {
             .all(Value::is_string)
     );
 
-    // A file that is newer as a whole is left alone, and so is one that is damaged.
+    // A newer or corrupt file is not modified.
     for (text, expected) in [
         ("{\"version\": 7, \"profiles\": []}", "version 7"),
         ("{\"lab\": ", "cannot be read"),
@@ -130,11 +130,11 @@ async fn login_stores_a_private_profile_and_logout_removes_it() {
     let with_profile = [&["--profile", "lab"][..], &whoami].concat();
     let (code, out, err) = run(cli(folder.path(), &with_profile)).await;
     assert!(code == 0 && out.contains("admin"), "{err}");
-    // Another profile is not taken for it.
+    // A mistyped name does not fall back to another profile.
     let (code, _, err) = run(cli(folder.path(), &["--profile", "lap", "status"])).await;
     assert!(code == 1 && err.contains("there are: lab"), "{err}");
 
-    // A key that does not work is not stored, nor printed.
+    // An invalid key is neither stored nor printed.
     let mut wrong = cli_for(&testbed, folder.path(), &["login", "--profile", "wrong"]);
     wrong.env("MAAS_API_KEY", "who:knows:secret-part");
     let (code, _, err) = run(wrong).await;

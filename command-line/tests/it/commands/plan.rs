@@ -1,4 +1,4 @@
-//! Plans that a person reads before a change: short, with what is lost first.
+//! The text of plans and confirmation prompts.
 
 use testbed::Testbed;
 
@@ -45,7 +45,7 @@ async fn plan_for_many_machines_is_summarized() {
         let released = format!("release {}\n", machine.as_str().unwrap());
         assert!(whole.contains(&released), "{released}: {whole}");
     }
-    // The same stands above the question.
+    // `apply` prints the same summary before its prompt.
     let (code, _, err) = palette_maas(&["apply", "pools.yaml"]).await;
     assert!(code == 1 && err.starts_with(lines[0]), "{err}");
     assert!(err.contains(counts) && err.lines().count() <= 9, "{err}");

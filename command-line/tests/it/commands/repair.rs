@@ -1,4 +1,4 @@
-//! Servers that are brought back, by their document and by their name.
+//! `palette-maas repair`.
 
 use testbed::Testbed;
 

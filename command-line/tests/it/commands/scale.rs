@@ -28,7 +28,7 @@ async fn scale_resizes_a_worker_pool() {
             .count(),
         3
     );
-    // The only pool needs no name, and nothing is asked where there is no terminal.
+    // The only pool needs no name. Without a terminal, `--yes` is required.
     let (code, _, err) = palette_maas(&["scale", "lab", "1"]).await;
     assert!(code == 1 && err.contains("--yes"), "{err}");
 

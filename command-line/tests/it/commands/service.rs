@@ -1,4 +1,4 @@
-//! Servers that are restarted and tested in turns.
+//! `palette-maas service`.
 
 use testbed::Testbed;
 

@@ -4,7 +4,7 @@ use testbed::Testbed;
 
 use crate::support::{cli, cli_for, run};
 
-/// What a shell knows after `eval "$(palette-maas …)"`: the variables, whether a profile is exported, and what the next command says.
+/// Runs `eval "$(palette-maas …)"` in a shell, prints the endpoint and profile variables, and then runs `then`.
 #[cfg(unix)]
 async fn after_eval(start: std::process::Command, then: &str) -> (i32, String, String) {
     let words = start.get_args().map(|word| word.to_str().unwrap());
@@ -65,7 +65,7 @@ async fn failed_simulate_clears_the_previous_endpoints_in_the_shell() {
         );
         assert!(err.contains("no server is named"), "{arguments:?}: {err}");
     }
-    // Those that start are the ones that count.
+    // A successful start selects the simulator.
     let start = with_profile(&["simulate", "--background", "--speed", "1000"]);
     let next = "\"$0\" maas whoami >/dev/null && \"$0\" simulate --stop";
     let (code, out, err) = after_eval(start, next).await;
@@ -79,7 +79,7 @@ async fn failed_simulate_clears_the_previous_endpoints_in_the_shell() {
     );
 }
 
-/// Whatever ends the start: the first line is there before it begins.
+/// The line that clears the variables is printed before the simulator starts.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn killed_simulate_clears_the_previous_endpoints_in_the_shell() {

@@ -1,4 +1,4 @@
-//! What there is, the changes as they happen, and the documents of what runs.
+//! `palette-maas status`, `pools list` and `describe`.
 
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command};
@@ -9,7 +9,7 @@ use testbed::Testbed;
 
 use crate::support::{cli_for, run};
 
-/// A command that goes on, with the lines that it writes into a pipe.
+/// A running command and the lines of its standard output.
 struct WatchProcess {
     child: Child,
     lines: Receiver<String>,
@@ -28,7 +28,6 @@ impl WatchProcess {
         Self { child, lines }
     }
 
-    /// Waits for a line that says this.
     async fn wait_for_line(&self, expected: &str) -> String {
         for _ in 0..600 {
             while let Ok(line) = self.lines.try_recv() {
@@ -53,7 +52,7 @@ impl WatchProcess {
     }
 }
 
-/// A test that fails leaves nothing running.
+/// Kills the process, so that a failed test leaves nothing running.
 impl Drop for WatchProcess {
     fn drop(&mut self) {
         let _ = self.child.kill();
@@ -91,7 +90,7 @@ async fn status_watch_prints_changes_until_the_cluster_is_deleted() {
         (&state["kind"], &state["state"]),
         (&"state".into(), &"Running".into())
     );
-    // Calls without an end write what happens in the same way.
+    // Streaming API commands also print changes as they occur.
     let events = watch(&["palette", "cluster", "follow-events", "edge", "-o", "json"]);
     let event: Value = serde_json::from_str(&events.wait_for_line("ClusterCreated").await).unwrap();
     assert_eq!(event["reason"], "ClusterCreated");
@@ -198,7 +197,7 @@ async fn pools_are_listed_described_and_suggested_for_unknown_names() {
         );
     }
 
-    // What is described changes nothing, also where nobody knows the user data.
+    // The described document causes no changes. User data cannot be read back, so it needs a separate file.
     let (code, out, err) = palette_maas(&["describe", "lab"]).await;
     assert_eq!(code, 0, "{err}");
     std::fs::write(folder.path().join("described.yaml"), out).unwrap();
@@ -219,7 +218,7 @@ async fn pools_are_listed_described_and_suggested_for_unknown_names() {
     assert_eq!(code, 0, "{out}{err}");
 }
 
-/// `| grep -m1 Deployed` goes away as soon as it has seen it.
+/// A reader such as `grep -m1 Deployed` exits after the first match.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn watch_exits_when_stdout_is_closed() {
@@ -236,7 +235,7 @@ async fn watch_exits_when_stdout_is_closed() {
             let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
             assert!(lines.next().unwrap().is_ok());
             drop(lines);
-            // Nothing happens to the machine any more.
+            // No further output follows, so the command must detect the closed pipe without writing.
             for _ in 0..100 {
                 if let Some(status) = child.try_wait().unwrap() {
                     return status.code();

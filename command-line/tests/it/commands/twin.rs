@@ -1,11 +1,10 @@
-//! Regions that are saved, and simulated regions that begin like them.
+//! Region snapshots: `twin save` and `simulate --like`.
 
 use serde_json::{Value, json};
 use testbed::Testbed;
 
 use crate::support::{cli, cli_for, run};
 
-/// Servers that begin like a region in a file.
 async fn start_from_snapshot(file: &std::path::Path) -> Testbed {
     let region = testbed::maas::SavedRegion::read(&std::fs::read(file).unwrap()).unwrap();
     Testbed::builder().like_saved(region).start().await.unwrap()
@@ -36,7 +35,7 @@ async fn simulated_snapshot_returns_the_same_lists_as_its_region() {
             "{list}: {simulated}"
         );
     }
-    // It is as much alive as the recorded one.
+    // The simulated region also accepts changes.
     let deploy = ["maas", "machine", "deploy", "node01"];
     assert_eq!(run(cli_for(&twin, folder.path(), &deploy)).await.0, 0);
 }
@@ -50,7 +49,7 @@ async fn snapshot_preserves_machine_pools() {
         .by_ref()
         .filter(|machine| machine.status == "Ready");
     for (number, machine) in free.take(3).enumerate() {
-        // MAAS finds it by this name, and shows it nowhere.
+        // MAAS can filter by the agent name but does not return it.
         region
             .allocate(&machine.system_id, "admin", "palette-maas.lab")
             .unwrap();
@@ -108,7 +107,7 @@ async fn old_snapshots_are_read_and_newer_or_oversized_ones_rejected() {
     let (code, _, err) = run(cli(folder.path(), &many)).await;
     assert!(code == 1 && err.contains("up to 25000"), "{err}");
 
-    // The first files had no version, and whole lists of MAAS.
+    // The first snapshots had no version, and contained unfiltered MAAS lists.
     let recording =
         include_str!("../../../../tests/recordings/maas-3.7.3/001-machines-all-initial.json");
     let mut recording: Value = serde_json::from_str(recording).unwrap();

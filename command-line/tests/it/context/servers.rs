@@ -1,4 +1,4 @@
-//! Stored servers, and simulated ones in the background.
+//! Endpoint configuration: environment variables, wrong URLs and CA certificates.
 
 use testbed::Testbed;
 
@@ -18,7 +18,7 @@ async fn empty_url_variable_does_not_fall_back_to_a_stored_profile() {
     let (code, out, err) = run(staging).await;
     assert_eq!((code, &*out), (1, ""), "{err}");
     assert!(err.contains("MAAS_URL is set and empty"), "{err}");
-    // Nor does the second name of the same variable count then.
+    // An empty variable does not fall back to its alias either.
     let mut staging = cli_for(&production, folder.path(), &whoami);
     staging
         .env("MAAS_API_URL", production.maas_url())

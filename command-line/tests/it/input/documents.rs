@@ -1,4 +1,4 @@
-//! Several documents at once, from files, folders and standard input.
+//! Reading several documents from files, folders and standard input.
 
 use std::io::Write;
 use std::path::Path;
@@ -39,7 +39,7 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
         write_files(folder.path(), &[("all/.hidden.yaml", "- no document")]);
         assert_eq!(palette_maas(init).await.0, 0);
     }
-    // As the gateway is that there is.
+    // Make the document match the existing gateway.
     let file = folder.path().join("all/c.yaml");
     let gateway = std::fs::read_to_string(&file).unwrap();
     let gateway = gateway
@@ -85,7 +85,7 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
         .map(|result| result["name"].as_str().unwrap())
         .collect();
     assert_eq!(names, ["edge", "lab", "lib"]);
-    // All plans stand before the first step.
+    // All plans are printed before the first step.
     let plan = err.find("lib will get 2 machines").unwrap();
     assert!(plan < err.find("creating the cluster").unwrap(), "{err}");
     let plan = ["plan", "-f", "all", "--detailed-exitcode"];
@@ -119,7 +119,7 @@ async fn failed_document_does_not_hide_the_results_of_others() {
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
-    // Each fits alone, and both together do not.
+    // There are enough machines for either cluster, but not for both.
     for name in ["lab", "lib"] {
         let file = format!("{name}.yaml");
         let init = ["init", "cluster", name, "--write", &file];
@@ -141,7 +141,7 @@ async fn failed_document_does_not_hide_the_results_of_others() {
         page.contains("<h1>lab</h1>") && page.contains("<h1>lib</h1>"),
         "{page}"
     );
-    // What cannot be done is known before anything is: then nothing begins.
+    // If one plan is infeasible, no document is applied.
     let impossible = ["apply", "lib.yaml", "-f", "lab.yaml", "--yes"];
     let (code, out, err) = palette_maas(&impossible).await;
     assert_eq!((code, &*out), (1, ""), "{err}");

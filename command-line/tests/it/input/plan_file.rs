@@ -1,4 +1,4 @@
-//! What a plan shows is what is done.
+//! A run does no more than its approved plan.
 
 use std::path::Path;
 use std::process::Command;
@@ -25,7 +25,7 @@ async fn machine_count(testbed: &Testbed, folder: &Path) -> usize {
     out.lines().count()
 }
 
-/// Somebody is asked while a colleague applies another document: the question is asked anew, with what has changed.
+/// Another user applies a document while the prompt is open.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn apply_prompts_again_if_the_plan_changes_during_the_prompt() {
@@ -77,7 +77,7 @@ async fn plan_out_prints_and_saves_the_plan() {
     let (code, _, err) = palette_maas("plan one.yaml --out one.yaml").await;
     assert!(code == 1 && err.contains("is no plan"), "{err}");
     assert!(folder.path().join("one.yaml").exists());
-    // The next job must not find the plan of an earlier one.
+    // A later CI job must not find a stale plan.
     assert_eq!(palette_maas("plan none.yaml --out lab.json").await.0, 1);
     assert!(!folder.path().join("lab.json").exists());
 }

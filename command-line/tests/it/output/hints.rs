@@ -1,4 +1,4 @@
-//! Advice that can be typed.
+//! Hints refer to CLI commands.
 
 use testbed::Testbed;
 

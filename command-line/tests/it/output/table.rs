@@ -1,4 +1,4 @@
-//! Lists in columns, sorted, and for other programs.
+//! Tables, sorting and machine-readable formats.
 
 use serde_json::Value;
 use testbed::Testbed;
@@ -78,7 +78,7 @@ async fn custom_columns_and_sort_by_work_as_in_kubectl() {
         "{out}"
     );
 
-    // The same machines in every format.
+    // Every format lists the same machines.
     let (_, json, _) = machines("-o json").await;
     let all: Vec<Value> = serde_json::from_str(&json).unwrap();
     let (_, yaml, _) = machines("-o yaml").await;
@@ -145,7 +145,7 @@ async fn only_credentials_are_masked_in_responses() {
     let (_, out, _) = run(cli_for(&testbed, folder.path(), &power)).await;
     assert!(!out.contains("***"), "{out}");
 
-    // An address with a password in it, and a name that would colour the terminal.
+    // A URL with a password, and a name with a terminal escape sequence.
     for (setting, value) in [
         ("http_proxy", "http://eve:hidden@proxy.lab:3128"),
         ("maas_name", "\u{1b}[31mred"),

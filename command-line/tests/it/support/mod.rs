@@ -5,7 +5,7 @@ use std::process::{Command, Output, Stdio};
 
 use testbed::Testbed;
 
-/// The command without any servers, in a folder of its own.
+/// Builds a CLI command that runs in `folder`, with no endpoints configured.
 pub(crate) fn cli(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_palette-maas"));
     command.args(arguments).current_dir(folder);
@@ -31,14 +31,14 @@ pub(crate) fn cli(folder: &Path, arguments: &[&str]) -> Command {
     command
 }
 
-/// The same, pointed at these servers.
+/// Builds a CLI command that runs in `folder` and uses the testbed.
 pub(crate) fn cli_for(testbed: &Testbed, folder: &Path, arguments: &[&str]) -> Command {
     let mut command = cli(folder, arguments);
     command.envs(testbed.environment().unwrap());
     command
 }
 
-/// Exit code, standard output and standard error.
+/// Returns the exit code, standard output and standard error.
 pub(crate) fn parse_output(output: &Output) -> (i32, String, String) {
     let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
     (
@@ -48,13 +48,14 @@ pub(crate) fn parse_output(output: &Output) -> (i32, String, String) {
     )
 }
 
-/// Runs the command while the servers answer.
+/// Runs a command on a blocking thread, so that the testbed keeps serving requests.
 pub(crate) async fn run(mut command: Command) -> (i32, String, String) {
     let ended = tokio::task::spawn_blocking(move || command.output().unwrap());
     parse_output(&ended.await.unwrap())
 }
 
-/// Runs the command on a terminal. Each answer is typed after its question has appeared; answers the exit code and all that stood there.
+/// Runs a command in a pseudo-terminal, and types each reply after its prompt appears. Returns the exit code and the
+/// transcript.
 #[cfg(unix)]
 pub(crate) async fn run_in_terminal(
     command: Command,
@@ -65,10 +66,10 @@ pub(crate) async fn run_in_terminal(
     run_in_terminal_with(command, answers.collect()).await
 }
 
-/// What is done once a question has appeared, and typed then.
+/// Runs when a prompt appears, and returns the text to type.
 pub(crate) type Reply = Box<dyn FnOnce() -> String + Send>;
 
-/// The same with answers that take some doing.
+/// Like [`run_in_terminal`], with replies that can have side effects.
 #[cfg(unix)]
 pub(crate) async fn run_in_terminal_with(
     mut command: Command,
@@ -92,7 +93,7 @@ pub(crate) async fn run_in_terminal_with(
         .stderr(open_terminal());
     let interact = move || {
         let mut child = command.spawn().unwrap();
-        // The terminal ends with the last program that has it open.
+        // Reading ends only when no process has the terminal open.
         drop(command);
         let mut terminal = std::fs::File::from(controller);
         let (mut transcript, mut done) = (Vec::new(), 0);
@@ -103,7 +104,7 @@ pub(crate) async fn run_in_terminal_with(
             let text = String::from_utf8_lossy(&transcript[done..]).into_owned();
             if let Some((_, answer)) = answers.next_if(|(question, _)| text.contains(question)) {
                 done = transcript.len();
-                // What is typed before the terminal hides it is thrown away.
+                // Input that arrives before echo is disabled is discarded.
                 while text.contains("API key of") && !is_echo_disabled(open_terminal()) {
                     std::thread::sleep(std::time::Duration::from_millis(10));
                 }
@@ -116,7 +117,6 @@ pub(crate) async fn run_in_terminal_with(
     tokio::task::spawn_blocking(interact).await.unwrap()
 }
 
-/// Whether the terminal shows nothing of what is typed.
 #[cfg(unix)]
 fn is_echo_disabled(terminal: std::fs::File) -> bool {
     let settings = Command::new("stty").arg("-a").stdin(terminal).output();
