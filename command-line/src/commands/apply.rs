@@ -99,7 +99,7 @@ pub(crate) async fn apply_documents(
             .driver_for_apply(&arguments.backend, &document)
             .await?;
         let driver = pools::with_hooks(driver, &arguments.hooks);
-        let driver = driver.bounded(None, arguments.max_lost);
+        let driver = driver.with_limits(None, arguments.max_lost);
         jobs.push(ApplyJob { document, driver });
     }
     let mut approval_state =
@@ -161,7 +161,7 @@ impl ApplyJob {
             false => None,
         };
         report.start_document(document.name(), before);
-        let driver = driver.clone().bounded(plan, None);
+        let driver = driver.clone().with_limits(plan, None);
         let applying = driver.apply(document, options, manifest)?;
         let applied =
             run_with_listener(session, applying, |event| report.record_event(event)).await;

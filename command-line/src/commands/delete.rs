@@ -171,7 +171,7 @@ async fn delete(
     let names: Vec<&str> = existing.iter().map(|resource| &*resource.name).collect();
     if let Some(plans) = arguments.plan.read(&names)? {
         for (resource, plan) in existing.iter_mut().zip(&plans) {
-            resource.driver = resource.driver.clone().bounded(Some(plan), None);
+            resource.driver = resource.driver.clone().with_limits(Some(plan), None);
         }
     } else if !arguments.yes && !existing.is_empty() {
         for resource in existing.iter_mut().filter(|_| arguments.force.is_none()) {
@@ -181,7 +181,7 @@ async fn delete(
                 .await
                 .ok()
                 .and_then(|preview| preview.agreement);
-            resource.driver = resource.driver.clone().bounded(plan.as_ref(), None);
+            resource.driver = resource.driver.clone().with_limits(plan.as_ref(), None);
         }
         confirm_plan(
             &arguments.confirmation_prompt(&existing, &targets),

@@ -96,7 +96,7 @@ pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(
         }
         let steps = match &preview {
             Ok(preview) if is_human_readable(session) => {
-                driver.plan_in_words(preview.plan()).await?
+                driver.describe_plan(preview.plan()).await?
             }
             _ => Plan::default(),
         };
@@ -218,7 +218,7 @@ async fn html_section(
     document: &AnyDocument,
     preview: &AnyPreview,
 ) -> Result<Section, Error> {
-    let steps = driver.plan_in_words(preview.plan()).await?;
+    let steps = driver.describe_plan(preview.plan()).await?;
     let before = current_status(driver, document).await?;
     Ok(Section {
         title: format!("Plan for {}", preview.name()),

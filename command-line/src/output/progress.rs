@@ -8,7 +8,7 @@ use clap::{Args, ValueEnum};
 use console::style;
 use indicatif::{ProgressBar, ProgressStyle};
 use lifecycle_core::duration_text;
-use lifecycle_driver::{Event, EventKind, Left, Operation, Resource, ResourceKind};
+use lifecycle_driver::{Event, EventKind, Operation, Remainder, Resource, ResourceKind};
 use sdk_transport::text::into_one_line;
 use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
@@ -49,7 +49,7 @@ pub(crate) async fn run_with_listener<T>(
     mut operation: Operation<T>,
     mut on_event: impl FnMut(Event),
 ) -> Result<T, Error> {
-    let remainder = operation.ledger();
+    let remainder = operation.remainder_handle();
     session.set_interrupt_report(move || describe_remainder(&remainder()));
     let is_json = output::has_json_logs();
     let bar = (supports_progress_bar() && !is_json).then(new_progress_bar);
@@ -164,7 +164,7 @@ fn show_on_bar(bar: &ProgressBar, event: &Event) {
 
 /// Describes what an interrupted operation leaves behind, with a command for each resource. Returns `None` if it leaves
 /// nothing.
-pub(crate) fn describe_remainder(remainder: &Left) -> Option<String> {
+pub(crate) fn describe_remainder(remainder: &Remainder) -> Option<String> {
     let resources = remainder.created.resources().iter();
     let resources = resources.map(|resource| format!("{resource}: {}", next_step_hint(resource)));
     let lines: Vec<String> = resources
