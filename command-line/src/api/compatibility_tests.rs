@@ -147,8 +147,8 @@ impl Parsers {
         };
         Self {
             top_level: build(Arguments::command()),
-            maas: build(builder::command::<maas_client::Client>("maas")),
-            palette: build(builder::command::<palette_client::Client>("palette")),
+            maas: build(builder::build_command::<maas_client::Client>("maas")),
+            palette: build(builder::build_command::<palette_client::Client>("palette")),
         }
     }
 
@@ -186,23 +186,27 @@ impl Parsers {
 
     /// Parses a command line as `run` does.
     fn parse(&mut self, line: &str) -> Result<ParsedLine, String> {
-        let mut words = aliases::with_server(split_words(&format!("{PROGRAM} {line}")));
+        let mut words = aliases::expand_aliases(split_words(&format!("{PROGRAM} {line}")));
         let mut result = self.top_level.try_get_matches_from_mut(&words);
         let mut meaning = String::new();
         if let Ok(matches) = &result
             && let Some((name @ ("maas" | "palette"), call)) = matches.subcommand()
         {
             let (parser, calls) = match name {
-                "maas" => (&mut self.maas, builder::known::<maas_client::Client>()),
+                "maas" => (
+                    &mut self.maas,
+                    builder::api_commands::<maas_client::Client>(),
+                ),
                 _ => (
                     &mut self.palette,
-                    builder::known::<palette_client::Client>(),
+                    builder::api_commands::<palette_client::Client>(),
                 ),
             };
             meaning = format!("{} {name}", describe_arguments(matches));
             let count = call.get_raw("words").map_or(0, |words| words.len());
             let call_words = words.split_off(words.len() - count);
-            let call_words = normalize::meant(call_words, &calls).map_err(|error| error.message)?;
+            let call_words =
+                normalize::normalize(call_words, &calls).map_err(|error| error.message)?;
             words.extend(call_words.iter().cloned());
             result = parser.try_get_matches_from_mut([name.into()].into_iter().chain(call_words));
         }
