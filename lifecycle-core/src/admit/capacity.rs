@@ -203,8 +203,10 @@ impl<'a> Supply<'a> {
         let coming = forecast(fleet, fleet.seen.memory, pool);
         (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
         for machine in &fleet.seen.machines {
-            let why = unavailable(fleet, fleet.seen.memory, machine).into_iter();
-            let why: Vec<Constraint> = why.chain(machine.misses(pool)).collect();
+            let state = unavailable(fleet, fleet.seen.memory, machine);
+            // Both the machine and the pool can report `Excluded`.
+            let misses = machine.misses(pool).filter(|miss| Some(*miss) != state);
+            let why: Vec<Constraint> = state.into_iter().chain(misses).collect();
             for why in &why {
                 *found.excluded.entry(*why).or_default() += 1;
             }

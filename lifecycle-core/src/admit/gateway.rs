@@ -151,7 +151,7 @@ impl<'a> Judge<'a> {
         let clusters = self.fleet.clusters.iter().filter(uses);
         let left = clusters.flat_map(|cluster| &cluster.left);
         let left: Vec<String> = left.map(|m| m.system_id.clone()).collect();
-        (!left.is_empty()).then(|| orphans(gateway, left))
+        (!left.is_empty()).then(|| orphans(self.w.names(), gateway, left))
     }
 
     fn no_gateway(&self, id: &str) -> Refusal {

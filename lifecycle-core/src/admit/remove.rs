@@ -2,7 +2,7 @@
 
 use super::{Answer, Judge, refuse, some_of, state_name, terminating};
 use crate::fleet::clock;
-use crate::model::counted;
+use crate::model::{DisplayNames, counted};
 use crate::prelude::*;
 use crate::{Code, FORCE_DELETE_AFTER_MS, Finding, ForceDelete, Refusal, Role, State, clock_text};
 
@@ -88,18 +88,22 @@ impl Judge<'_> {
             }
         });
         let left = cluster.machines.iter().map(|m| m.system_id.clone());
-        admission.warnings.push(orphans(id, left.collect()));
+        admission
+            .warnings
+            .push(orphans(self.w.names(), id, left.collect()));
         Ok(admission)
     }
 }
 
 /// Returns the `W_ORPHANS` warning for machines that will not be released.
-pub(super) fn orphans(id: &str, left: Vec<String>) -> Finding {
+pub(super) fn orphans(names: DisplayNames<'_>, id: &str, left: Vec<String>) -> Finding {
     let message = match left.len() {
         0 => format!("{id} leaves no machine behind"),
         n => {
             let machines = counted(n, "machine", "machines");
-            format!("{id} leaves {machines} behind: {}", some_of(&left))
+            let names = left.iter().map(|system_id| names.machine(system_id));
+            let names: Vec<String> = names.map(str::to_owned).collect();
+            format!("{id} leaves {machines} behind: {}", some_of(&names))
         }
     };
     let hint = "release them in MAAS; remove the endpoint's address and its DNS records";

@@ -44,18 +44,23 @@ impl Judge<'_> {
             if surge > 0 {
                 // A surge that is under way has its machine already.
                 if now.live <= pool.size {
-                    let back = free > 0 || self.comes_back(pool, &outdated).is_ok();
+                    let back = free > 0 || self.comes_back(cluster.id, pool, &outdated).is_ok();
                     warnings.extend(self.spare(cluster, pool, free, back, supply, &path)?);
                 }
             } else if free == 0 {
-                self.comes_back(pool, &outdated)?;
+                self.comes_back(cluster.id, pool, &outdated)?;
             }
         }
         Ok(warnings)
     }
 
     /// Fails with `E_CONTRACT_WOULD_LOSE_CAPACITY` if an outdated node's own machine no longer matches the pool.
-    fn comes_back(&self, pool: &PoolSpec, outdated: &[&NodeView<'_>]) -> Result<(), Refusal> {
+    fn comes_back(
+        &self,
+        cluster: &str,
+        pool: &PoolSpec,
+        outdated: &[&NodeView<'_>],
+    ) -> Result<(), Refusal> {
         let lost = outdated.iter().find_map(|node| {
             let machine = node.machine?;
             Some((node, machine, machine.misses(pool).next()?))
@@ -63,15 +68,24 @@ impl Judge<'_> {
         let Some((node, machine, why)) = lost else {
             return Ok(());
         };
-        let (has, have, needs, need) = why.misfit(machine, pool);
-        let (id, host) = (node.id, &machine.hostname);
-        let message =
-            format!("draining {id} would lose capacity: {host} has {has}, pool now needs {needs}");
-        let hint = "add a machine that meets the new minimums, or lower them";
-        let args = facts! {
-            "pool": pool.id.as_str(), "node": id, "machine": machine.system_id.as_str(),
-            "constraint": json_name(&why), "have": have, "need": need,
+        let mut args = facts! {
+            "pool": pool.id.as_str(), "node": node.id, "machine": machine.system_id.as_str(),
+            "constraint": json_name(&why),
         };
+        let (cause, hint) = if let Some(reason) = machine.unusable_reason(pool) {
+            args.insert("unusable_reason", reason.into());
+            let hint = "add a machine that the pool can use";
+            (format!("could not come back: {reason}"), hint)
+        } else {
+            let (has, have, needs, need) = why.misfit(machine, pool);
+            args.extend(facts! {"have": have, "need": need});
+            let hint = "add a machine that meets the new minimums, or lower them";
+            (format!("has {has}, pool now needs {needs}"), hint)
+        };
+        let names = self.w.names();
+        let name = names.node(cluster, node.id);
+        let host = names.get(&machine.system_id).unwrap_or(&machine.hostname);
+        let message = format!("draining {name} would lose capacity: {host} {cause}");
         let refusal = Refusal::new(Code::ContractWouldLoseCapacity, message);
         let mut refusal = refusal.hint(hint).args(args);
         refusal.retry_after_ms = self.first_ms(pool);

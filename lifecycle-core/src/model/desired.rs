@@ -471,6 +471,10 @@ pub struct PoolSpec {
     pub tags: Vec<String>,
     /// Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines.
     pub reservation: Option<String>,
+    /// Machines that this pool cannot use even if they meet its constraints: the reason, keyed by system ID. The pool
+    /// does not allocate them, but other pools can. Listing a machine that is in use does not replace its node.
+    #[or_default]
+    pub unusable_machines: BTreeMap<String, String>,
     /// ID of the subnet for the pool's nodes. Default: the cluster's subnet.
     pub subnet: Option<Id>,
     /// Kubernetes labels for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
@@ -536,6 +540,7 @@ impl PoolSpec {
             arch: None,
             tags: Vec::new(),
             reservation: None,
+            unusable_machines: BTreeMap::new(),
             subnet: None,
             labels: BTreeMap::new(),
             taints: Vec::new(),

@@ -121,6 +121,13 @@ impl Machine {
         all.filter(|why| why.is_missed(self, pool))
     }
 
+    /// Returns the caller's reason why the pool cannot use this machine, if no other constraint rules it out.
+    pub(crate) fn unusable_reason<'p>(&self, pool: &'p PoolSpec) -> Option<&'p str> {
+        let reason = pool.unusable_machines.get(&self.system_id)?;
+        let is_only_cause = self.misses(pool).all(|miss| miss == Constraint::Excluded);
+        is_only_cause.then_some(reason)
+    }
+
     pub(crate) fn boot_disk_gb(&self) -> u32 {
         self.disk_gb.first().copied().unwrap_or(0)
     }
@@ -139,7 +146,7 @@ pub enum Constraint {
     Maintenance,
     /// The machine is quarantined after a recent failure.
     Quarantine,
-    /// The caller has temporarily excluded the machine.
+    /// The caller has temporarily excluded the machine, or has listed it in the pool's `unusable_machines`.
     Excluded,
     /// The machine's `reservation` differs from the `reservation` that the pool requires.
     Reservation,
@@ -182,7 +189,7 @@ impl Constraint {
     }
 
     /// The constraints that depend on the pool, in the order in which they are checked.
-    const OF_MACHINES: [Self; 8] = [
+    const OF_MACHINES: [Self; 9] = [
         Self::Reservation,
         Self::ResourcePool,
         Self::Zone,
@@ -191,6 +198,7 @@ impl Constraint {
         Self::Disk,
         Self::Arch,
         Self::Tags,
+        Self::Excluded,
     ];
 
     // Asked of every free machine for every kind of pool: `fits` is one comparison after the other only if this dissolves in it.
@@ -207,16 +215,15 @@ impl Constraint {
             Self::Arch => pool.arch.as_ref().is_some_and(|arch| *arch != m.arch),
             Self::Tags => pool.tags.iter().any(|tag| !m.tags.contains(tag)),
             Self::Reservation => m.reservation != pool.reservation,
-            Self::Status
-            | Self::Locked
-            | Self::Owner
-            | Self::Maintenance
-            | Self::Quarantine
-            | Self::Excluded => false,
+            Self::Excluded => pool.unusable_machines.contains_key(&m.system_id),
+            Self::Status | Self::Locked | Self::Owner | Self::Maintenance | Self::Quarantine => {
+                false
+            }
         }
     }
 
     /// Returns the machine's value and the pool's required value for this constraint, each as text and as JSON.
+    /// `Excluded` has no such values: use [`Machine::unusable_reason`] first.
     pub(crate) fn misfit(
         self,
         machine: &Machine,
@@ -276,6 +283,7 @@ impl Constraint {
             Self::Disk => format!("with a boot disk below {} GB", pool.min_disk_gb),
             Self::Arch => format!("of another architecture than {arch}"),
             Self::Tags => format!("without the tags {}", pool.tags.join(", ")),
+            Self::Excluded => "that the pool cannot use".to_owned(),
             _ => self.text().to_owned(),
         }
     }
@@ -302,7 +310,11 @@ impl PoolSpec {
         let erase = self.erase as u8;
         let places = (&self.azs, &self.spread_by);
         let whose = (&self.resource_pool, &self.reservation);
-        (whose, limits, places, &self.arch, &self.tags, erase)
+        // The reasons do not affect which machines fit.
+        let unusable: Vec<&String> = self.unusable_machines.keys().collect();
+        (
+            whose, limits, places, &self.arch, &self.tags, erase, unusable,
+        )
     }
 }
 

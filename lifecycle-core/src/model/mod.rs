@@ -19,6 +19,7 @@ mod args;
 mod canonical;
 mod decision;
 mod desired;
+mod display_names;
 mod finding;
 mod ids;
 mod machine;
@@ -49,6 +50,7 @@ pub use desired::{
     OnNoSpare, PcgSpec, PoolRole, PoolSpec, Repave, Role, Strategy, Taint,
 };
 pub(crate) use desired::{Place, max_unhealthy};
+pub(crate) use display_names::DisplayNames;
 pub(crate) use finding::Findings;
 pub use finding::{Admission, Code, Finding, Refusal, Severity};
 pub(crate) use ids::shown;

@@ -1,4 +1,5 @@
 //! The complete input of the engine.
+use crate::model::DisplayNames;
 use crate::prelude::*;
 use crate::{Desired, Memory, Millis, Observed, Policy};
 
@@ -23,6 +24,10 @@ pub struct World {
     /// Limits, timeouts and step durations that the engine uses for its decisions.
     #[or_default]
     pub policy: Policy,
+    /// Names to show in messages and subjects instead of IDs, such as hostnames. The key is a machine's system ID, or
+    /// `{cluster}/{node}` for a node. Actions, status and memory always use IDs. Default: show the IDs.
+    #[or_default]
+    pub display_names: BTreeMap<String, String>,
 }
 
 /// # Examples
@@ -50,5 +55,9 @@ impl World {
             },
             ..Self::default()
         }
+    }
+
+    pub(crate) fn names(&self) -> DisplayNames<'_> {
+        DisplayNames::new(&self.display_names)
     }
 }

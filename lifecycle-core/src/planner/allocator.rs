@@ -75,13 +75,13 @@ fn count<'a>(load: &mut Load<'a>, place: Place<'a>, is_up_to_date: bool) {
 }
 
 /// Returns the next node name, `{pool}-{k}`, where k is one more than the highest number seen.
-fn next_name(pool: &Pool<'_>, out: &mut Draft) -> String {
+fn next_name(pool: &Pool<'_>, out: &mut Draft<'_>) -> String {
     let mem = &mut out.pools[pool.number];
     mem.last_k = mem.last_k.saturating_add(1);
     format!("{}-{}", pool.spec.id, mem.last_k)
 }
 
-fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Draft) {
+fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Draft<'_>) {
     let (pool, rule) = (at.pool, at.rule);
     // Dead nodes that may not be removed yet are replaced, too: then those that work are told.
     let live = Some(pool.live).filter(|n| *n < pool.size || rule != Rule::CreateMissingWorkers);
@@ -152,7 +152,7 @@ pub(crate) struct Allocator<'f, 'a> {
 }
 
 impl<'f, 'a> Allocator<'f, 'a> {
-    pub(crate) fn new(fleet: &'f Fleet<'a>, out: &Draft) -> Self {
+    pub(crate) fn new(fleet: &'f Fleet<'a>, out: &Draft<'_>) -> Self {
         let seen = &fleet.seen;
         let ready = seen.ready.iter().copied();
         let mut free: Vec<&Machine> = ready.filter(|m| is_free(fleet, &out.memory, m)).collect();
@@ -198,7 +198,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Creates an allocator that ignores address and deployment limits.
-    pub(crate) fn without_limits(fleet: &'f Fleet<'a>, out: &Draft) -> Self {
+    pub(crate) fn without_limits(fleet: &'f Fleet<'a>, out: &Draft<'_>) -> Self {
         let mut allocator = Self::new(fleet, out);
         allocator.slots = u32::MAX;
         allocator.addresses.clear();
@@ -279,7 +279,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns when a machine in a better failure domain becomes free, if the wait is no longer than creating a node.
-    fn better_ms(&mut self, d: &Demand, machine: &Machine, out: &Draft) -> Option<Millis> {
+    fn better_ms(&mut self, d: &Demand, machine: &Machine, out: &Draft<'_>) -> Option<Millis> {
         let at = Context::of(self.fleet, d);
         let (seen, pool) = (&at.fleet.seen, at.pool);
         let creation_ms = ms_of(seen.policy.timings.creation_p50_s());
@@ -312,7 +312,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         at: &Context<'f, 'a>,
         d: &Demand,
         machine: &Machine,
-        out: &Draft,
+        out: &Draft<'_>,
     ) -> bool {
         if d.class != class::WORKER_SURGE {
             return false;
@@ -351,7 +351,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Serves a demand with an `Allocate` action, or returns what is short.
-    pub(crate) fn serve(&mut self, d: &Demand, out: &mut Draft) -> Result<(), Short> {
+    pub(crate) fn serve(&mut self, d: &Demand, out: &mut Draft<'_>) -> Result<(), Short> {
         let at = Context::of(self.fleet, d);
         let (seen, pool) = (&at.fleet.seen, at.pool);
         let respects = d.class >= class::GROWTH;
@@ -410,7 +410,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Reports zones that are below their share and have no matching free machine.
-    fn zone_skew(&mut self, at: &Context<'f, 'a>, d: &Demand, out: &mut Draft) {
+    fn zone_skew(&mut self, at: &Context<'f, 'a>, d: &Demand, out: &mut Draft<'_>) {
         let (pool, azs) = (at.pool, &at.pool.spec.azs);
         if azs.len() < 2 {
             return;

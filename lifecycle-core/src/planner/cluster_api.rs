@@ -12,7 +12,7 @@ use crate::fleet::etcd::{View, is_other_active};
 use crate::fleet::node::{count, pick};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States, gateway};
 use crate::planner::allocator::Allocator;
-use crate::planner::creation::control_plane_busy;
+use crate::planner::creation::{control_plane_busy, is_control_plane_settled};
 use crate::planner::demand::class;
 use crate::planner::shortage::say_short;
 use crate::planner::{Context, Demand, Draft, Reason, Rule};
@@ -26,7 +26,7 @@ pub fn decide(world: &World) -> Decision {
 }
 
 /// Plans one cluster that has started provisioning.
-pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
+pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
     for at in Context::all(fleet, &fleet.clusters[cluster_at]) {
         if at.pool.is_cp {
             control_plane(&at, out);
@@ -37,7 +37,7 @@ pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
 }
 
 /// Allocates machines in request order. Pending clusters start without a check that they can finish.
-pub(crate) fn allocate(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
+pub(crate) fn allocate(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
     let mut demands = core::mem::take(&mut out.demands);
     for c in &fleet.clusters {
         let waits = matches!(states.of(c), State::Pending | State::Installing) && !c.is_started();
@@ -58,7 +58,7 @@ pub(crate) fn allocate(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
     serve_in_order(fleet, &demands, out);
 }
 
-fn control_plane(at: &Context<'_, '_>, out: &mut Draft) {
+fn control_plane(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let (cluster, pool) = (at.cluster, at.pool);
     if cluster.etcd.view == View::Uninitialised {
         if pool.live == 0 && !cluster.spec.paused {
@@ -112,7 +112,7 @@ fn control_plane(at: &Context<'_, '_>, out: &mut Draft) {
 }
 
 /// Continues node removals. Returns true while any is in progress.
-fn removals(at: &Context<'_, '_>, out: &mut Draft) -> bool {
+fn removals(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let leaves = |node: &NodeView<'_>| {
         node.phase.is_draining() || (node.phase == Phase::Discarded && node.member.is_some())
     };
@@ -149,12 +149,12 @@ fn surge_and_unavailable(pool: &Pool<'_>) -> (u32, u32) {
     }
 }
 
-fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft) {
+fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
     for node in pool.in_phase(Phase::Drained) {
         at.by(Rule::MsFinishDeletion).commit(node, out);
     }
-    let wait = |text: &str, facts, out: &mut Draft| {
+    let wait = |text: &str, facts, out: &mut Draft<'_>| {
         let about = at.by(Rule::MsWaitForControlPlane).whole();
         out.waits(about, text, facts, UnblockKind::ControlPlane);
     };
@@ -178,7 +178,8 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft) {
     let new = at.by(Rule::MdScaleNewMachineSet);
     let grow = targets.new.saturating_sub(deployment.new.wanted);
     if grow > 0 {
-        if let Some(why) = control_plane_busy(cluster).filter(|_| cluster.provisioned_ms.is_some())
+        if let Some(why) =
+            control_plane_busy(cluster, out.names).filter(|_| cluster.provisioned_ms.is_some())
         {
             let text = "no worker is created before the control plane is done: {why}";
             return wait(text, facts! {"why": why}, out);
@@ -196,7 +197,7 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft) {
         new.drain(node, Reason::Surplus, out);
     }
     // A control plane that is still rolling holds a rollout back.
-    if cluster.provisioned_ms.is_some() && control_plane_busy(cluster).is_some() {
+    if cluster.provisioned_ms.is_some() && !is_control_plane_settled(cluster) {
         return;
     }
     let at = at.by(Rule::MdScaleOldMachineSets);
@@ -245,7 +246,7 @@ fn machine_set(pool: &Pool<'_>, of: impl Fn(&NodeView<'_>) -> bool) -> MachineSe
 }
 
 /// Serves demands first come, first served, ignoring address and deployment limits as Cluster API providers do.
-pub(crate) fn serve_in_order(fleet: &Fleet<'_>, demands: &[Demand], out: &mut Draft) {
+pub(crate) fn serve_in_order(fleet: &Fleet<'_>, demands: &[Demand], out: &mut Draft<'_>) {
     let mut allocator = Allocator::without_limits(fleet, out);
     let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();
     for d in demands {

@@ -3,6 +3,7 @@ use crate::prelude::*;
 use crate::{Args, ConditionCode};
 
 use crate::fleet::{Cluster, Fleet, Pool};
+use crate::model::DisplayNames;
 use crate::planner::{Demand, Draft, Rule};
 
 /// The pool that a rule is evaluating, with its cluster and the fleet.
@@ -55,8 +56,12 @@ impl<'r, 'a> Context<'r, 'a> {
         (self.subject(id), self.rule)
     }
 
+    pub(crate) fn names(&self) -> DisplayNames<'a> {
+        self.fleet.seen.world.names()
+    }
+
     /// Adds a status condition to the cluster.
-    pub(crate) fn note(&self, code: ConditionCode, facts: &Args, out: &mut Draft) {
+    pub(crate) fn note(&self, code: ConditionCode, facts: &Args, out: &mut Draft<'_>) {
         out.condition(self.cluster.id, code, facts.clone());
     }
 

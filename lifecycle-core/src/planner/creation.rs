@@ -1,5 +1,5 @@
 //! Checks before creating a node: which revision it gets, control-plane readiness, version skew and replaceability.
-use crate::model::counted;
+use crate::model::{DisplayNames, counted};
 use crate::prelude::*;
 use crate::{ConditionCode, Machine, Planner, UnblockKind, Version, ms_of};
 
@@ -9,8 +9,13 @@ use crate::fleet::seen::kept_out_until;
 use crate::fleet::{Cluster, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 
+/// Returns whether the control plane is stable and up to date.
+pub(crate) fn is_control_plane_settled(cluster: &Cluster<'_>) -> bool {
+    control_plane_busy(cluster, DisplayNames::default()).is_none()
+}
+
 /// Returns why the control plane is not stable and up to date yet, or `None` if it is.
-pub(crate) fn control_plane_busy(cluster: &Cluster<'_>) -> Option<String> {
+pub(crate) fn control_plane_busy(cluster: &Cluster<'_>, names: DisplayNames<'_>) -> Option<String> {
     let cp = cluster.cp()?;
     if cluster.etcd.view != View::Good {
         return Some("etcd is unhealthy or its state is unknown".to_owned());
@@ -33,7 +38,8 @@ pub(crate) fn control_plane_busy(cluster: &Cluster<'_>) -> Option<String> {
         .nodes
         .iter()
         .find(|node| moves(node) && !node.is_absent())?;
-    Some(format!("{} is {}", moving.id, moving.phase.in_words()))
+    let name = names.node(cluster.id, moving.id);
+    Some(format!("{name} is {}", moving.phase.in_words()))
 }
 
 /// Returns why workers may not run this version: it is newer than a control-plane node, or more than three minor
@@ -68,7 +74,7 @@ pub(crate) enum NoCreate {
 impl<'r, 'a> Context<'r, 'a> {
     /// Returns the revision for a new node: the target if the pool may update, or else the revision of most Active
     /// nodes.
-    pub(crate) fn creation_revision(&self, out: &Draft) -> Result<&'r str, NoCreate> {
+    pub(crate) fn creation_revision(&self, out: &Draft<'_>) -> Result<&'r str, NoCreate> {
         let (fleet, cluster, pool) = (self.fleet, self.cluster, self.pool);
         let Some(target) = pool.target else {
             return Err(NoCreate::Unapproved);
@@ -93,7 +99,7 @@ impl<'r, 'a> Context<'r, 'a> {
                 .map_or(Ok(target.revision), |t| Err(NoCreate::BackOff(t)));
         }
         // A pool that is held back, or whose turn has not come, is refilled with what it has.
-        let has_turn = !pool.spec.skip_update && control_plane_busy(cluster).is_none();
+        let has_turn = !pool.spec.skip_update && is_control_plane_settled(cluster);
         if pool.is_cp || (has_turn && skew(cluster, target.version).is_none()) {
             return Ok(target.revision);
         }
@@ -105,7 +111,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Returns whether a node may be created, and records an explanation if not.
-    pub(crate) fn creation_allowed(&self, out: &mut Draft) -> bool {
+    pub(crate) fn creation_allowed(&self, out: &mut Draft<'_>) -> bool {
         match self.creation_revision(out) {
             Ok(_) => return true,
             Err(NoCreate::Unapproved) => {
@@ -123,7 +129,7 @@ impl<'r, 'a> Context<'r, 'a> {
             Err(NoCreate::Skew(why)) => {
                 let facts = facts! {"why": why};
                 // Once the control plane is done, nothing but an operator can change its versions.
-                if control_plane_busy(self.cluster).is_some() {
+                if !is_control_plane_settled(self.cluster) {
                     out.waits(self.whole(), "{why}", facts, UnblockKind::ControlPlane);
                 } else {
                     out.blocked(self.whole(), "{why}", facts, UnblockKind::Operator);
@@ -135,7 +141,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Returns whether the node's own machine can be allocated to the pool again after its release.
-    pub(crate) fn own_fits(&self, node: &NodeView<'_>, out: &Draft) -> bool {
+    pub(crate) fn own_fits(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
         let rests = |m: &Machine| kept_out_until(&out.memory, m, self.fleet.seen.now);
         let usable = |m: &Machine| m.fits(self.pool.spec) && !m.locked && rests(m).is_none();
         node.machine.is_some_and(usable)
@@ -147,7 +153,7 @@ impl<'r, 'a> Context<'r, 'a> {
     /// can then reuse their machines.
     pub(crate) fn turn<'s>(
         &'s self,
-        out: &'s Draft,
+        out: &'s Draft<'_>,
     ) -> impl Fn(&NodeView<'a>) -> u32 + use<'s, 'r, 'a> {
         let (seen, pool) = (&self.fleet.seen, self.pool);
         let mut new = BTreeMap::new();
@@ -171,7 +177,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Returns whether a replacement can be created now, on a free machine or on the node's own machine.
-    pub(crate) fn replaceable(&self, node: &NodeView<'_>, out: &Draft) -> bool {
+    pub(crate) fn replaceable(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
         self.creation_revision(out).is_ok()
             && (self.own_fits(node, out)
                 || free_fits(self.fleet, &out.memory, self.cluster, self.pool) > 0)

@@ -46,7 +46,11 @@ pub fn decide(world: &World) -> Decision {
 /// [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
 #[must_use]
 pub fn decide_by(planner: Planner, world: &World) -> Decision {
-    decide_saying(planner, world, Saying::Everything)
+    let mut decision = decide_saying(planner, world, Saying::Everything);
+    for explanation in &mut decision.explain {
+        world.names().rename_subject(&mut explanation.subject);
+    }
+    decision
 }
 
 /// How fully a decision explains waits. Actions are always explained.
@@ -60,6 +64,7 @@ pub(crate) enum Saying {
     Deadlines,
 }
 
+/// Like [`decide_by`], but subjects keep their node IDs, so that a preview can still use them as keys.
 pub(crate) fn decide_saying(planner: Planner, world: &World, saying: Saying) -> Decision {
     if let Some(diagnostic) = over_limit(world) {
         return Decision {
@@ -99,7 +104,7 @@ struct Run<'f, 'a> {
     saying: Saying,
     states: States,
     clock: clock::Clock,
-    out: Draft,
+    out: Draft<'a>,
     /// Clusters that are guarded, terminating or Palette-managed. The allocator neither starts them nor reclaims their
     /// machines.
     stopped: BTreeSet<usize>,
@@ -110,7 +115,7 @@ impl<'f, 'a> Run<'f, 'a> {
         let states = States::new(fleet);
         let clock = clock::read(fleet.seen.now, fleet.seen.memory);
         let pools = fleet.clusters.iter().map(|c| c.pools.len()).sum();
-        let mut out = Draft::new(fleet.seen.now, pools);
+        let mut out = Draft::new(fleet.seen.now, pools, fleet.seen.world.names());
         out.is_patient = saying == Saying::Deadlines;
         Self {
             fleet,
@@ -254,7 +259,7 @@ impl<'f, 'a> Run<'f, 'a> {
 }
 
 /// Explains any delete, abort or force delete request that the engine ignores.
-fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft) {
+fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
     if !state.is_staying() {
         return;
     }
@@ -275,7 +280,7 @@ fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft) {
 }
 
 /// Reports machines that an earlier cluster of this name orphaned. This cluster does not touch them.
-fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft) {
+fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     if cluster.left.is_empty() {
         return;
     }
@@ -284,11 +289,18 @@ fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft) {
     out.condition(cluster.id, ConditionCode::LeftBehind, facts.clone());
     let text = "an earlier cluster of this name left {n:machine|machines} behind, which this one does not touch: {machines}";
     let (about, todo) = ((cluster.id, Rule::FollowLifeCycle), "release them in MAAS");
-    out.say(explain(Verdict::Refused, about, text, facts, todo));
+    out.say(explain(
+        out.names,
+        Verdict::Refused,
+        about,
+        text,
+        facts,
+        todo,
+    ));
 }
 
 /// Records when the cluster was first complete, and when an update began (rule 3.4).
-fn record(fleet: &Fleet<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft) {
+fn record(fleet: &Fleet<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
     let is_new = cluster.provisioned_ms.is_none() && cluster.is_started();
     if is_new && cluster.pools.iter().all(Pool::is_complete) {
         out.record(cluster.id, RecordField::ProvisionedMs, fleet.seen.now);

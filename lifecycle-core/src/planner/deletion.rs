@@ -22,7 +22,7 @@ pub(crate) fn run(
     cluster: &Cluster<'_>,
     states: &States,
     clock: &Clock,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let since = started(fleet.seen.world, cluster, clock);
     out.of_cluster(cluster.id).terminating_since_ms = Some(since);
@@ -75,7 +75,12 @@ pub(crate) fn run(
 }
 
 /// Returns whether clusters still use this gateway, and explains the wait if so.
-fn is_in_use(fleet: &Fleet<'_>, cluster: &Cluster<'_>, states: &States, out: &mut Draft) -> bool {
+fn is_in_use(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    states: &States,
+    out: &mut Draft<'_>,
+) -> bool {
     let users = users_left(fleet, states, cluster.id);
     if users.is_empty() {
         return false;
@@ -100,7 +105,7 @@ fn say_blocked(
     states: &States,
     pcg: &str,
     remaining: u64,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     out.condition(cluster.id, ConditionCode::BlockedByPcg, facts! {"pcg": pcg});
     let force = match remaining {
@@ -126,7 +131,7 @@ fn say_blocked(
 }
 
 /// Explains why a force delete request is ignored.
-fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft) {
+fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft<'_>) {
     let force = cluster.spec.force_delete.as_ref();
     let Some(force) = force.filter(|_| !force_honoured(cluster, since)) else {
         return;
@@ -145,7 +150,7 @@ fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft) {
 
 /// Releases machines that appear after the deletion, such as late deployments. Machines recorded as orphans are
 /// skipped.
-pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let nodes = by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.seen.is_releasing(m)) {
@@ -160,7 +165,7 @@ pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
 }
 
 /// Releases workers and unjoined nodes first, then the control-plane nodes, with the etcd leader last.
-fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let cp = cluster.cp().into_iter().flat_map(|p| &p.nodes);
     let joined_cp: Vec<&NodeView<'_>> = cp.filter(|node| node.is_joined()).collect();
     let leads = |node: &&&NodeView<'_>| node.member.is_some_and(|m| m.leader);
@@ -209,7 +214,7 @@ fn release(
     cluster: &Cluster<'_>,
     m: &Machine,
     nodes: &BTreeMap<&str, &str>,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let (seen, id) = (&fleet.seen, cluster.id);
     let pool = m.owner.as_ref().and_then(|o| o.pool.as_deref());

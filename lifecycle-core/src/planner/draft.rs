@@ -6,13 +6,16 @@ use crate::{
 };
 
 use crate::fleet::seen::POLL_MS;
+use crate::model::DisplayNames;
 use crate::planner::explain::{NOTHING, Until, explain};
 use crate::planner::permit::Permit;
 use crate::planner::{Demand, Rule, actions};
 
 /// Actions, demands, explanations and memory, collected in the order in which the rules run.
 #[derive(Default)]
-pub(crate) struct Draft {
+pub(crate) struct Draft<'a> {
+    /// The names that explanations show for nodes and machines.
+    pub(crate) names: DisplayNames<'a>,
     pub(crate) actions: Vec<Action>,
     pub(crate) demands: Vec<Demand>,
     pub(crate) explain: Vec<Explain>,
@@ -37,9 +40,10 @@ pub(crate) struct Draft {
     begun: (usize, usize),
 }
 
-impl Draft {
-    pub(crate) fn new(now: Millis, pools: usize) -> Self {
+impl<'a> Draft<'a> {
+    pub(crate) fn new(now: Millis, pools: usize, names: DisplayNames<'a>) -> Self {
         Self {
+            names,
             now,
             pools: vec![PoolMemory::default(); pools],
             ..Self::default()
@@ -81,7 +85,14 @@ impl Draft {
 
     /// Explains an action. `about` is the subject and the rule.
     pub(crate) fn did(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
-        self.say(explain(Verdict::Did, about, text, facts, NOTHING));
+        self.say(explain(
+            self.names,
+            Verdict::Did,
+            about,
+            text,
+            facts,
+            NOTHING,
+        ));
     }
 
     /// Explains a wait that ends without intervention.
@@ -92,7 +103,14 @@ impl Draft {
         facts: Args,
         until: impl Until,
     ) {
-        self.say(explain(Verdict::Waiting, about, text, facts, until));
+        self.say(explain(
+            self.names,
+            Verdict::Waiting,
+            about,
+            text,
+            facts,
+            until,
+        ));
     }
 
     /// Explains a wait that needs an operator.
@@ -103,12 +121,26 @@ impl Draft {
         facts: Args,
         until: impl Until,
     ) {
-        self.say(explain(Verdict::Blocked, about, text, facts, until));
+        self.say(explain(
+            self.names,
+            Verdict::Blocked,
+            about,
+            text,
+            facts,
+            until,
+        ));
     }
 
     /// Explains an operation that the engine declines.
     pub(crate) fn refused(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
-        self.say(explain(Verdict::Refused, about, text, facts, NOTHING));
+        self.say(explain(
+            self.names,
+            Verdict::Refused,
+            about,
+            text,
+            facts,
+            NOTHING,
+        ));
     }
 
     pub(crate) fn say(&mut self, explain: Explain) {

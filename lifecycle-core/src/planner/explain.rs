@@ -3,10 +3,18 @@ use crate::prelude::*;
 use crate::{Args, Explain, Millis, Unblock, UnblockKind, Verdict};
 
 use crate::fleet::NodeView;
+use crate::model::DisplayNames;
 use crate::planner::Rule;
 
 /// Renders a message template. `{name}` inserts a fact, and `{name:machine|machines}` inserts a count with its noun.
-pub(crate) fn render(template: &str, facts: &Args) -> String {
+///
+/// Facts that identify a node or machine are shown by display name. Nodes are looked up in the cluster of `subject`.
+pub(crate) fn render(
+    names: DisplayNames<'_>,
+    subject: &str,
+    template: &str,
+    facts: &Args,
+) -> String {
     // Most of what explaining costs is spent here: bytes are found sooner than characters.
     let find = |text: &str, byte: u8| text.bytes().position(|b| b == byte);
     let mut out = String::with_capacity(template.len() + 32);
@@ -24,12 +32,15 @@ pub(crate) fn render(template: &str, facts: &Args) -> String {
             None => (name, None),
         };
         match facts.get(name) {
-            Some(serde_json::Value::String(s)) => out.push_str(s),
+            Some(serde_json::Value::String(s)) => {
+                out.push_str(display_text(names, subject, name, s))
+            }
             Some(serde_json::Value::Array(list)) => {
-                let texts: Vec<String> = list
-                    .iter()
-                    .map(|v| v.as_str().map_or_else(|| v.to_string(), ToOwned::to_owned))
-                    .collect();
+                let to_text = |value: &serde_json::Value| match value.as_str() {
+                    Some(text) => display_text(names, subject, name, text).to_owned(),
+                    None => value.to_string(),
+                };
+                let texts: Vec<String> = list.iter().map(to_text).collect();
                 out.push_str(&texts.join(", "));
             }
             Some(v) => out.push_str(&v.to_string()),
@@ -46,8 +57,21 @@ pub(crate) fn render(template: &str, facts: &Args) -> String {
     out
 }
 
+/// Returns the text to show for a fact's value. The fact's name determines whether the value is an ID.
+fn display_text<'a>(names: DisplayNames<'a>, subject: &str, fact: &str, value: &'a str) -> &'a str {
+    match fact {
+        "node" | "cordoned" | "member" => {
+            let cluster = subject.split('/').next().unwrap_or_default();
+            names.node(cluster, value)
+        }
+        "machine" | "machines" => names.machine(value),
+        _ => value,
+    }
+}
+
 /// Builds an explanation from a subject, a rule, facts, and what would end the wait.
 pub(crate) fn explain(
+    names: DisplayNames<'_>,
     verdict: Verdict,
     (subject, rule): (impl Into<String>, Rule),
     text: &str,
@@ -56,12 +80,13 @@ pub(crate) fn explain(
 ) -> Explain {
     let mut unblocks_when = Vec::new();
     until.add_to(&mut unblocks_when);
+    let subject = subject.into();
     Explain {
-        subject: subject.into(),
+        message: render(names, &subject, text, &facts),
+        subject,
         verdict,
         rule: rule.section().to_owned(),
         rule_name: rule.name().to_owned(),
-        message: render(text, &facts),
         facts,
         unblocks_when,
     }

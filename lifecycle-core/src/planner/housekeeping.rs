@@ -15,7 +15,7 @@ use crate::planner::{Context, Draft, Rule, actions, memory};
 
 const ORPHAN_AFTER_MS: i64 = 120_000;
 
-pub(crate) fn run(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn run(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     for at in Context::all(fleet, cluster) {
         for view in &at.pool.nodes {
             if !view.pending {
@@ -28,7 +28,7 @@ pub(crate) fn run(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     orphans(fleet, cluster, out);
 }
 
-fn node(at: &Context<'_, '_>, view: &NodeView<'_>, out: &mut Draft) {
+fn node(at: &Context<'_, '_>, view: &NodeView<'_>, out: &mut Draft<'_>) {
     let cluster = at.cluster;
     let tidies = at.by(Rule::TidyUp);
     match view.phase {
@@ -81,7 +81,7 @@ fn is_certainly_off(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
 }
 
 /// Deletes the Node object of a released machine once its pods can no longer run, so that they are rescheduled.
-fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
+fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (seen, subject) = (&at.fleet.seen, at.subject(node.id));
     if node.observed.is_some_and(|n| n.object) {
         if is_certainly_off(at, node) {
@@ -112,7 +112,7 @@ fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
 
 /// Returns whether an unfinished node should be recreated because the spec changed during provisioning. Excludes etcd
 /// members, and nodes whose replacement cannot be created.
-fn is_mistaken(at: &Context<'_, '_>, node: &NodeView<'_>, out: &Draft) -> bool {
+fn is_mistaken(at: &Context<'_, '_>, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
     let is_begun = at.cluster.provisioned_ms.is_none() && !at.cluster.spec.paused && !node.settled;
     is_begun && !node.up_to_date && may_discard(at, node) && at.replaceable(node, out)
 }
@@ -133,7 +133,7 @@ fn may_discard(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
 }
 
 /// Releases a node's machine, unless the machine or the node is locked.
-pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
+pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let Some(machine) = node.machine.filter(|_| !node.pending) else {
         return;
     };
@@ -168,7 +168,7 @@ pub(crate) fn locked(
     cluster: &str,
     subject: &str,
     machine: &Machine,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let now = seen.now;
     let mem = memory::entry(seen, &machine.system_id, out);
@@ -198,7 +198,7 @@ pub(crate) fn come_back(
     erase: Erase,
     subject: String,
     again: impl FnOnce() -> Action,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     if !returning::is_stuck(seen, m, erase) {
         out.wake(returning::deadline(seen, m, erase));
@@ -219,7 +219,7 @@ fn say_stuck(
     cluster: &str,
     m: &Machine,
     subject: String,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) -> bool {
     let failed = returning::has_failed(m);
     let mut next_try = returning::next_try(seen, m);
@@ -241,7 +241,7 @@ fn say_stuck(
 }
 
 /// Deploys an allocated node. A control-plane node initializes an uninitialized etcd, or joins a healthy one.
-fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
+fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (cluster, pool) = (at.cluster, at.pool);
     let Some(machine) = node.machine else { return };
     let mode = match (pool.is_cp, cluster.etcd.view) {
@@ -276,7 +276,7 @@ fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     }
 }
 
-fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
+fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
     let cp = cluster.cp().map(|p| p.nodes.as_slice()).unwrap_or_default();
     let Some(step) = step_due(&fleet.seen, &cluster.context(pool), node, cp) else {
@@ -331,7 +331,7 @@ fn may_be_needed(cluster: &Cluster<'_>, pool: &str, node: Option<&str>) -> bool 
 }
 
 /// Releases machines that have belonged to the cluster for two minutes with neither a node nor a pending action.
-fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     if cluster.all_used {
         return;
     }

@@ -12,7 +12,7 @@ use crate::planner::quarantine::{DAY_MS, lift_quarantines, remember_exclusion};
 use crate::planner::suspension::remember_rollout;
 
 /// Builds the next memory: drops obsolete entries, adds new ones, and counts each failure once.
-pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let (seen, old) = (&fleet.seen, fleet.seen.memory);
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
@@ -69,7 +69,12 @@ fn goes(cluster: &Cluster<'_>) -> bool {
     cluster.spec.delete_requested_ms.is_some() || cluster.spec.abort_requested_ms.is_some()
 }
 
-fn remember_node(fleet: &Fleet<'_>, cluster: &Cluster<'_>, node: &NodeView<'_>, out: &mut Draft) {
+fn remember_node(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    node: &NodeView<'_>,
+    out: &mut Draft<'_>,
+) {
     let seen = &fleet.seen;
     let mem = seen.node_memory(cluster.id, node.id).cloned();
     let mut mem = mem.unwrap_or_default();
@@ -83,7 +88,7 @@ fn remember_node(fleet: &Fleet<'_>, cluster: &Cluster<'_>, node: &NodeView<'_>, 
     }
 }
 
-fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft) {
+fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     let now = fleet.seen.now;
     let owner = m.owner.as_ref();
     let ours = || owner.is_some_and(|o| fleet.find(&o.cluster).is_some());
@@ -130,7 +135,7 @@ fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
 pub(crate) fn entry<'o>(
     seen: &Seen<'_>,
     system_id: &str,
-    out: &'o mut Draft,
+    out: &'o mut Draft<'_>,
 ) -> &'o mut MachineMemory {
     let known = || seen.memory.machines.get(system_id).cloned();
     let all = &mut out.memory.machines;
@@ -138,7 +143,7 @@ pub(crate) fn entry<'o>(
         .or_insert_with(|| known().unwrap_or_default())
 }
 
-fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out: &mut Draft) {
+fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out: &mut Draft<'_>) {
     let seen = &fleet.seen;
     let old = seen.memory.pools.get(&pool.key);
     // What is under way began when it is recorded to have begun, though nobody remembers it.
@@ -191,7 +196,7 @@ fn last_k(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
 }
 
 /// Records the power actions and release retries of the final action list in memory.
-pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let now = Some(fleet.seen.now);
     let actions = core::mem::take(&mut out.actions);
     for a in &actions {

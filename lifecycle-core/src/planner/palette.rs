@@ -23,7 +23,12 @@ fn is_known(word: &str) -> bool {
 }
 
 /// Converts Palette's state to conditions and explanations, and polls while Palette is busy.
-pub(crate) fn conditions(seen: &Seen<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft) {
+pub(crate) fn conditions(
+    seen: &Seen<'_>,
+    cluster: &Cluster<'_>,
+    state: State,
+    out: &mut Draft<'_>,
+) {
     let gateway = seen.observed.pcgs.get(cluster.id);
     let gateway = gateway.filter(|_| cluster.is_pcg);
     let told = gateway.map_or(&cluster.record.state, |g| &g.state);

@@ -17,7 +17,7 @@ pub(super) fn count_failure(
     fleet: &Fleet<'_>,
     node: &NodeView<'_>,
     since: Millis,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) -> bool {
     let Some(machine) = node.machine else {
         return false;
@@ -41,7 +41,7 @@ pub(super) fn count_failure(
 
 /// Records a failure for each unhealthy node whose machine is released. The drain is too early for this, because it can
 /// be cancelled.
-pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let grace_ms = ms_of(fleet.seen.policy.grace_s);
     let unhealthy = |view: &NodeView<'_>| {
         // Without its member a node is not well: what counts is whether it was when its drain began.
@@ -64,7 +64,7 @@ pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft) {
 }
 
 /// Remembers a caller's exclusion, which the caller may stop reporting once the machine is free.
-pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft) {
+pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     let excluded = m.excluded.as_ref();
     let Some(excluded) = excluded.filter(|it| fleet.seen.now < it.until_ms) else {
         return;
@@ -76,7 +76,7 @@ pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft
 
 /// Lifts quarantines if a revision failed on two machines and had no success in 24 hours, because the revision is then
 /// at fault. Otherwise, reports machines that fail repeatedly.
-pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let now = fleet.seen.now;
     let succeeded = |node: &NodeView<'_>| {
         let lately = |t| now.saturating_sub(t) < DAY_MS;
@@ -116,7 +116,7 @@ fn suggest_broken(
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
     node: &NodeView<'_>,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let Some(id) = node.system_id() else { return };
     let last = |memory: &Memory| memory.machines.get(id)?.failures.last().copied();

@@ -8,7 +8,7 @@ use crate::planner::{Context, Draft, Reason, Rule, actions};
 
 impl Context<'_, '_> {
     /// M-4: returns whether the node must stay until a storage rebuild finishes, and explains the wait.
-    fn waits_for_storage(&self, node: &NodeView<'_>, out: &mut Draft) -> bool {
+    fn waits_for_storage(&self, node: &NodeView<'_>, out: &mut Draft<'_>) -> bool {
         let Some(what) = self.cluster.record.rebuilding.as_deref() else {
             return false;
         };
@@ -23,7 +23,7 @@ impl Context<'_, '_> {
     }
 
     /// Drains a node. An unhealthy node gets a shorter deadline.
-    pub(crate) fn drain(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft) {
+    pub(crate) fn drain(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft<'_>) {
         if !node.unhealthy && self.waits_for_storage(node, out) {
             return;
         }
@@ -39,7 +39,7 @@ impl Context<'_, '_> {
     }
 
     /// Cancels a drain and starts the `cancel_hold_s` delay, unless the node has a pending action.
-    pub(crate) fn cancel(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft) {
+    pub(crate) fn cancel(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft<'_>) {
         if node.pending {
             return;
         }
@@ -51,7 +51,7 @@ impl Context<'_, '_> {
     }
 
     /// Performs the next removal step for a drained node.
-    pub(crate) fn commit(&self, node: &NodeView<'_>, out: &mut Draft) {
+    pub(crate) fn commit(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
         if node.pending {
             let text = "{node} is drained and being removed";
             return out.waits(self.node(node.id), text, facts! {"node": node.id}, node);

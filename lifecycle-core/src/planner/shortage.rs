@@ -16,7 +16,7 @@ pub(crate) fn say_cannot_start(
     position: u32,
     keeper: Option<&str>,
     lack: &Lack,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let pools = || cluster.pools.iter();
     let pool = &cluster.pools[lack.pool];
@@ -110,7 +110,7 @@ fn wants(pool: &PoolSpec) -> String {
 }
 
 /// Returns the facts about a pool's constraints and the number of matching machines.
-fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft) -> Args {
+fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft<'_>) -> Args {
     let fitting = fitting_any(fleet, &out.memory, core::slice::from_ref(pool));
     facts! {
         "pool": pool.spec.id.as_str(), "need": pool.size.saturating_sub(pool.live), "available": left, "fitting": fitting, "wants": wants(pool.spec),
@@ -124,7 +124,7 @@ fn say_until(
     text: &str,
     facts: Args,
     short: Short,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     if let Some(at) = first_ms {
         out.wake(at);
@@ -144,7 +144,7 @@ pub(crate) fn say_short(
     short: Short,
     need: u32,
     kept: bool,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let (fleet, pool) = (at.fleet, at.pool);
     out.waiting.insert(pool.number);

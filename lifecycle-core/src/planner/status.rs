@@ -26,7 +26,7 @@ fn has(conditions: &[Condition], codes: &[ConditionCode]) -> bool {
     conditions.iter().any(|k| codes.contains(&k.code))
 }
 
-pub(crate) fn fleet_status(fleet: &Fleet<'_>, states: &States, out: &mut Draft) -> FleetStatus {
+pub(crate) fn fleet_status(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) -> FleetStatus {
     let mut status = FleetStatus::default();
     let mut conditions = core::mem::take(&mut out.conditions);
     let out = &*out;
@@ -61,7 +61,7 @@ struct Told<'o> {
     acts: BTreeSet<usize>,
 }
 
-fn told<'o>(fleet: &Fleet<'_>, out: &'o Draft) -> Told<'o> {
+fn told<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> Told<'o> {
     let mut told = Told::default();
     let mut near = 0;
     for e in &out.explain {
@@ -96,7 +96,7 @@ fn cluster_status(
     cluster: &Cluster<'_>,
     mut conditions: Vec<Condition>,
     told: &Told<'_>,
-    out: &Draft,
+    out: &Draft<'_>,
 ) -> Status {
     let state = states.of(cluster);
     let mut add = |code, args| {
@@ -166,7 +166,7 @@ fn cluster_status(
 }
 
 /// Returns the last progress of a deletion: the start of the latest release, or else the start of the deletion.
-fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft) -> Option<Millis> {
+fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft<'_>) -> Option<Millis> {
     let back = cluster.machines.iter().filter(|m| m.status.is_returning());
     let back = back.map(|m| returning::since(&fleet.seen, m)).max();
     let remembered = out.memory.clusters.get(cluster.id);
@@ -211,7 +211,7 @@ struct Look<'s, 'a> {
     state: State,
     conditions: &'s [Condition],
     told: &'s Told<'s>,
-    out: &'s Draft,
+    out: &'s Draft<'s>,
 }
 
 impl Look<'_, '_> {

@@ -10,18 +10,18 @@ use crate::planner::Draft;
 use crate::planner::quarantine::count_failure;
 
 /// Whether the pool's rollout is suspended.
-pub(crate) fn is_suspended(out: &Draft, pool: &Pool<'_>) -> bool {
+pub(crate) fn is_suspended(out: &Draft<'_>, pool: &Pool<'_>) -> bool {
     rollout(out, pool).is_some_and(|r| r.frozen_ms.is_some())
 }
 
 /// Invariant I-A4: returns whether the node is a healthy old node in a suspended pool. Such a node is not drained, even
 /// as surplus.
-pub(crate) fn protects(out: &Draft, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
+pub(crate) fn protects(out: &Draft<'_>, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
     node.outdated && !node.unhealthy && is_suspended(out, pool)
 }
 
 /// Returns the memory of the rollout to the pool's current target.
-pub(crate) fn rollout<'o>(out: &'o Draft, pool: &Pool<'_>) -> Option<&'o RolloutMemory> {
+pub(crate) fn rollout<'o>(out: &'o Draft<'_>, pool: &Pool<'_>) -> Option<&'o RolloutMemory> {
     to_target(&out.pools[pool.number], pool)
 }
 
@@ -40,7 +40,7 @@ pub(super) fn remember_rollout(
     pool: &Pool<'_>,
     old: Option<RolloutMemory>,
     began_ms: Option<Millis>,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) -> Option<RolloutMemory> {
     let now = fleet.seen.now;
     let target = pool.target?;
@@ -108,7 +108,7 @@ fn forgive(r: &mut RolloutMemory) {
 
 /// Suspends rollouts that have made no progress for three times the 90th-percentile replacement time. The timer
 /// restarts while a pool is idle or waits for an external cause.
-pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let (now, timings) = (fleet.seen.now, &fleet.seen.policy.timings);
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
@@ -143,7 +143,7 @@ fn path_s(t: &Timings, pool: &Pool<'_>) -> u32 {
 /// with the retry time during a back-off.
 pub(crate) fn refill_revision<'p>(
     fleet: &Fleet<'_>,
-    out: &Draft,
+    out: &Draft<'_>,
     cluster: &Cluster<'_>,
     pool: &'p Pool<'_>,
 ) -> Result<&'p str, Millis> {
@@ -167,7 +167,7 @@ pub(crate) fn refill_revision<'p>(
 
 /// Returns when a failing revision may be tried again. The delay starts at 5 minutes and doubles with each further
 /// failure, up to 1 hour.
-pub(crate) fn back_off(fleet: &Fleet<'_>, out: &Draft, pool: &Pool<'_>) -> Option<Millis> {
+pub(crate) fn back_off(fleet: &Fleet<'_>, out: &Draft<'_>, pool: &Pool<'_>) -> Option<Millis> {
     let r = rollout(out, pool)?;
     let over = r.failures.checked_sub(fleet.seen.policy.failure_limit)?;
     let s = 300_u32.saturating_mul(1 << over.min(8)).min(3600);

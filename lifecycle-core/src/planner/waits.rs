@@ -11,7 +11,7 @@ use crate::planner::{Context, Draft, Rule, suspension};
 impl Context<'_, '_> {
     /// Explains that Contract First would lose capacity, because neither a free machine nor the node's own machine
     /// matches.
-    pub(crate) fn say_would_lose(&self, node: &NodeView<'_>, out: &mut Draft) {
+    pub(crate) fn say_would_lose(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
         let (seen, pool) = (&self.fleet.seen, self.pool);
         let coming = forecast_for(self.fleet, &out.memory, pool);
         let fitting = node.machine.filter(|m| m.fits(pool.spec));
@@ -20,16 +20,22 @@ impl Context<'_, '_> {
         let lack = node
             .machine
             .and_then(|m| Some((m, m.misses(pool.spec).next()?)));
+        let unusable_reason = node.machine.and_then(|m| m.unusable_reason(pool.spec));
+        let lack = lack.filter(|_| unusable_reason.is_none());
         let why = match lack.map(|(m, lack)| lack.misfit(m, pool.spec)) {
             Some((has, _, needs, _)) => format!("has {has}, pool now needs {needs}"),
+            None if unusable_reason.is_some() => "could not come back".to_owned(),
             None if excluded.is_some() => format!("is excluded: {}", excluded.unwrap_or_default()),
             None if quarantine.is_some() => "is in quarantine after a failure".to_owned(),
             None => "cannot be used again".to_owned(),
         };
-        let facts = facts! {
+        let mut facts = facts! {
             "node": node.id, "machine": node.system_id().unwrap_or(""), "why": why,
             "code": Code::ContractWouldLoseCapacity.as_str(), "need": 1, "available": 0, "returning": coming.returning,
         };
+        if let Some(reason) = unusable_reason {
+            facts.insert("unusable_reason", reason.into());
+        }
         self.note(ConditionCode::CapacityShort, &facts, out);
         out.waiting.insert(pool.number);
         let text = "draining {node} would lose capacity: {machine} {why}, and no free machine fits";
@@ -53,7 +59,7 @@ impl Context<'_, '_> {
     }
 
     /// Explains that a drain would leave too few nodes available, because an operator has taken nodes out of service.
-    pub(crate) fn say_floor(&self, node: &NodeView<'_>, floor: u32, out: &mut Draft) {
+    pub(crate) fn say_floor(&self, node: &NodeView<'_>, floor: u32, out: &mut Draft<'_>) {
         let is_called_for = self.rule == Rule::EmptyForMaintenance;
         let absent = |y: &&NodeView<'_>| y.is_absent() && y.phase.is_staying() && y.id != node.id;
         let absent = self.pool.nodes.iter().find(absent);
@@ -82,7 +88,7 @@ impl Context<'_, '_> {
     }
 
     /// Returns whether the delay after a cancelled drain is still running, and explains the wait.
-    pub(crate) fn say_hold_off(&self, out: &mut Draft) -> bool {
+    pub(crate) fn say_hold_off(&self, out: &mut Draft<'_>) -> bool {
         let Some(until) = self.pool.hold_off_ms else {
             return false;
         };
@@ -98,7 +104,7 @@ impl Context<'_, '_> {
     }
 
     /// Explains that the pool is at its machine limit until a release finishes.
-    pub(crate) fn wait_for_return(&self, out: &mut Draft) {
+    pub(crate) fn wait_for_return(&self, out: &mut Draft<'_>) {
         let (seen, pool) = (&self.fleet.seen, self.pool);
         let back = pool.in_phase(Phase::Returning);
         let back = back.filter_map(|node| node.machine);
@@ -118,7 +124,7 @@ impl Context<'_, '_> {
     }
 
     /// Explains a suspended rollout and how to resume it.
-    pub(crate) fn say_suspended(&self, out: &mut Draft) {
+    pub(crate) fn say_suspended(&self, out: &mut Draft<'_>) {
         let Some(r) = suspension::rollout(out, self.pool) else {
             return;
         };
@@ -136,7 +142,7 @@ impl Context<'_, '_> {
     }
 
     /// Explains a fallback to Contract First, if actions were added since index `before`.
-    pub(crate) fn say_fallback(&self, before: usize, out: &mut Draft) -> bool {
+    pub(crate) fn say_fallback(&self, before: usize, out: &mut Draft<'_>) -> bool {
         let acted = out.actions.len() > before;
         if acted {
             let text =
@@ -148,7 +154,7 @@ impl Context<'_, '_> {
 }
 
 /// Explains that a change is waiting for approval.
-pub(crate) fn say_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn say_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     for at in Context::all(fleet, cluster) {
         let (pool, spec) = (at.pool, at.pool.spec);
         let is_asked_for = pool.size > 0 || !pool.nodes.is_empty();

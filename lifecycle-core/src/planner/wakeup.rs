@@ -6,7 +6,7 @@ use crate::fleet::phase::{creation_deadline, drain_s};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, remediation, returning};
 use crate::planner::{Draft, actions};
 
-pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     for pool in &cluster.pools {
         for view in &pool.nodes {
             node(fleet, cluster, pool, view, out);
@@ -24,7 +24,7 @@ fn node(
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
     view: &NodeView<'_>,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let seen = &fleet.seen;
     // How long it may take, its host knows.
@@ -69,7 +69,7 @@ fn settle_due(fleet: &Fleet<'_>, node: &NodeView<'_>) -> Option<Millis> {
 }
 
 /// Reports pending actions that are past their deadline. They still count as pending.
-pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let t = &fleet.seen.policy.timings;
     for p in &fleet.seen.pending {
         let step = match p.action.verb {

@@ -101,6 +101,9 @@ fn hint(code: Code, e: &Explain) -> String {
     let known = match code {
         Code::Capacity => "add a machine that fits, or relax what the pool asks of one",
         Code::NoSpareSingleNode => "add a machine that fits",
+        Code::ContractWouldLoseCapacity if e.facts.contains_key("unusable_reason") => {
+            "add a machine that the pool can use"
+        }
         Code::ContractWouldLoseCapacity => {
             "add a machine that meets the new minimums, or lower them"
         }

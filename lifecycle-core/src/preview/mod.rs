@@ -10,7 +10,7 @@ mod simulate;
 use serde_json::Value;
 
 use crate::model::counted;
-use crate::planner::decide::{Saying, decide_by, decide_saying};
+use crate::planner::decide::{Saying, decide_saying};
 use crate::prelude::*;
 use crate::{
     Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Plan, Planner, PreviewOptions,
@@ -75,6 +75,13 @@ pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -
     plan.risks.splice(0..0, scope.warned.iter().cloned());
     if options.alternatives && scope.can_be_otherwise(request, &plan) {
         plan.alternatives = alternatives(w, request, options, &plan);
+    }
+    let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
+    let subjects = explanations.map(|explanation| &mut explanation.subject);
+    let paths = plan.blockers.iter_mut().map(|blocker| &mut blocker.path);
+    // A path that starts with a slash points into the request.
+    for subject in subjects.chain(paths.filter(|path| !path.starts_with('/'))) {
+        w.names().rename_subject(subject);
     }
     plan
 }
@@ -273,7 +280,7 @@ impl Scope {
                 halted = true;
                 // Now what is waited for matters: the same decision once more, in full.
                 sim.world.memory = before;
-                let decision = decide_by(self.planner, &sim.world);
+                let decision = decide_saying(self.planner, &sim.world, Saying::Everything);
                 plan.blockers
                     .extend(halts(&decision, self.subject.as_deref()));
                 break;

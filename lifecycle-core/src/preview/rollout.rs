@@ -524,7 +524,8 @@ impl Cluster {
                 (Code::Capacity, message, hint)
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
-                let message = format!("{} is not ready, and the others wait for it", node.id);
+                let node = w.names().node(id, &node.id);
+                let message = format!("{node} is not ready, and the others wait for it");
                 (Code::Stuck, message, "repair the node")
             };
             let finding = finding(code, &cluster_pool_key(id, name), message, hint);
@@ -559,7 +560,8 @@ impl Cluster {
         let nodes = nodes.filter(|node| node.cluster == self.spec.id);
         let aside = nodes.filter(|node| node.cordoned || node.maintenance != Maintenance::None);
         let findings = aside.filter(is_replaced).map(|node| {
-            let why = format!("{} is cordoned or in maintenance", node.id);
+            let name = w.names().node(&node.cluster, &node.id);
+            let why = format!("{name} is cordoned or in maintenance");
             let path = cluster_pool_key(&self.spec.id, &node.pool);
             let hint = "remove the cause first: Palette replaces the node all the same";
             would_wait(path, &why, hint, "M-2")

@@ -4,6 +4,7 @@
 mod addresses;
 mod contract;
 mod corner_cases;
+mod display_names;
 mod maintenance;
 mod order;
 mod pace;
@@ -14,6 +15,7 @@ mod returning;
 mod sharing;
 mod suspended_rollouts;
 mod told_by_host;
+mod unusable_machines;
 
 use crate::common::trace::Taken;
 use crate::common::{self, add_running, pool, world};

@@ -12,7 +12,12 @@ use crate::{Action, Args, ConditionCode, RecordField, State, UnblockKind, Verb, 
 
 /// Turns demands into `Allocate` actions. For an unserved demand, it reclaims a machine, falls back to Contract First
 /// or explains the shortage.
-pub(crate) fn run(fleet: &Fleet<'_>, states: &States, stopped: &BTreeSet<usize>, out: &mut Draft) {
+pub(crate) fn run(
+    fleet: &Fleet<'_>,
+    states: &States,
+    stopped: &BTreeSet<usize>,
+    out: &mut Draft<'_>,
+) {
     let mut demands = core::mem::take(&mut out.demands);
     demands.sort_by_key(|d| {
         let pool = fleet.clusters[d.cluster_at].pools[d.pool_at]
@@ -26,13 +31,14 @@ pub(crate) fn run(fleet: &Fleet<'_>, states: &States, stopped: &BTreeSet<usize>,
     let mut unserved: Vec<(Demand, Short)> = Vec::new();
     let growth = demands.partition_point(|d| d.class < class::GROWTH);
     let surge = demands.partition_point(|d| d.class < class::WORKER_SURGE);
-    let mut serve_all = |list: &[Demand], allocator: &mut Allocator<'_, '_>, out: &mut Draft| {
-        for d in list {
-            if let Err(short) = allocator.serve(d, out) {
-                unserved.push((d.clone(), short));
+    let mut serve_all =
+        |list: &[Demand], allocator: &mut Allocator<'_, '_>, out: &mut Draft<'_>| {
+            for d in list {
+                if let Err(short) = allocator.serve(d, out) {
+                    unserved.push((d.clone(), short));
+                }
             }
-        }
-    };
+        };
     serve_all(&demands[..growth], &mut allocator, out);
     let is_begun = |c: &Cluster<'_>| {
         let is_created = matches!(states.of(c), State::Provisioning | State::Installing);
@@ -83,7 +89,7 @@ pub(crate) fn run(fleet: &Fleet<'_>, states: &States, stopped: &BTreeSet<usize>,
 
 /// Returns the pools in which this decision already allocates or drains a node. They do not fall back to Contract
 /// First.
-fn moved(unserved: &[(Demand, Short)], out: &Draft) -> BTreeSet<String> {
+fn moved(unserved: &[(Demand, Short)], out: &Draft<'_>) -> BTreeSet<String> {
     if !unserved
         .iter()
         .any(|(d, _)| d.rule == Rule::CreateWorkerBeforeRemoving)
@@ -96,7 +102,7 @@ fn moved(unserved: &[(Demand, Short)], out: &Draft) -> BTreeSet<String> {
 }
 
 /// Tries Contract First for a surge demand that was not served.
-fn fall_back(at: &Context<'_, '_>, out: &mut Draft) -> bool {
+fn fall_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     match at.rule {
         Rule::ReplaceOutdatedControlPlaneNodes => control_plane::fallback(at, out),
         Rule::CreateWorkerBeforeRemoving => workers::fallback(at, out),
@@ -111,7 +117,7 @@ fn start<'f, 'a>(
     stopped: &BTreeSet<usize>,
     allocator: &mut Allocator<'f, 'a>,
     mut provisioning: usize,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) -> Vec<Demand> {
     let is_queued = |c: &Cluster<'_>| {
         let is_new = matches!(states.of(c), State::Pending | State::Installing);
@@ -187,7 +193,7 @@ fn say_queued(
     cluster: &Cluster<'_>,
     gateway: &str,
     mut facts: Args,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     if let Some(eta) = gateway::done_ms(fleet, gateway) {
         facts.insert("eta_ms", eta.into());

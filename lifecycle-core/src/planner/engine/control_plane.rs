@@ -22,7 +22,7 @@ use Flow::{Next, Stop};
 const PATIENCE_MS: i64 = 300_000;
 
 /// The function that implements a rule.
-type Plan = fn(&Context<'_, '_>, &mut Draft) -> Flow;
+type Plan = fn(&Context<'_, '_>, &mut Draft<'_>) -> Flow;
 
 /// The rules, in evaluation order.
 const RULES: [(Rule, Plan); 13] = [
@@ -45,7 +45,7 @@ const RULES: [(Rule, Plan); 13] = [
 ];
 
 /// Applies rules CP-2 to CP-13 to one cluster.
-pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
+pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
     if fleet.clusters[cluster_at].cp().is_some() {
         let at = Context::new(fleet, cluster_at, 0);
         let mut rules = RULES.iter();
@@ -63,7 +63,7 @@ impl<'r, 'a> Context<'r, 'a> {
         self.safe_remove(node) && self.cluster.etcd.no_learner()
     }
 
-    fn cannot_remediate(&self, node: &str, out: &mut Draft) {
+    fn cannot_remediate(&self, node: &str, out: &mut Draft<'_>) {
         let etcd = &self.cluster.etcd;
         let (why, todo) = if !etcd.is_stacked() {
             let why = "no other control-plane node is active";
@@ -83,7 +83,7 @@ impl<'r, 'a> Context<'r, 'a> {
         out.blocked(self.node(node), text, facts, until);
     }
 
-    fn not_observable(&self, node: &NodeView<'_>, out: &mut Draft) {
+    fn not_observable(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
         self.note(ConditionCode::EtcdNotObservable, &facts! {}, out);
         let text = "{node} cannot be removed safely: the members of etcd are not reported";
         let (facts, todo) = (facts! {"node": node.id}, "replace the node by hand");
@@ -95,7 +95,7 @@ impl<'r, 'a> Context<'r, 'a> {
     fn next_to_go(
         &self,
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
-        out: &Draft,
+        out: &Draft<'_>,
     ) -> Option<&'r NodeView<'a>> {
         if self.rule != Rule::ReplaceOutdatedControlPlaneNodes {
             return self.pool.first_victim(may_go);
@@ -111,7 +111,7 @@ impl<'r, 'a> Context<'r, 'a> {
         &self,
         why: Reason,
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
-        out: &mut Draft,
+        out: &mut Draft<'_>,
     ) {
         let Some(node) = self.next_to_go(may_go, out) else {
             if let Some(left_alone) = self.pool.nodes.iter().find_map(|node| node.left_alone) {
@@ -146,7 +146,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Performs a Contract First step: drains an outdated node whose replacement can be created now.
-    fn contract(&self, out: &mut Draft) {
+    fn contract(&self, out: &mut Draft<'_>) {
         let Some(node) = self.next_to_go(&|node| node.outdated, out) else {
             return;
         };
@@ -158,7 +158,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Requests a machine for a new node, or waits if the pool is at its machine limit.
-    fn grow(&self, out: &mut Draft) {
+    fn grow(&self, out: &mut Draft<'_>) {
         if self.pool.held >= self.pool.ceiling() {
             self.wait_for_return(out);
         } else if self.creation_allowed(out) {
@@ -176,7 +176,7 @@ impl<'r, 'a> Context<'r, 'a> {
         member: &EtcdMember,
         text: &str,
         facts: Args,
-        out: &mut Draft,
+        out: &mut Draft<'_>,
     ) {
         let action = actions::remove_member(self, label, member);
         out.act_and_say(action, self.node(label), text, facts);
@@ -184,7 +184,7 @@ impl<'r, 'a> Context<'r, 'a> {
 }
 
 /// CP-2: creates the first node, which initializes the control plane.
-fn found(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn found(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.cluster.etcd.view != View::Uninitialised {
         return Next;
     }
@@ -196,7 +196,7 @@ fn found(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-3: blocks all changes while the state of etcd is unknown. A running drain is cancelled after five minutes.
-fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.cluster.etcd.view != View::Unknown {
         return Next;
     }
@@ -235,7 +235,7 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-4: cancels drains and waits for an operator if etcd has lost quorum.
-fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.cluster.etcd.view != View::Lost {
         return Next;
     }
@@ -252,7 +252,7 @@ fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-5: removes a failed new node from etcd before its machine is released.
-fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let failed = |node: &&NodeView<'_>| node.phase == Phase::Discarded;
     let mut failed = at.pool.nodes.iter().filter(failed);
     let Some((node, member)) = failed.find_map(|node| Some((node, node.member?))) else {
@@ -278,7 +278,7 @@ fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-6: removes etcd members that have no node.
-fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let etcd = &at.cluster.etcd;
     if !etcd.is_stacked() {
         return Next;
@@ -356,12 +356,12 @@ fn machine_of<'a>(at: &Context<'_, 'a>, node: Option<&str>) -> Option<&'a str> {
 }
 
 /// CP-7: re-checks each drain, and removes a drained node if that is still safe.
-fn check_drains_again(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn check_drains_again(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     recheck(at, true, out)
 }
 
 /// Implements CP-7. `is_free` is true if no other action changes etcd membership in this decision.
-fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft) -> Flow {
+fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
     let at = &at.by(Rule::CheckDrainsAgain);
     let (mut flow, mut committed) = (Next, !is_free);
     let etcd = &at.cluster.etcd;
@@ -397,7 +397,7 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft) -> Flow {
 }
 
 /// CP-8: waits for a new node to finish before another operation starts.
-fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.cluster.spec.paused {
         return Stop;
     }
@@ -412,7 +412,7 @@ fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-9: drains an unhealthy node if etcd keeps quorum without it.
-fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if !at.fleet.seen.policy.remediation {
         return Next;
     }
@@ -437,7 +437,7 @@ fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-10: creates a node if the pool is below its size.
-fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.pool.live >= at.pool.size {
         return Next;
     }
@@ -447,7 +447,7 @@ fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 
 /// CP-11: postpones planned removals while a node is unhealthy, after a cancelled drain, or while the rollout is
 /// suspended.
-fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let pool = at.pool;
     let is_awaited = |node: &NodeView<'_>| node.is_called_for && !node.is_absent();
     if pool.outdated == 0 && pool.live <= pool.size && !pool.nodes.iter().any(is_awaited) {
@@ -476,7 +476,7 @@ fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// M-1: drains nodes for a requested maintenance, one at a time.
-fn empty_for_maintenance(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn empty_for_maintenance(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let called_for = |node: &NodeView<'_>| node.is_called_for;
     if at.pool.first_victim(called_for).is_none() {
         return Next;
@@ -486,7 +486,7 @@ fn empty_for_maintenance(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-12: replaces outdated nodes.
-fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let (live, size) = (at.pool.live, at.pool.size);
     if at.pool.outdated == 0 {
         return Next;
@@ -515,7 +515,7 @@ fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// CP-13: removes a node if the pool is above its size.
-fn remove_surplus_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
+fn remove_surplus_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.pool.live <= at.pool.size {
         return Next;
     }
@@ -524,7 +524,7 @@ fn remove_surplus_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
 }
 
 /// Falls back to one Contract First step if CP-12 got no spare machine and the pool allows it.
-pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft) -> bool {
+pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let pool = at.pool;
     let returning = pool.nodes.iter().any(|node| node.phase == Phase::Returning);
     if !falls_back(pool.spec) || pool.size < 3 || pool.live != pool.size || returning {

@@ -18,7 +18,7 @@ pub(crate) fn is_stale(fleet: &Fleet<'_>) -> bool {
 }
 
 /// Reports an observation that is dated in the future. It is treated as current.
-pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft) {
+pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let by = fleet.seen.observed.as_of_ms.saturating_sub(fleet.seen.now);
     if by > 0 {
         let (code, args) = (DiagnosticCode::ObservationFromFuture, facts! {"by_ms": by});
@@ -26,7 +26,7 @@ pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft) {
     }
 }
 
-pub(crate) fn say_stale(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn say_stale(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let age_s = seconds_up(fleet.seen.age_ms());
     let facts = facts! {"age_s": age_s, "limit_s": fleet.seen.policy.observation_max_age_s};
     out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
@@ -50,7 +50,7 @@ pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: 
 }
 
 /// Rule 3.5.2c: explains which sources are too incomplete to act on.
-pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let at = fleet.seen.next_poll_ms();
     let about = (cluster.id, Rule::DoubtIncompleteObservation);
     for doubt in cluster.doubts.iter().filter(|d| d.source != Source::Etcd) {
@@ -91,7 +91,7 @@ fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
 }
 
 /// Updates the circuit breaker in memory, and returns whether it is open.
-pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) -> bool {
+pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) -> bool {
     let (n, u, zone_down) = mass(cluster);
     let failing = (u >= 3 && u.saturating_mul(3) > n) || zone_down;
     let as_of_ms = fleet.seen.observed.as_of_ms;
@@ -128,7 +128,7 @@ pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut D
 }
 
 /// Cancels drains and explains the open circuit breaker. Creating nodes is still allowed.
-pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let (n, u, _) = mass(cluster);
     let rule = Rule::OpenCircuitBreaker;
     cancel_drains(fleet, cluster, rule, Reason::MassFailure, out);
@@ -145,7 +145,7 @@ fn cancel_drains(
     cluster: &Cluster<'_>,
     rule: Rule,
     why: Reason,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     for at in Context::all(fleet, cluster) {
         for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
@@ -162,7 +162,7 @@ pub(crate) fn stop_for_invalid(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     error: &Finding,
-    out: &mut Draft,
+    out: &mut Draft<'_>,
 ) {
     let rule = Rule::RefuseInvalidSpecification;
     cancel_drains(fleet, cluster, rule, Reason::Invalid, out);

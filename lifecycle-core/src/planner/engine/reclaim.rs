@@ -59,7 +59,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Reclaims one machine for the demand. Returns true if a matching machine is now becoming free.
-    pub(crate) fn run(&mut self, d: &Demand, out: &mut Draft) -> bool {
+    pub(crate) fn run(&mut self, d: &Demand, out: &mut Draft<'_>) -> bool {
         if d.class > class::CP_SURGE {
             return false;
         }
@@ -86,7 +86,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         true
     }
 
-    fn give_back(k: &Candidate<'f, 'a>, wanted: &Pool<'a>, out: &mut Draft) {
+    fn give_back(k: &Candidate<'f, 'a>, wanted: &Pool<'a>, out: &mut Draft<'_>) {
         let at = k.at.by(Rule::ShareMachines);
         if k.joined {
             at.drain(k.node, Reason::Reclaimed, out);
@@ -98,7 +98,13 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Estimates when a node's machine becomes free, whether it is reclaimed now or already being released.
-    fn back_ms(&self, pool: &Pool<'_>, node: &NodeView<'_>, m: &Machine, out: &Draft) -> Millis {
+    fn back_ms(
+        &self,
+        pool: &Pool<'_>,
+        node: &NodeView<'_>,
+        m: &Machine,
+        out: &Draft<'_>,
+    ) -> Millis {
         let seen = &self.fleet.seen;
         let mut at = returning::eta(seen, m, pool.spec.erase);
         if node.phase.is_staying() && node.is_joined() {
@@ -109,7 +115,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Collects the candidates, and the machines that become free anyway through releases or surplus drains.
-    fn look_through(&mut self, out: &Draft) {
+    fn look_through(&mut self, out: &Draft<'_>) {
         let fleet = self.fleet;
         let mut released: BTreeSet<(&str, &str)> = BTreeSet::new();
         let mut drained: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -192,7 +198,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
 }
 
 /// Adds the pool's reclaimable nodes to `list`.
-fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft, list: &mut Vec<Candidate<'f, 'a>>) {
+fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft<'_>, list: &mut Vec<Candidate<'f, 'a>>) {
     let (cluster, pool) = (at.cluster, at.pool);
     // What is not known of etcd may include this node (3.5.3).
     if pool.is_cp && !matches!(cluster.etcd.view, View::Good | View::Uninitialised) {
@@ -234,9 +240,9 @@ fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft, list: &mut Vec<Candidate
 }
 
 /// Returns whether the pool may run its rolling update now, for the purpose of reclaiming.
-fn gate_open(cluster: &Cluster<'_>, pool: &Pool<'_>, out: &Draft) -> bool {
+fn gate_open(cluster: &Cluster<'_>, pool: &Pool<'_>, out: &Draft<'_>) -> bool {
     let version = pool.target.and_then(|t| t.version);
-    creation::control_plane_busy(cluster).is_none()
+    creation::is_control_plane_settled(cluster)
         && creation::skew(cluster, version).is_none()
         && !cluster.spec.paused
         && !suspension::is_suspended(out, pool)

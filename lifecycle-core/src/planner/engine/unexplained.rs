@@ -9,11 +9,12 @@ use crate::{
 
 use crate::fleet::etcd::View;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States};
+use crate::model::DisplayNames;
 use crate::planner::explain::{Until, explain, render};
 use crate::planner::{Context, Draft, Rule};
 
 /// Explains nodes that are being created, being removed or unhealthy, unless a rule already has.
-pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     for at in Context::all(fleet, cluster) {
         let absent = at.pool.nodes.iter().filter(|node| node.is_absent());
         for (node, left_alone) in absent.filter_map(|node| Some((node, node.left_alone?))) {
@@ -56,7 +57,7 @@ fn is_held_up(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
         && (state == Some(DrainState::Blocked) || node.drain_ms.is_some_and(is_late))
 }
 
-fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
+fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let Some(drain) = node.observed.map(|n| &n.drain) else {
         return;
     };
@@ -80,7 +81,7 @@ fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     out.blocked(at.by(rule).node(node.id), &text, facts, todo);
 }
 
-fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
+fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let seen = &at.fleet.seen;
     let its = node.observed.and_then(|n| n.system_id.as_deref());
     let machine = node.system_id().or(its).unwrap_or("its machine");
@@ -166,7 +167,7 @@ fn said<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Said<'o>> {
 }
 
 /// Explains the pools and nodes of a cluster that is Deleting or Aborting.
-pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
+pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let about = |e: &&Explain| e.subject == cluster.id;
     let whole = out.own_explain().iter().rfind(about).cloned();
     let Some(whole) = whole.filter(|e| e.verdict != Verdict::Did) else {
@@ -218,7 +219,7 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
 }
 
 /// Final pass: explains the remaining pools, outdated nodes that wait for their turn, and clusters that are stuck.
-pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
+pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
     let is_awaited = |cluster: &&Cluster<'_>| {
         states.of(cluster).is_staying() && cluster.pools.iter().any(is_unfinished)
     };
@@ -236,7 +237,7 @@ pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
             let known = said.get(key).copied().map(Cow::Borrowed);
             let say = known.unwrap_or_else(|| {
                 let say = say_whole(said, &at, state)
-                    .or_else(|| say_deed(said, key))
+                    .or_else(|| say_deed(said, &at))
                     .or_else(|| say_block(said, &at))
                     .unwrap_or_else(|| say_pool(&at));
                 more.push(say.clone());
@@ -258,13 +259,20 @@ fn is_unfinished(pool: &Pool<'_>) -> bool {
 }
 
 /// Copies an explanation to another subject that it blocks.
-fn retold(of: &Explain, subject: &str, verdict: Verdict, text: &str, facts: Args) -> Explain {
+fn retold(
+    names: DisplayNames<'_>,
+    of: &Explain,
+    subject: &str,
+    verdict: Verdict,
+    text: &str,
+    facts: Args,
+) -> Explain {
     Explain {
         subject: subject.to_owned(),
         verdict,
         rule: of.rule.clone(),
         rule_name: of.rule_name.clone(),
-        message: render(text, &facts),
+        message: render(names, subject, text, &facts),
         facts,
         unblocks_when: of.unblocks_when.clone(),
     }
@@ -280,7 +288,14 @@ fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Expl
     if state == State::Pending {
         let facts = facts! {"why": whole.message.as_str()};
         let text = "the cluster has not started: {why}";
-        return Some(retold(whole, subject, whole.verdict, text, facts));
+        return Some(retold(
+            at.names(),
+            whole,
+            subject,
+            whole.verdict,
+            text,
+            facts,
+        ));
     }
     Some(Explain {
         subject: subject.to_owned(),
@@ -289,13 +304,14 @@ fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Expl
 }
 
 /// Derives a pool's explanation from an action on one of its nodes.
-fn say_deed(said: &Said<'_>, key: &str) -> Option<Explain> {
+fn say_deed(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
+    let key = &at.pool.key;
     let nodes = format!("{key}/");
     let about = said.range(nodes.as_str()..);
     let mut about = about.take_while(|(subject, _)| subject.starts_with(&nodes));
     let (subject, deed) = about.find(|(_, e)| e.verdict == Verdict::Did)?;
     let facts = facts! {"deed": deed.message.as_str()};
-    let mut say = retold(deed, key, Verdict::Waiting, "{deed}", facts);
+    let mut say = retold(at.names(), deed, key, Verdict::Waiting, "{deed}", facts);
     say.unblocks_when.clear();
     let node = facts! {"node": &subject[nodes.len()..]};
     (UnblockKind::Node, node).add_to(&mut say.unblocks_when);
@@ -313,13 +329,20 @@ fn say_block(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
     let mut of_nodes = (at.pool.nodes.iter()).filter_map(|node| said.get(&*at.subject(node.id)));
     let stops = of_nodes.find(|e| e.verdict == Verdict::Blocked)?;
     let mut facts = facts! {"why": stops.message.as_str()};
-    for name in ["code", "node"] {
+    for name in ["code", "node", "unusable_reason"] {
         if let Some(fact) = stops.facts.get(name) {
             facts.insert(name, fact.clone());
         }
     }
     let key = &at.pool.key;
-    Some(retold(stops, key, Verdict::Blocked, "{why}", facts))
+    Some(retold(
+        at.names(),
+        stops,
+        key,
+        Verdict::Blocked,
+        "{why}",
+        facts,
+    ))
 }
 
 fn say_pool(at: &Context<'_, '_>) -> Explain {
@@ -329,12 +352,26 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
     if cluster.is_palette {
         let facts = facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated};
         let text = "Palette works on it: {live} of {size:node|nodes}, {outdated} outdated";
-        return explain(waits, at.whole(), text, facts, at.fleet.seen.next_poll_ms());
+        return explain(
+            at.names(),
+            waits,
+            at.whole(),
+            text,
+            facts,
+            at.fleet.seen.next_poll_ms(),
+        );
     }
     if cluster.etcd.view == View::Uninitialised && !pool.is_cp {
         let text = "workers wait for the first control-plane node";
         let about = at.by(Rule::CreateMissingWorkers).whole();
-        return explain(waits, about, text, facts! {}, UnblockKind::ControlPlane);
+        return explain(
+            at.names(),
+            waits,
+            about,
+            text,
+            facts! {},
+            UnblockKind::ControlPlane,
+        );
     }
     let at = at.by(match (pool.is_cp, pool.outdated) {
         (true, _) => Rule::FinishNewControlPlaneNode,
@@ -348,18 +385,32 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
     if let Some(node) = busy {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
         let text = format!("{{node}} is {}", node.phase.in_words());
-        return explain(waits, at.whole(), &text, facts, node);
+        return explain(at.names(), waits, at.whole(), &text, facts, node);
     }
     let left_alone = first(&|node| !node.up_to_date && node.left_alone.is_some());
     let left_alone = left_alone.filter(|_| pool.outdated == 0);
     if let Some((node, left_alone)) = left_alone.and_then(|node| Some((node, node.left_alone?))) {
         let facts = facts! {"node": node.id, "why": left_alone.why};
         let text = "{node} is {why} and stays as it is";
-        return explain(Verdict::Blocked, at.whole(), text, facts, left_alone.back);
+        return explain(
+            at.names(),
+            Verdict::Blocked,
+            at.whole(),
+            text,
+            facts,
+            left_alone.back,
+        );
     }
     let facts = facts! {"live": pool.live, "size": pool.size, "available": pool.avail, "outdated": pool.outdated};
     let text = "{live} of {size:node|nodes}, {available} available, {outdated} outdated";
-    explain(waits, at.whole(), text, facts, UnblockKind::Node)
+    explain(
+        at.names(),
+        waits,
+        at.whole(),
+        text,
+        facts,
+        UnblockKind::Node,
+    )
 }
 
 /// Explains outdated nodes, which wait for the same thing as their pool.
@@ -383,6 +434,7 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
             };
             let about = (subject, Rule::RespectApprovalAndOverrides);
             more.push(explain(
+                at.names(),
                 Verdict::Blocked,
                 about,
                 text,
@@ -397,7 +449,7 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
         } else {
             "{node} is outdated and waits for its turn"
         };
-        let mut say = retold(of_pool, &subject, Verdict::Waiting, text, facts);
+        let mut say = retold(at.names(), of_pool, &subject, Verdict::Waiting, text, facts);
         if say.unblocks_when.is_empty() {
             UnblockKind::Node.add_to(&mut say.unblocks_when);
         }
@@ -406,7 +458,7 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
 }
 
 /// Invariant I-D5: marks waiting pools as blocked if the decision has no action and no wake-up time.
-fn say_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft) {
+fn say_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft<'_>) {
     let said = said(fleet, &out.explain);
     let blocks = out.explain.iter().filter(|e| e.verdict == Verdict::Blocked);
     let blocked: BTreeSet<&str> = blocks.filter_map(|e| e.subject.split('/').next()).collect();

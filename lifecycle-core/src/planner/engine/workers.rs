@@ -13,7 +13,7 @@ use crate::planner::demand::class;
 use crate::planner::{Context, Demand, Draft, Reason, Rule, housekeeping, suspension};
 
 /// Applies rules W-a to W-f to every worker pool. W-g runs after allocation.
-pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
+pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
     let pools = Context::all(fleet, &fleet.clusters[cluster_at]);
     for at in pools.filter(|at| !at.pool.is_cp) {
         let drains = give_back(&at.by(Rule::GiveWorkersBack), out);
@@ -29,7 +29,7 @@ pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
 }
 
 /// W-g: drains one node as Contract First would, if the pool got no spare machine and is otherwise idle.
-pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft) -> bool {
+pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let (at, pool) = (at.by(Rule::ContractWithoutSpare), at.pool);
     let moves = |node: &NodeView<'_>| {
         matches!(node.phase, Phase::Returning | Phase::Leaving)
@@ -46,7 +46,7 @@ pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft) -> bool {
 }
 
 /// Counts the current cluster's `Drain` actions that match the predicate.
-fn count_drains(out: &Draft, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
+fn count_drains(out: &Draft<'_>, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
     let actions = out.own_actions().iter();
     let drains = actions.filter(|a| matches!(a.verb, Verb::Drain { .. }) && is_meant(a));
     to_u32(drains.count())
@@ -54,7 +54,12 @@ fn count_drains(out: &Draft, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
 
 impl Context<'_, '_> {
     /// Returns whether the node still has a reason to be removed. In a surplus, unhealthy and outdated nodes go first.
-    pub(crate) fn has_reason(&self, node: &NodeView<'_>, is_surplus: bool, out: &Draft) -> bool {
+    pub(crate) fn has_reason(
+        &self,
+        node: &NodeView<'_>,
+        is_surplus: bool,
+        out: &Draft<'_>,
+    ) -> bool {
         let is_unwanted = |y: &NodeView<'_>| y.unhealthy || y.outdated;
         let other = |y: &NodeView<'_>| {
             let may_go = y.phase.is_staying() && y.left_alone.is_none();
@@ -77,7 +82,7 @@ impl Context<'_, '_> {
     }
 
     /// Counts unhealthy nodes that cannot be removed yet. They count as missing, so that replacements are created.
-    fn lost(&self, out: &Draft) -> u32 {
+    fn lost(&self, out: &Draft<'_>) -> u32 {
         let seen = &self.fleet.seen;
         // What somebody has his hand on is not replaced.
         let is_lost = |node: &NodeView<'_>| {
@@ -102,7 +107,7 @@ impl Context<'_, '_> {
     }
 
     /// Counts the nodes that remain available after the drains decided so far.
-    fn available(&self, out: &Draft) -> u32 {
+    fn available(&self, out: &Draft<'_>) -> u32 {
         let node = |a: &crate::Action| self.pool.find(a.node()?);
         let going = count_drains(out, |a| {
             let is_own = a.is_of(self.cluster.id, &self.pool.spec.id);
@@ -123,7 +128,7 @@ impl Context<'_, '_> {
 
     /// Returns whether a surplus node may be drained without leaving the cluster short of workers. The drain waits if
     /// another pool is about to add capacity.
-    fn keeps_cluster_floor(&self, out: &Draft) -> bool {
+    fn keeps_cluster_floor(&self, out: &Draft<'_>) -> bool {
         let workers = self.cluster.workers();
         let going = count_drains(out, |_| true);
         let sum = |of: fn(&Pool<'_>) -> u32| workers.iter().map(of).fold(0, u32::saturating_add);
@@ -146,7 +151,7 @@ impl Context<'_, '_> {
     }
 
     /// Explains that the pool must wait for its turn, and returns false.
-    fn wait(&self, text: &str, facts: crate::Args, kind: UnblockKind, out: &mut Draft) -> bool {
+    fn wait(&self, text: &str, facts: crate::Args, kind: UnblockKind, out: &mut Draft<'_>) -> bool {
         out.waiting.insert(self.pool.number);
         out.waits(self.whole(), text, facts.clone(), (kind, facts));
         false
@@ -155,7 +160,7 @@ impl Context<'_, '_> {
 
 /// W-a: re-checks drains, removes drained nodes and scales down, regardless of whose turn it is. Returns the number of
 /// draining nodes.
-fn give_back(at: &Context<'_, '_>, out: &mut Draft) -> u32 {
+fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
     let pool = at.pool;
     let mut drains = pool.draining;
     for node in pick(&pool.nodes, |node| node.phase.is_draining()) {
@@ -228,7 +233,7 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft) -> u32 {
 }
 
 /// W-b: drains one unhealthy node at a time, unless more than `max_unhealthy` are unhealthy.
-fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft) -> u32 {
+fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>) -> u32 {
     let pool = at.pool;
     if at.cluster.spec.paused || !at.fleet.seen.policy.remediation {
         return drains;
@@ -254,7 +259,7 @@ fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft) ->
 }
 
 /// W-c: creates nodes if the pool is below its size.
-fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft) {
+fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let pool = at.pool;
     let lost = at.lost(out);
     let live = pool.live - lost;
@@ -282,7 +287,7 @@ fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft) {
 }
 
 /// M-1: drains nodes for a requested maintenance.
-fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft) -> u32 {
+fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<'_>) -> u32 {
     if at.cluster.spec.paused {
         return drains;
     }
@@ -303,12 +308,12 @@ fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft)
 }
 
 /// W-d: returns whether the pool may update now. The control plane goes first, then the worker pools in order.
-fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft) -> bool {
+fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let (pool, seen) = (at.pool, &at.fleet.seen);
     if pool.target.is_none() {
         return false;
     }
-    if let Some(why) = control_plane_busy(at.cluster) {
+    if let Some(why) = control_plane_busy(at.cluster, at.names()) {
         let text = "outdated workers wait for the control plane: {why}";
         return at.wait(text, facts! {"why": why}, UnblockKind::ControlPlane, out);
     }
@@ -355,7 +360,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft) -> bool {
 }
 
 /// Returns whether the pool is idle and cannot proceed until it gets a machine.
-fn only_waits(at: &Context<'_, '_>, out: &Draft) -> bool {
+fn only_waits(at: &Context<'_, '_>, out: &Draft<'_>) -> bool {
     let pool = at.pool;
     let moves = |node: &NodeView<'_>| {
         !node.is_over() && (node.phase.is_creating() || !node.phase.is_staying())
@@ -369,7 +374,7 @@ fn only_waits(at: &Context<'_, '_>, out: &Draft) -> bool {
 }
 
 /// W-e: creates surge nodes before outdated nodes are removed.
-fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft) {
+fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let pool = at.pool;
     let left_alone = |node: &NodeView<'_>| {
         node.left_alone.is_some() && !node.up_to_date && node.phase.is_staying()
@@ -400,7 +405,12 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft) {
 }
 
 /// W-f: drains outdated nodes, starting with the unavailable ones.
-fn drain_outdated_nodes(at: &Context<'_, '_>, mut drains: u32, unavailable: u32, out: &mut Draft) {
+fn drain_outdated_nodes(
+    at: &Context<'_, '_>,
+    mut drains: u32,
+    unavailable: u32,
+    out: &mut Draft<'_>,
+) {
     let pool = at.pool;
     if at.say_hold_off(out) {
         return;
