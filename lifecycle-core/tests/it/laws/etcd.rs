@@ -3,7 +3,7 @@ use lifecycle_core::{
     Action, DeployMode, DrainState, MachineStatus, Maintenance, Tri, Verb, World,
 };
 
-use super::{control_plane, creates, is_drain, never, rolls};
+use super::{control_plane, creates, is_drain, never, never_while, rolls};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
 use crate::common::trace::{Taken, down, drains, first, member, node_of, place, run, run_on};
 use crate::common::{T0, pool};
@@ -37,9 +37,10 @@ fn takes_from_etcd(a: &Action) -> bool {
 #[test]
 fn current_quorum() {
     let trace = run_on(scopes::two_voters().start().sim, 60, |_| {});
-    never(&trace, "I-Q1 current", |w, a| {
+    let control = run(scopes::two_voters().world, 60, |_| {});
+    never_while(&trace, &control, "I-Q1 current", takes_from_etcd, |w, _| {
         let (voters, healthy) = etcd(w);
-        takes_from_etcd(a) && healthy < voters / 2 + 1
+        healthy < voters / 2 + 1
     });
 }
 
@@ -47,21 +48,37 @@ fn current_quorum() {
 #[test]
 fn target_quorum() {
     let mut w = control_plane(3, 0);
-    down(&mut w, "c", "cp-2", 1200);
-    node_of(&mut w, "c", "cp-2").maintenance = Maintenance::Locked;
     let n = node_of(&mut w, "c", "cp-1");
     (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - 1_200_000));
-    never(&run(w, 20, |_| {}), "I-Q1 target", |w, a| {
-        let ((voters, healthy), (m, v)) = (etcd(w), weight(w, a.node()));
-        takes_from_etcd(a) && healthy - v < (voters - m) / 2 + 1
-    });
+    // A power cycle can repair the node, and then the engine has no reason to remove it.
+    let after_power_cycle = |mut w: World| {
+        let memory = w.memory.nodes.entry("c/cp-1".into()).or_default();
+        memory.power_cycle_ms = Some(T0 - 1_100_000);
+        w
+    };
+    let control = run(after_power_cycle(w.clone()), 20, |_| {});
+    down(&mut w, "c", "cp-2", 1200);
+    node_of(&mut w, "c", "cp-2").maintenance = Maintenance::Locked;
+    for w in [w.clone(), after_power_cycle(w)] {
+        let trace = run(w, 20, |_| {});
+        never_while(&trace, &control, "I-Q1 target", takes_from_etcd, |w, a| {
+            let ((voters, healthy), (m, v)) = (etcd(w), weight(w, a.node()));
+            healthy - v < (voters - m) / 2 + 1
+        });
+    }
 }
 
-/// cp-1 is being drained, in this state of its drain, when cp-2 fails.
-fn failure_during_a_drain(state: DrainState) -> World {
+/// Returns a control plane in which the drain of cp-1 is in this state.
+fn draining(state: DrainState) -> World {
     let mut w = control_plane(3, 1);
     rolls(&mut w, "cp", CONTRACT);
     drains(&mut w, "c", "cp-1", state);
+    w
+}
+
+/// Like [`draining`], but cp-2 has just failed.
+fn failure_during_a_drain(state: DrainState) -> World {
+    let mut w = draining(state);
     down(&mut w, "c", "cp-2", 0);
     w
 }
@@ -70,7 +87,8 @@ fn failure_during_a_drain(state: DrainState) -> World {
 #[test]
 fn commit_recheck() {
     let taken = first(failure_during_a_drain(DrainState::Done));
-    never(&[taken], "I-Q1 at the commit", |_, a| {
+    let control = first(draining(DrainState::Done));
+    never(&[taken], &[control], "I-Q1 at the commit", |a| {
         matches!(
             a.verb,
             Verb::RemoveEtcdMember { .. } | Verb::MoveEtcdLeader { .. }
@@ -94,13 +112,13 @@ fn cancel_drain() {
 fn other_members_healthy() {
     let mut w = control_plane(5, 1);
     rolls(&mut w, "cp", CONTRACT);
+    let control = run(w.clone(), 10, |_| {});
     member(&mut w, "c", "cp-9", false, Tri::False);
-    never(&run(w, 10, |_| {}), "I-A1", |w, a| {
-        is_drain(a)
-            && w.observed.etcd["c"]
-                .members
-                .iter()
-                .any(|m| !m.healthy.is_true())
+    never_while(&run(w, 10, |_| {}), &control, "I-A1", is_drain, |w, _| {
+        w.observed.etcd["c"]
+            .members
+            .iter()
+            .any(|m| !m.healthy.is_true())
     });
 }
 
@@ -110,11 +128,12 @@ fn no_voter_while_learner() {
     let mut w = control_plane(3, 2);
     pool(&mut w, "c", "cp").size = 5;
     member(&mut w, "c", "cp-4", false, Tri::False);
-    place(&mut w, "c", "cp", "cp-5", "f1", MachineStatus::Deployed);
-    member(&mut w, "c", "cp-5", true, Tri::True);
     let ghosts = &mut w.memory.clusters.entry("c".into()).or_default().ghosts;
     ghosts.insert("e-cp-4".into(), T0 - 400_000);
-    never(&[first(w)], "I-Q4", |_, a| {
+    let control = first(w.clone());
+    place(&mut w, "c", "cp", "cp-5", "f1", MachineStatus::Deployed);
+    member(&mut w, "c", "cp-5", true, Tri::True);
+    never(&[first(w)], &[control], "I-Q4", |a| {
         matches!(a.verb, Verb::RemoveEtcdMember { .. })
     });
 }
@@ -123,9 +142,9 @@ fn no_voter_while_learner() {
 #[test]
 fn init_once() {
     let mut w = scopes::creating(3, 0, 3).world;
+    let control = run(w.clone(), 8, |_| {});
     place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
-    never(&run(w, 8, |_| {}), "I-Q5", |w, a| {
-        let founded = w.observed.clusters.get("c").is_some_and(|c| c.initialized);
+    let starts_node = |a: &Action| {
         let init = matches!(
             a.verb,
             Verb::Deploy {
@@ -133,7 +152,10 @@ fn init_once() {
                 ..
             }
         );
-        !founded && (creates(a) || init)
+        creates(a) || init
+    };
+    never_while(&run(w, 8, |_| {}), &control, "I-Q5", starts_node, |w, _| {
+        !w.observed.clusters.get("c").is_some_and(|c| c.initialized)
     });
 }
 
@@ -142,8 +164,9 @@ fn init_once() {
 fn view_unknown_freezes() {
     let mut w = control_plane(3, 1);
     rolls(&mut w, "cp", EXPAND);
+    let control = run(w.clone(), 5, |_| {});
     w.observed.etcd.get_mut("c").unwrap().reachable = false;
-    never(&run(w, 5, |_| {}), "CP-3", |_, a| {
+    never(&run(w, 5, |_| {}), &control, "CP-3", |a| {
         creates(a) || takes_from_etcd(a)
     });
 }
@@ -174,6 +197,9 @@ fn clean_up() {
 fn one_operation() {
     let mut w = control_plane(3, 2);
     pool(&mut w, "c", "cp").size = 5;
+    let control = first(w.clone());
     place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deploying);
-    never(&[first(w)], "I-Q3", |_, a| creates(a) || is_drain(a));
+    never(&[first(w)], &[control], "I-Q3", |a| {
+        creates(a) || is_drain(a)
+    });
 }

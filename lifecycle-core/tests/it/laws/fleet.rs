@@ -110,13 +110,15 @@ fn foreign_machine() {
     };
     let mut w = workers(2, 1);
     lose(&mut w, "c", "w-2");
+    let control = first(w.clone());
     machine_for(&mut w, "f1").owner = others("x");
-    never(&[first(w)], "I-M3", |_, a| creates(a));
+    never(&[first(w)], &[control], "I-M3", creates);
     // Somebody took the machine of one of ours.
     let mut w = workers(3, 0);
     rolls(&mut w, "w", CONTRACT);
+    let control = first(w.clone());
     machine_for(&mut w, "c-w-1").owner = others("w-1");
-    never(&[first(w)], "3.1 ours", |_, a| {
+    never(&[first(w)], &[control], "3.1 ours", |a| {
         a.node() == Some("w-1") && !matches!(a.verb, Verb::DeleteNodeObject { .. })
     });
 }
@@ -126,6 +128,7 @@ fn foreign_machine() {
 fn pending_counts() {
     let mut w = workers(3, 2);
     lose(&mut w, "c", "w-3");
+    let control = first(w.clone());
     let given = Verb::Allocate {
         node: "w-4".into(),
         system_id: "f1".into(),
@@ -135,7 +138,7 @@ fn pending_counts() {
         action: Action::new("c", "w", "w-4", given),
         issued_ms: T0 - 1000,
     });
-    never(&[first(w)], "I-M1, G45", |_, a| creates(a));
+    never(&[first(w)], &[control], "I-M1, G45", creates);
 }
 
 /// I-L4: an abort creates nothing.
@@ -143,9 +146,10 @@ fn pending_counts() {
 fn aborting_never_creates() {
     let mut w = scopes::creating(1, 1, 2).world;
     place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
+    let control = run(w.clone(), 30, |_| {});
     w.desired.clusters[0].abort_requested_ms = Some(T0);
     let trace = run(w, 30, |_| {});
-    never(&trace, "I-L4", |_, a| {
+    never(&trace, &control, "I-L4", |a| {
         creates(a) || matches!(a.verb, Verb::Deploy { .. })
     });
     let ends = |t: &Taken| t.decision.status.clusters["c"].state == State::Deleted;
@@ -247,12 +251,10 @@ fn untouched_until_the_gateway_is_done(w: World) {
     let trace = run(w, 300, |_| {});
     let busy = |t: &&Taken| t.decision.status.pcgs["g"].state != State::Running;
     let n = trace.iter().take_while(busy).count();
-    never(&trace[..n], "I-L6, BlockedByPcg", |_, a| {
+    never(&trace[..n], &trace[n..], "I-L6, BlockedByPcg", |a| {
         a.cluster() == Some("c")
     });
-    let moves = |(_, a): (&World, &Action)| a.cluster() == Some("c");
-    let turn = trace[n..].iter().flat_map(Taken::actions).any(moves);
-    assert!(n > 5 && turn, "the upgrade ends and it is its turn");
+    assert!(n > 5, "the upgrade takes several decisions");
 }
 
 /// I-L6: no cluster starts while its gateway is busy.
@@ -270,19 +272,9 @@ fn gateway_blocks_delete() {
 /// 3.5.5: a cluster starts as a whole or not at all.
 #[test]
 fn whole_demand() {
-    never(
-        &run(scopes::creating(3, 2, 4).world, 5, |_| {}),
-        "3.5.5 Start",
-        |_, a| creates(a),
-    );
-    assert!(
-        first(scopes::creating(3, 2, 5).world)
-            .decision
-            .actions
-            .iter()
-            .any(creates),
-        "five do"
-    );
+    let trace = run(scopes::creating(3, 2, 4).world, 5, |_| {});
+    let control = first(scopes::creating(3, 2, 5).world);
+    never(&trace, &[control], "3.5.5 Start", creates);
 }
 
 /// I-M4: no node without an address.
@@ -317,17 +309,22 @@ fn ip_count() {
 /// 3.5.2c: nothing follows from what a source lacks that is empty or was not read.
 #[test]
 fn source_doubted() {
+    // The engine trusts a list that was read and lacks only one node.
     let mut w = workers(3, 0);
+    w.observed.nodes.remove(0);
+    let control = run(w.clone(), 12, |_| {});
     w.observed.nodes.clear();
     let trace = run(w.clone(), 12, |_| {});
-    never(&trace, "3.5.2c an empty list", |_, a| {
+    never(&trace, &control, "3.5.2c an empty list", |a| {
         a.verb.is_irreversible()
     });
     let mut w = workers(3, 0);
     w.observed.unread.insert("nodes/c".into());
     w.observed.nodes.remove(0);
     let trace = run(w, 12, |_| {});
-    never(&trace, "3.5.2c not read", |_, a| a.verb.is_irreversible());
+    never(&trace, &control, "3.5.2c not read", |a| {
+        a.verb.is_irreversible()
+    });
 }
 
 /// M-3: a Node object stays while its pods may run.
@@ -336,7 +333,9 @@ fn seen_off() {
     let mut w = workers(2, 0);
     let m = machine_for(&mut w, "c-w-1");
     (m.status, m.power) = (MachineStatus::FailedReleasing, lifecycle_core::Power::Error);
-    never(&[first(w)], "M-3", |_, a| {
+    let trace = [first(w.clone())];
+    machine_for(&mut w, "c-w-1").power = lifecycle_core::Power::Off;
+    never(&trace, &[first(w)], "M-3", |a| {
         matches!(a.verb, Verb::DeleteNodeObject { .. })
     });
 }

@@ -1,23 +1,57 @@
-//! For each rule one law of the text, and a world in which nothing but that rule keeps it. Nothing of the engine is asked: worlds and actions are judged here.
+//! One test for each safety rule, in a world where only that rule prevents a violation. The tests judge worlds and
+//! actions without using the engine's own checks.
 use lifecycle_core::{Action, ClusterSpec, PoolSpec, Strategy, Verb, World};
 
-use crate::common::trace::Taken;
+use crate::common::trace::{Taken, first};
 use crate::common::{T0, add_running, pool, world};
 
 mod etcd;
 mod fleet;
 mod pools;
 
-/// Panics with the first action that the law forbids.
-fn never(trace: &[Taken], law: &str, forbids: impl Fn(&World, &Action) -> bool) {
-    for (w, a) in trace.iter().flat_map(Taken::actions) {
+/// Asserts that no action in `trace` is forbidden.
+///
+/// `control` is a run of a similar world in which the law does not apply. It must contain such an action, which proves
+/// that the law is what prevents the action in `trace`.
+#[track_caller]
+fn never(trace: &[Taken], control: &[Taken], law: &str, is_forbidden: impl Fn(&Action) -> bool) {
+    never_while(trace, control, law, is_forbidden, |_, _| true);
+}
+
+/// Like [`never`], for an action that is forbidden only in worlds for which `applies` is true.
+#[track_caller]
+fn never_while(
+    trace: &[Taken],
+    control: &[Taken],
+    law: &str,
+    is_restricted: impl Fn(&Action) -> bool,
+    applies: impl Fn(&World, &Action) -> bool,
+) {
+    assert!(!trace.is_empty(), "{law}: the trace has no decision");
+    for (world, action) in trace.iter().flat_map(Taken::actions) {
         assert!(
-            !forbids(w, a),
+            !(is_restricted(action) && applies(world, action)),
             "{law}: {} at {} s",
-            a.id,
-            (w.now_ms - T0) / 1000
+            action.id,
+            (world.now_ms - T0) / 1000
         );
     }
+    let mut actions = control.iter().flat_map(Taken::actions);
+    let example = actions.find(|(_, action)| is_restricted(action));
+    let Some((_, example)) = example else {
+        panic!("{law}: the action does not occur in the control case either");
+    };
+    assert!(
+        trace.iter().any(|step| applies(&step.world, example)),
+        "{law}: the law applies nowhere in the trace"
+    );
+}
+
+#[test]
+#[should_panic(expected = "does not occur in the control case")]
+fn never_fails_if_the_control_case_lacks_the_action() {
+    let idle = [first(workers(1, 0))];
+    never(&idle, &idle, "no drain", is_drain);
 }
 
 fn creates(a: &Action) -> bool {

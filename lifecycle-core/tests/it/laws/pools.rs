@@ -1,10 +1,10 @@
 //! Laws of one pool.
 use lifecycle_core::{
-    Action, ClusterSpec, DrainBy, MachineStatus, Maintenance, OnNoSpare, PoolSpec, Repave, State,
-    Strategy, Tri, Verb, Version, World,
+    Action, ClusterSpec, DrainBy, MachineStatus, Maintenance, OnDrainDeadline, OnNoSpare, PoolSpec,
+    Repave, State, Strategy, Tri, Verb, Version, World,
 };
 
-use super::{control_plane, creates, is_drain, never, rolls, workers};
+use super::{control_plane, creates, is_drain, never, never_while, rolls, workers};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
 use crate::common::trace::{
     Taken, down, drains, first, lose, member, node_of, place, place_joined, run,
@@ -15,8 +15,10 @@ use crate::common::{T0, add_running, machine_for, pool, world};
 #[test]
 fn replaceable() {
     for of_workers in [false, true] {
-        let trace = run(scopes::outgrown(of_workers).world, 5, |_| {});
-        never(&trace, "3.5.1 replaceable", |_, a| is_drain(a));
+        let mut w = scopes::outgrown(of_workers).world;
+        let trace = run(w.clone(), 5, |_| {});
+        pool(&mut w, "c", if of_workers { "w" } else { "cp" }).min_cpu = 1;
+        never(&trace, &run(w, 5, |_| {}), "3.5.1 replaceable", is_drain);
     }
 }
 
@@ -30,7 +32,9 @@ fn held_counts_returning() {
     let m = machine_for(&mut w, "c-cp-1");
     (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0 - 10_000));
     w.observed.etcd.get_mut("c").unwrap().members.remove(0);
-    never(&[first(w)], "I-A2", |_, a| creates(a));
+    let trace = [first(w.clone())];
+    lose(&mut w, "c", "cp-1");
+    never(&trace, &[first(w)], "I-A2", creates);
 }
 
 /// I-A1: the floor stays available.
@@ -42,22 +46,26 @@ fn floor() {
         };
         w.observed.nodes.iter().filter(well).count()
     };
-    let keeps = |trace: &[Taken], least: usize| {
-        never(trace, "I-A1", |w, a| is_drain(a) && available(w) <= least);
+    let keeps = |trace: &[Taken], control: &[Taken], least: usize| {
+        never_while(trace, control, "I-A1", is_drain, |w, _| {
+            available(w) <= least
+        });
     };
     // Contract First with one node in maintenance.
     let mut w = workers(3, 0);
     rolls(&mut w, "w", CONTRACT);
+    let control = run(w.clone(), 5, |_| {});
     let n = node_of(&mut w, "c", "w-3");
     (n.revision, n.maintenance) = (Some("r2".into()), Maintenance::Cordoned);
-    keeps(&run(w, 5, |_| {}), 2);
+    keeps(&run(w, 5, |_| {}), &control, 2);
     // A surplus of which an operator drains one.
     let mut w = workers(4, 0);
     pool(&mut w, "c", "w").size = 3;
+    let control = run(w.clone(), 5, |_| {});
     let n = node_of(&mut w, "c", "w-4");
     n.maintenance = Maintenance::Cordoned;
     n.drain.by = DrainBy::Operator;
-    keeps(&run(w, 5, |_| {}), 3);
+    keeps(&run(w, 5, |_| {}), &control, 3);
 }
 
 /// I-A2: no more than size and surge.
@@ -84,18 +92,12 @@ fn ceiling() {
 fn failure_limit() {
     let mut w = workers(5, 3);
     rolls(&mut w, "w", EXPAND);
-    for (node, machine) in [("w-6", "f1"), ("w-7", "f2")] {
-        place(
-            &mut w,
-            "c",
-            "w",
-            node,
-            machine,
-            MachineStatus::FailedDeployment,
-        );
-    }
+    let failed = MachineStatus::FailedDeployment;
+    place(&mut w, "c", "w", "w-6", "f1", failed);
+    let control = run(w.clone(), 40, |_| {});
+    place(&mut w, "c", "w", "w-7", "f2", failed);
     let trace = run(w, 40, |_| {});
-    never(&trace, "I-A4", |_, a| creates(a) || is_drain(a));
+    never(&trace, &control, "I-A4", |a| creates(a) || is_drain(a));
     assert!(trace.len() < 40, "it comes to rest");
 }
 
@@ -109,8 +111,10 @@ fn fallback_only_if_asked() {
             "w"
         };
         rolls(&mut w, id, EXPAND);
+        pool(&mut w, "c", id).on_no_spare = OnNoSpare::FallbackContract;
+        let control = run(w.clone(), 5, |_| {});
         pool(&mut w, "c", id).on_no_spare = OnNoSpare::Wait;
-        never(&run(w, 5, |_| {}), "3.5.1 wait", |_, a| is_drain(a));
+        never(&run(w, 5, |_| {}), &control, "3.5.1 wait", is_drain);
     }
 }
 
@@ -128,13 +132,11 @@ fn remediation_budget() {
             .or_default()
             .power_cycle_ms = Some(T0 - 1_200_000);
     }
-    never(&[first(w.clone())], "W-b", |_, a| is_drain(a));
+    let trace = [first(w.clone())];
+    // One unhealthy node of twelve may be replaced.
     let n = node_of(&mut w, "c", "w-2");
     (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 1000));
-    assert!(
-        first(w).decision.actions.iter().any(is_drain),
-        "W-b one of twelve may be replaced"
-    );
+    never(&trace, &[first(w)], "W-b", is_drain);
 }
 
 /// I-L7: no worker is newer than the control plane.
@@ -156,12 +158,14 @@ fn version_skew() {
         pool(&mut w, "c", id).k8s_version = Some(Version::new(1, 34, 0));
     }
     let trace = run(w, 300, |_| {});
-    never(&trace, "I-L7", |w, a| {
+    let is_for_workers = |a: &Action| a.pool() == Some("w");
+    // The end of the trace, after the control plane is upgraded, is the control case.
+    never_while(&trace, &trace, "I-L7", is_for_workers, |w, _| {
         let of_etcd = |id: &str| w.observed.etcd["c"].members.iter().any(|m| m.name == id);
         let old = |n: &lifecycle_core::Node| {
             of_etcd(&n.id) && n.k8s_version == Some(Version::new(1, 33, 0))
         };
-        a.pool() == Some("w") && w.observed.nodes.iter().any(old)
+        w.observed.nodes.iter().any(old)
     });
     let refilled = |(_, a): (&World, &Action)| a.pool() == Some("w") && creates(a);
     assert!(
@@ -177,8 +181,11 @@ fn approval() {
         let mut w = workers(3, 1);
         rolls(&mut w, "w", EXPAND);
         pool(&mut w, "c", "w").approved_revision = Some("r1".into());
+        let control = run(w.clone(), 3, |_| {});
         w.desired.clusters[0].repave = repave;
-        never(&run(w, 3, |_| {}), "G49", |_, a| creates(a) || is_drain(a));
+        never(&run(w, 3, |_| {}), &control, "G49", |a| {
+            creates(a) || is_drain(a)
+        });
     }
 }
 
@@ -187,12 +194,13 @@ fn approval() {
 fn locked() {
     let mut w = workers(3, 1);
     rolls(&mut w, "w", EXPAND);
+    let control = run(w.clone(), 100, |_| {});
     node_of(&mut w, "c", "w-1").maintenance = Maintenance::Locked;
     machine_for(&mut w, "c-w-2").locked = true;
     let trace = run(w, 100, |_| {});
-    never(&trace, "I-A3", |_, a| {
-        matches!(a.node(), Some("w-1" | "w-2"))
-    });
+    for node in ["w-1", "w-2"] {
+        never(&trace, &control, "I-A3", |a| a.node() == Some(node));
+    }
     let last = trace.last().unwrap();
     assert!(
         last.decision.status.clusters["c"].state == State::Running,
@@ -205,10 +213,12 @@ fn locked() {
 fn mass_failure() {
     let mut w = workers(9, 2);
     pool(&mut w, "c", "w").max_unhealthy = lifecycle_core::Pct::Percent(100);
-    for k in 1..=4 {
+    down(&mut w, "c", "w-1", 400);
+    let control = first(w.clone());
+    for k in 2..=4 {
         down(&mut w, "c", &format!("w-{k}"), 400);
     }
-    never(&[first(w)], "3.5.2b", |_, a| {
+    never(&[first(w)], &[control], "3.5.2b", |a| {
         !matches!(
             a.verb,
             Verb::PowerOn { .. }
@@ -225,12 +235,10 @@ fn stale_observation() {
     let mut w = workers(3, 1);
     rolls(&mut w, "w", EXPAND);
     w.observed.as_of_ms = T0 - 600_001;
-    never(&[first(w.clone())], "3.5.2a", |_, _| true);
+    let trace = [first(w.clone())];
+    // Ten minutes are not too old.
     w.observed.as_of_ms = T0 - 600_000;
-    assert!(
-        !first(w).decision.actions.is_empty(),
-        "3.5.2a ten minutes are not too old"
-    );
+    never(&trace, &[first(w)], "3.5.2a", |_| true);
 }
 
 /// M-2: what somebody took out of service is left alone.
@@ -238,12 +246,15 @@ fn stale_observation() {
 fn operators_hand() {
     let mut w = workers(3, 1);
     rolls(&mut w, "w", EXPAND);
+    down(&mut w, "c", "w-2", 1000);
+    machine_for(&mut w, "c-w-2").power = lifecycle_core::Power::Off;
+    let control = run(w.clone(), 60, |_| {});
     let n = node_of(&mut w, "c", "w-2");
     n.cordoned = true;
     (n.drain.by, n.drain.state) = (DrainBy::Operator, lifecycle_core::DrainState::Done);
-    down(&mut w, "c", "w-2", 1000);
-    machine_for(&mut w, "c-w-2").power = lifecycle_core::Power::Off;
-    never(&run(w, 60, |_| {}), "M-2", |_, a| a.node() == Some("w-2"));
+    never(&run(w, 60, |_| {}), &control, "M-2", |a| {
+        a.node() == Some("w-2")
+    });
 }
 
 /// 3.4: no disruption budget is overruled unless somebody chose force.
@@ -253,7 +264,9 @@ fn budget_holds() {
     rolls(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", lifecycle_core::DrainState::Blocked);
     node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 1_000_000);
-    never(&[first(w)], "a budget", |_, a| {
+    let trace = [first(w.clone())];
+    pool(&mut w, "c", "w").on_drain_deadline = OnDrainDeadline::Force;
+    never(&trace, &[first(w)], "a budget", |a| {
         matches!(a.verb, Verb::Release { .. })
     });
 }
@@ -264,5 +277,7 @@ fn cluster_floor() {
     let mut w = workers(2, 2);
     let spec = &mut w.desired.clusters[0];
     spec.workers = vec![PoolSpec::worker("new", 2)];
-    never(&run(w, 6, |_| {}), "W-a", |_, a| is_drain(a));
+    // The longer run reaches the point at which the new pool is ready.
+    let control = run(w.clone(), 100, |_| {});
+    never(&run(w, 6, |_| {}), &control, "W-a", is_drain);
 }
