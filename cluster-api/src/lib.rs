@@ -26,16 +26,16 @@ mod addons;
 mod adopted;
 mod cluster;
 mod differences;
-mod earlier;
-mod expressible;
+mod field_map;
 mod flux;
 mod image;
 mod kubeadm;
 mod names;
 mod objects;
-mod passed_on;
 mod pools;
 mod read;
+mod stable_names;
+mod unsupported;
 mod v1beta1;
 mod yaml;
 mod zones;
@@ -46,9 +46,9 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Finding, Severity};
 use serde_json::Value;
 
+pub use field_map::name_in_document;
 pub use image::kubernetes_of_image;
 pub use names::{APPROVED_ANNOTATION, CLUSTER_LABEL, POOL_LABEL, TAGS_ANNOTATION};
-pub use passed_on::name_in_document;
 pub use read::{Described, document};
 pub use yaml::{to_yaml, yaml_of};
 pub use zones::zone_sizes;
@@ -140,7 +140,7 @@ impl std::error::Error for Refused {}
 /// Returns all errors together: those of [`ClusterDocument::check`], missing required fields, and constraints that the
 /// MAAS provider cannot enforce.
 pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manifests, Refused> {
-    let mut findings = expressible::check(document, options);
+    let mut findings = unsupported::check(document, options);
     let (addons, said) = addons::objects(document, options);
     findings.extend(said);
     let (errors, warnings): (Vec<Finding>, Vec<Finding>) = findings
@@ -169,7 +169,7 @@ fn described(document: &ClusterDocument, options: &Options) -> Vec<Value> {
     // A worker pool called like the control plane shares its machine template if both are alike.
     let mut unique: Vec<Value> = Vec::with_capacity(objects.len());
     for object in objects {
-        let object = earlier::object(object, options);
+        let object = stable_names::object(object, options);
         if !unique.contains(&object) {
             unique.push(object);
         }

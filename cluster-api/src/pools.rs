@@ -15,7 +15,7 @@ use crate::names::{
 };
 use crate::objects::{all, find};
 use crate::zones::zone_sizes;
-use crate::{Options, earlier, passed_on};
+use crate::{Options, field_map, stable_names};
 
 /// Cluster autoscaler annotations for the minimum and maximum size.
 pub(crate) const MIN_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size";
@@ -100,7 +100,8 @@ pub(crate) fn workers(
     );
     let kind = "KubeadmConfigTemplate";
     let spec = json!({"template": {"spec": of_workers(document, pool)}});
-    let (kubeadm_name, spec) = earlier::template(kind, &document.name, &pool.name, spec, options);
+    let (kubeadm_name, spec) =
+        stable_names::template(kind, &document.name, &pool.name, spec, options);
     let kubeadm = object(BOOTSTRAP, kind, &kubeadm_name, options, &spec);
     let zones = &pool.machines.availability_zones;
     let group = |zone: Option<&str>, size: u32, bounds: Option<(u32, u32)>| {
@@ -145,7 +146,7 @@ pub(crate) fn workers(
             annotations.insert(MAX_SIZE.to_owned(), json!(most.to_string()));
             group["metadata"]["annotations"] = annotations.into();
         }
-        passed_on::write(pool, passed_on::OF_WORKERS, &mut group);
+        field_map::write(pool, field_map::OF_WORKERS, &mut group);
         group
     };
     // Between equal bounds an autoscaler has nothing to choose.
@@ -214,8 +215,8 @@ fn machine_template(
 ) -> Value {
     let image = document.image.as_ref();
     let mut machine = fields([("image", image.map(|image| json!(image)))]);
-    passed_on::write(machines, passed_on::OF_MACHINES, &mut machine);
-    passed_on::write(described, passed_on::OF_POOLS, &mut machine);
+    field_map::write(machines, field_map::OF_MACHINES, &mut machine);
+    field_map::write(described, field_map::OF_POOLS, &mut machine);
     if on_vm_hosts {
         let disk = machines.of_nodes(on_vm_hosts).min_disk_gb;
         // The API server would add `autoStart`, and nobody may change a template.
@@ -224,7 +225,7 @@ fn machine_template(
     }
     let spec = json!({"template": {"spec": machine}});
     let kind = "MaasMachineTemplate";
-    let (name, spec) = earlier::template(kind, &document.name, pool, spec, options);
+    let (name, spec) = stable_names::template(kind, &document.name, pool, spec, options);
     object(INFRASTRUCTURE, kind, &name, options, &spec)
 }
 

@@ -14,7 +14,7 @@ use crate::kubeadm::{DEFAULT_USER, NODE_LABELS, NODE_MASK, OWN_TAINT};
 use crate::names::{POOL_LABEL, TAGS_ANNOTATION};
 use crate::objects::{all, called, find, kind_of, name_of, outdated, text, variables};
 use crate::pools::{MAX_SIZE, MIN_SIZE};
-use crate::{Options, Refused, addons, described, passed_on, v1beta1};
+use crate::{Options, Refused, addons, described, field_map, v1beta1};
 
 /// A cluster document that was imported from Cluster API manifests, with any warnings.
 #[derive(Clone, Debug, PartialEq)]
@@ -378,7 +378,7 @@ impl<'v> Read<'v> {
             ),
             ("taints", registration.get("taints").cloned()),
         ]);
-        passed_on::read(first.deployment, passed_on::OF_WORKERS, &mut fields);
+        field_map::read(first.deployment, field_map::OF_WORKERS, &mut fields);
         of_template(first.machines, &mut fields);
         rollout(
             &mut fields,
@@ -571,7 +571,7 @@ fn argument<'v>(arguments: &'v Value, name: &str) -> Option<&'v str> {
 /// Copies pool-level settings from a MaasMachineTemplate to the pool.
 fn of_template(template: &Value, pool: &mut Value) {
     if let Some(machine) = template.pointer("/spec/template/spec") {
-        passed_on::read(machine, passed_on::OF_POOLS, pool);
+        field_map::read(machine, field_map::OF_POOLS, pool);
         if machine.pointer("/lxd/enabled") == Some(&Value::Bool(true)) {
             // The provider takes the larger one.
             let sizes = ["/minDiskSize", "/lxd/vmConfig/diskSize"];
@@ -591,7 +591,7 @@ fn machine_fields(template: &Value, zones: Option<Value>) -> Value {
         ("availability_zones", zones),
     ]);
     if let Some(machine) = template.pointer("/spec/template/spec") {
-        passed_on::read(machine, passed_on::OF_MACHINES, &mut fields);
+        field_map::read(machine, field_map::OF_MACHINES, &mut fields);
     }
     fields
 }

@@ -33,10 +33,10 @@ use crate::{
     auth::Maas,
     failure::is_gone,
     feed::Feed,
+    form::Fields,
     machine::{Explained, Machine, Reserving, Watched},
     missing_nodes,
     node_names::{self, SYSTEM_ID, looks_like_system_id},
-    options::Fields,
     request::{self, Anonymous, Body, build},
     version,
 };

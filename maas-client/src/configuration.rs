@@ -5,7 +5,7 @@ use sdk_transport::{
     definition::{Value, calls},
 };
 
-use crate::options::with_blanks;
+use crate::form::with_blanks;
 
 /// Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
 /// `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)

@@ -7,7 +7,7 @@ use sdk_transport::{
 
 use crate::{
     Domain, IpAddress,
-    options::{CommaList, addresses},
+    form::{CommaList, addresses},
 };
 
 /// A DNS record that belongs to a DNS resource.

@@ -6,7 +6,7 @@ use sdk_transport::{
 };
 use serde_json::{Map, Value};
 
-use crate::{Client, options::CommaList};
+use crate::{Client, form::CommaList};
 
 /// A DNS domain.
 #[model(key = "name")]

@@ -9,7 +9,7 @@ use sdk_transport::{
     definition::{Key, calls, model, open_enum, options},
 };
 
-use crate::{Controller, Device, Machine, Subnet, Vlan, options::CommaList};
+use crate::{Controller, Device, Machine, Subnet, Vlan, form::CommaList};
 
 /// A MAC address as MAAS spells it, from any spelling: `52-54-00-12-34-56`, `5254.0012.3456`, capitals.
 pub(crate) fn mac_address(text: &str) -> String {

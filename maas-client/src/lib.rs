@@ -70,9 +70,9 @@ mod client;
 mod constraint;
 mod failure;
 mod feed;
+mod form;
 mod missing_nodes;
 mod option_names;
-mod options;
 mod request;
 mod upload;
 
@@ -142,7 +142,7 @@ pub use option_names::*;
 
 /// An alias for `NodeStatus` that matches the name used in Python and JavaScript.
 pub use self::NodeStatus as MachineStatus;
-pub use options::{CommaList, Fields};
+pub use form::{CommaList, Fields};
 pub use request::Body;
 pub use upload::UploadOptions;
 

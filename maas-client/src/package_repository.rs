@@ -5,7 +5,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
-use crate::options::CommaList;
+use crate::form::CommaList;
 
 /// An APT repository that deployed machines install packages from.
 #[model(key = "id")]

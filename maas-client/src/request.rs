@@ -11,7 +11,7 @@ use sdk_transport::{
 };
 use url::Url;
 
-use crate::options::Fields;
+use crate::form::Fields;
 
 /// Marks a request that is sent without credentials.
 #[derive(Clone, Copy, Debug)]

@@ -9,7 +9,7 @@ use sdk_transport::{
     definition::{Key, calls, model, open_enum, options},
 };
 
-use crate::{UserData, options::CommaList};
+use crate::{UserData, form::CommaList};
 
 /// The phase in which a script runs.
 #[open_enum]

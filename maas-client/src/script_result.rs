@@ -9,9 +9,7 @@ use sdk_transport::{
     definition::{Key, calls, model, open_enum, options},
 };
 
-use crate::{
-    Controller, Device, HardwareType, Machine, Reference, ScriptStatus, options::CommaList,
-};
+use crate::{Controller, Device, HardwareType, Machine, Reference, ScriptStatus, form::CommaList};
 
 /// The phase that a set of script results belongs to.
 #[open_enum]

@@ -9,7 +9,7 @@ use sdk_transport::{
     definition::{Key, Value, calls, model, open_enum, options},
 };
 
-use crate::{Fabric, Vlan, options::CommaList};
+use crate::{Fabric, Vlan, form::CommaList};
 
 /// The reverse DNS mode of a subnet.
 #[open_enum(sends_number)]

@@ -5,7 +5,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
-use crate::{Domain, PowerParameters, Reference, ResourcePool, Zone, options::CommaList};
+use crate::{Domain, PowerParameters, Reference, ResourcePool, Zone, form::CommaList};
 
 /// The CPU, memory and storage resources of a VM host.
 #[model]

@@ -5,13 +5,13 @@
 mod common;
 mod conformance;
 mod definitions;
-mod expressible;
 mod generated;
 mod kinds;
 mod pools;
 mod reading;
 mod replaced;
 mod template_names;
+mod unsupported;
 #[path = "../../../tests/support/vendor_specs.rs"]
 mod vendor_specs;
 mod yaml;

@@ -129,7 +129,7 @@ const SKIP_UPDATE: Support = Other(
     "Supported. Changing this field to `false` replaces the pool's nodes if they have skipped an update.",
 );
 
-/// Every field of a cluster. `cluster-api/src/expressible.rs` reports the fields that are ignored or limited.
+/// Every field of a cluster. `cluster-api/src/unsupported.rs` reports the fields that are ignored or limited.
 const CLUSTER_API: Table = &[
     ("/schema_version", FORMAT),
     ("/name", IDENTITY),

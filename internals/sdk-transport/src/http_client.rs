@@ -1,7 +1,7 @@
 //! The HTTP client that the MAAS and Palette clients share.
 
 mod change_log;
-mod failed;
+mod classify;
 mod options;
 mod response_log;
 mod sending;
@@ -27,7 +27,7 @@ pub use response_log::{ResponseLog, ResponseMeta};
 pub use service::{Call, Failure, Retryability, Service};
 
 use crate::{Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient};
-use failed::outcome_unknown;
+use classify::outcome_unknown;
 use options::{CALL_TIMEOUT, LIST_SILENCE};
 use sending::{Elements, Heard, Listener, Whole};
 use server_time::ServerTime;

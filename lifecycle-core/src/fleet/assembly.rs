@@ -8,11 +8,11 @@ use crate::{
 
 use crate::fleet::etcd::{EtcdTerms, NodeContext, member_node};
 use crate::fleet::evidence::{Known, Source};
+use crate::fleet::index::is_free_status;
 use crate::fleet::lookup::{Ids, in_order};
 use crate::fleet::node::LeftAlone;
 use crate::fleet::phase::{derive, left_alone};
 use crate::fleet::pool::{mark_revision, target};
-use crate::fleet::seen::is_free_status;
 use crate::fleet::{Cluster, NodeView, Phase, Pool, Seen, evidence, palette, returning};
 
 /// Returns whether the machine has an owner and still has to be released: it is neither free nor out of service.

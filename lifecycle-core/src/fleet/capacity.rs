@@ -2,7 +2,7 @@
 use crate::prelude::*;
 use crate::{Constraint, Machine, MachineStatus, Memory, Millis, Planner, PoolSpec};
 
-use crate::fleet::seen::{exclusion, kept_out_until};
+use crate::fleet::index::{exclusion, kept_out_until};
 use crate::fleet::supply::{Forecast, NearMisses};
 use crate::fleet::{Cluster, Fleet, Phase, Pool, returning};
 

@@ -4,7 +4,7 @@ use crate::prelude::*;
 use crate::{ClusterSpec, Machine, MachineStatus, Node, Power};
 
 use crate::fleet::Seen;
-use crate::fleet::seen::is_free_status;
+use crate::fleet::index::is_free_status;
 
 /// M-3: returns whether the node's pods may still run. They cannot if its machine is off, free, reassigned or erasing
 /// its disks.

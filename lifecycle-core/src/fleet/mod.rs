@@ -16,6 +16,7 @@ pub(crate) mod cluster;
 pub(crate) mod etcd;
 pub(crate) mod evidence;
 pub(crate) mod gateway;
+pub(crate) mod index;
 pub(crate) mod lookup;
 pub(crate) mod node;
 pub(crate) mod palette;
@@ -23,14 +24,13 @@ pub(crate) mod phase;
 pub(crate) mod pool;
 pub(crate) mod remediation;
 pub(crate) mod returning;
-pub(crate) mod seen;
 pub(crate) mod state;
 pub(crate) mod supply;
 
 pub(crate) use cluster::Cluster;
+pub(crate) use index::Seen;
 pub(crate) use node::{NodeView, Phase};
 pub(crate) use pool::Pool;
-pub(crate) use seen::Seen;
 pub(crate) use state::States;
 
 use crate::prelude::*;
@@ -40,8 +40,8 @@ use crate::{
 };
 
 use crate::fleet::assembly::{Parts, is_held};
+use crate::fleet::index::twice_listed;
 use crate::fleet::lookup::{Ids, beginning, in_order};
-use crate::fleet::seen::twice_listed;
 use crate::fleet::supply::Supply;
 
 /// Specs that the engine synthesizes: gateways as clusters, and size-0 pools for nodes whose pool was removed.

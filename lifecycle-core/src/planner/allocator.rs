@@ -5,7 +5,7 @@ use crate::prelude::*;
 use crate::{ConditionCode, Machine, Millis, Place, Power, Verb, ms_of};
 
 use crate::fleet::capacity::{free_ips, is_free};
-use crate::fleet::seen::kept_out_until;
+use crate::fleet::index::kept_out_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::{Short, class};
 use crate::planner::{Context, Demand, Draft, Rule, actions};

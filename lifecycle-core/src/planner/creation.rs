@@ -5,7 +5,7 @@ use crate::{ConditionCode, Machine, Planner, UnblockKind, Version, ms_of};
 
 use crate::fleet::capacity::{free_fits, is_free};
 use crate::fleet::etcd::View;
-use crate::fleet::seen::kept_out_until;
+use crate::fleet::index::kept_out_until;
 use crate::fleet::{Cluster, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 

@@ -5,7 +5,7 @@ use crate::{
     PoolMemory, RecordField, Verb, Verdict,
 };
 
-use crate::fleet::seen::POLL_MS;
+use crate::fleet::index::POLL_MS;
 use crate::model::DisplayNames;
 use crate::planner::explain::{NOTHING, Until, explain};
 use crate::planner::permit::Permit;

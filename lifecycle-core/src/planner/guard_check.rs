@@ -7,7 +7,7 @@ use crate::{
 
 use crate::fleet::etcd::member_node;
 use crate::fleet::evidence::may_run;
-use crate::fleet::seen::is_free_status;
+use crate::fleet::index::is_free_status;
 
 /// Checks an action's guard against the observed state in `world`. Call this immediately before you execute the action.
 ///

@@ -5,7 +5,7 @@ use crate::{
     cluster_pool_key, ms_of,
 };
 
-use crate::fleet::seen::is_free_status;
+use crate::fleet::index::is_free_status;
 use crate::fleet::{Cluster, Fleet, NodeView, Pool, Seen, returning};
 use crate::planner::Draft;
 use crate::planner::quarantine::{DAY_MS, lift_quarantines, remember_exclusion};

@@ -4,7 +4,7 @@ use crate::{Code, ConditionCode, UnblockKind};
 
 use crate::fleet::capacity::forecast_for;
 use crate::fleet::etcd::quorum;
-use crate::fleet::seen::{exclusion, kept_out_until};
+use crate::fleet::index::{exclusion, kept_out_until};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 

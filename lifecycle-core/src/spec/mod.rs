@@ -31,8 +31,8 @@ mod features;
 mod fields;
 mod gateway;
 mod machine_pools;
-mod meaning;
 mod network;
+mod normalize;
 mod plan;
 mod pool;
 pub(crate) mod reader;
@@ -51,8 +51,8 @@ pub use gateway::GatewayDocument;
 pub use machine_pools::{
     KubernetesWorkers, MachineConditions, MachinePool, PoolsDocument, ReadyCheck,
 };
-pub use meaning::{is_synchronised, pack_values, ssh_key, user_data, worker_pack_values};
 pub use network::NetworkDocument;
+pub use normalize::{is_synchronised, pack_values, ssh_key, user_data, worker_pack_values};
 pub use plan::{document_path, subnet_id};
 pub use pool::{
     Arch, ControlPlaneDocument, MachineRequirements, VIRTUAL_DISK_GB, WorkerPoolDocument,

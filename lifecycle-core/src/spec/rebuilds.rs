@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::fields::{CLUSTER_FIELDS, Replaces};
-use super::meaning::{
+use super::normalize::{
     is_synchronised, pack_values, ssh_key, stored_pack_values, worker_pack_values,
 };
 use super::tree::push;

@@ -5,7 +5,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::fields::{CLUSTER_FIELDS, Field, Replaces};
-use super::meaning::{ssh_key, stored_pack_values};
+use super::normalize::{ssh_key, stored_pack_values};
 use super::{ClusterDocument, ClusterProfile, GatewayDocument, MachineRequirements};
 use crate::prelude::*;
 use crate::{ManagedBy, Rev, Taint, Version, canonical_json};

@@ -12,7 +12,7 @@ use super::{
     PowerParameters,
     power_address::{Likeness, PowerAddress},
 };
-use crate::{Domain, interface::mac_address, options::CommaList};
+use crate::{Domain, form::CommaList, interface::mac_address};
 
 /// The power parameters that say which machine behind a power controller is meant, those of all power types.
 const NAMES_BEHIND_A_CONTROLLER: &[&str] = &[

@@ -16,8 +16,8 @@ use crate::{
     BlockDevice, CacheMode, Controller, Device, DiskConstraint, Domain, InterfaceConstraint,
     ResourcePool, Zone,
     constraint::{disks, interfaces},
+    form::CommaList,
     interface::mac_address,
-    options::CommaList,
 };
 
 /// A filter for listing machines.

@@ -9,7 +9,7 @@ use serde_json::{
     ser::{CompactFormatter, Formatter, Serializer},
 };
 
-use super::normal::whole;
+use super::normalize::whole;
 use crate::{Error, ErrorKind, List, Page, Secret};
 
 /// The result of a call as JSON text, for the language bindings.

@@ -4,9 +4,9 @@ use std::{future::Future, pin::Pin};
 
 use super::{
     answer::Answer,
-    described::{Field, Record, Type},
-    given::Given,
-    names::{LookUp, Remembered, resolve},
+    arguments::Given,
+    resolve::{LookUp, Remembered, resolve},
+    schema::{Field, Record, Type},
 };
 use crate::{Error, ErrorKind};
 

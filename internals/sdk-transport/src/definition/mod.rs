@@ -5,44 +5,46 @@
 //! ([`normal`]). It is also used to generate the bindings' classes, their documentation and the test tables.
 
 mod answer;
+mod arguments;
 mod block;
-mod described;
+mod decode;
 mod field_names;
-mod given;
 mod interrupted;
 mod model;
-mod names;
-mod normal;
-mod reading;
+mod normalize;
 mod reference;
 mod request;
+mod resolve;
+mod schema;
 mod slot;
 
 pub use call_definitions::{calls, model, open_enum, options};
 
 pub use answer::{Answer, Answered};
+pub use arguments::{Give, Given, IntoMany, Progress, Taken};
+#[doc(hidden)]
+pub use arguments::{take_field, take_options};
 pub use block::{
     Api, Block, ByHand, BytesAs, Definition, Entry, Limit, Operation, Right, find, invoke,
     operations,
 };
-pub use described::{
-    Choice, Choices, Described, Field, Finish, Input, Key, Problem, Record, RecordOf, Recorded,
-    Type, Written,
-};
+pub use decode::{read_answer, read_element, read_model};
 #[doc(hidden)]
 pub use field_names::FieldNames;
-pub use given::{Give, Given, IntoMany, Progress, Taken};
-#[doc(hidden)]
-pub use given::{take_field, take_options};
 pub use interrupted::interrupted;
 pub use model::{
     Extra, Model, Options, WriteFields, read_name, read_number, read_options, write_model,
 };
-pub use names::{Asked, LookUp, Named, Remembered, Unknown, ambiguous, name_of, resolve, some_of};
-pub use normal::{defaults, normal, normal_element, part};
-pub use reading::{read_answer, read_element, read_model};
+pub use normalize::{defaults, normal, normal_element, part};
 pub use reference::{KIND, key_of, kinds, unmarked};
 pub use request::{Request, put};
+pub use resolve::{
+    Asked, LookUp, Named, Remembered, Unknown, ambiguous, name_of, resolve, some_of,
+};
+pub use schema::{
+    Choice, Choices, Described, Field, Finish, Input, Key, Problem, Record, RecordOf, Recorded,
+    Type, Written,
+};
 pub use slot::{Elements, Fields, FromValue, Integer, Optional, Pairs, Readable, Slot};
 
 #[doc(hidden)]

@@ -9,8 +9,8 @@ use serde_json::{Map, Value, json};
 
 use super::{
     block::{Api, find_block},
-    described::{Field, Record, RecordOf, Type},
     request::{Place, in_words, text},
+    schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind};
 

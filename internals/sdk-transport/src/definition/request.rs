@@ -8,10 +8,10 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Map, Value};
 
 use super::{
+    arguments::Given,
     block::{BytesAs, Definition, Operation},
-    described::{Choices, Field, Input, Record, Type},
-    given::Given,
     reference::{KIND, keys, kind_of, refer, unmarked},
+    schema::{Choices, Field, Input, Record, Type},
 };
 use crate::{Error, Secret, input, redact::gives_access};
 

@@ -12,7 +12,7 @@ use tokio::{
 };
 use tracing::{Instrument, field::Empty};
 
-use super::{Call, HttpClient, Limits, Patience, change_log::Change, failed::outcome_unknown};
+use super::{Call, HttpClient, Limits, Patience, change_log::Change, classify::outcome_unknown};
 use crate::error::MAX_ERROR_BODY;
 use crate::file::size_text;
 use crate::list_size::{ListSize, check_response, exceeded};

@@ -3,9 +3,9 @@ use crate::prelude::*;
 use crate::{Args, ConditionCode, Etcd, EtcdMember, Machine, Strategy, UnblockKind};
 
 use crate::fleet::etcd::{View, member_node};
+use crate::fleet::index::is_free_status;
 use crate::fleet::node::{may_found, pick};
 use crate::fleet::pool::falls_back;
-use crate::fleet::seen::is_free_status;
 use crate::fleet::{Fleet, NodeView, Phase};
 use crate::planner::demand::class;
 use crate::planner::{Context, Draft, Reason, Rule, actions, suspension};

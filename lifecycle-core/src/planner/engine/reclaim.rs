@@ -4,7 +4,7 @@ use crate::prelude::*;
 use crate::{Machine, Millis, ms_of};
 
 use crate::fleet::etcd::View;
-use crate::fleet::seen::kept_out_until;
+use crate::fleet::index::kept_out_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::class;
 use crate::planner::{Context, Demand, Draft, Reason, Rule, actions, creation, suspension};

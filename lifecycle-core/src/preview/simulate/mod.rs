@@ -1,8 +1,8 @@
 //! In-memory simulation that executes actions on the observed state, and advances time by the policy's step durations.
 mod adopt;
-mod carry_out;
+mod events;
+mod execute;
 mod faults;
-mod happen;
 
 use serde::Serialize;
 

@@ -1,8 +1,8 @@
 //! Interfaces: as they are, as they should be, and the steps from one to the other.
 
-mod act;
+mod concurrent_changes;
+mod execute;
 mod kind;
-mod others;
 mod steps;
 mod wanted;
 
@@ -10,7 +10,7 @@ use std::{collections::BTreeMap, net::IpAddr};
 
 use sdk_transport::Error;
 
-pub(super) use self::act::Act;
+pub(super) use self::execute::Act;
 use self::kind::{Address, Kind, kind, links};
 use self::steps::own_mtu;
 use super::{

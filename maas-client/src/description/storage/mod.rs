@@ -1,10 +1,10 @@
 //! Disks and what is made of them: as they are, as they should be, and the steps from one to the other.
 
-mod act;
+mod capacity;
 mod choice;
+mod concurrent_changes;
 mod device;
-mod others;
-mod room;
+mod execute;
 mod steps;
 mod wanted;
 
@@ -12,8 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::Error;
 
-pub(super) use self::act::Act;
 use self::device::{ALIGNMENT, Device, Kind};
+pub(super) use self::execute::Act;
 use super::{
     BcacheDescription, DiskDescription, FilesystemDescription, MachineDescription,
     PartitionDescription, RaidDescription, VolumeDescription, VolumeGroupDescription, seen::Thing,

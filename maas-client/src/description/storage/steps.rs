@@ -6,8 +6,8 @@ use sdk_transport::Error;
 
 use super::{
     Act, Storage,
+    capacity::Room,
     device::{ALIGNMENT, Device, Kind},
-    room::Room,
     wanted::real,
 };
 use crate::description::{

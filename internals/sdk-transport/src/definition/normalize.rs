@@ -16,8 +16,8 @@ use serde::{
 use serde_json::{Value, value::RawValue};
 
 use super::{
-    described::{Choices, Type},
     model::{Name, only},
+    schema::{Choices, Type},
 };
 use crate::{Error, lenient, redact::MASK};
 

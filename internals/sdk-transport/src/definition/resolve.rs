@@ -20,11 +20,11 @@ use serde_json::{Map, Value};
 
 use super::{
     answer::Answer,
+    arguments::Given,
     block::{Api, Definition, find_block, invoke},
-    described::{Field, Record, RecordOf, Type},
-    given::Given,
     reference::keys,
     request::{Place, text},
+    schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind, input};
 

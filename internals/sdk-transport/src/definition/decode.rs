@@ -16,7 +16,7 @@ use serde_json::Value;
 use super::{
     Record,
     model::{Name, only},
-    normal::UNSET_TIME,
+    normalize::UNSET_TIME,
     slot::{Elements, Fields, Optional, Pairs, Readable, Slot},
 };
 use crate::{Error, lenient};
