@@ -9,7 +9,7 @@ use napi::{Env, bindgen_prelude::PromiseRaw};
 use napi_derive::napi;
 use sdk_transport::{
     Error, ResponseLog,
-    definition::{self, Given, interrupted, unmarked},
+    definition::{self, CallArgs, interrupted, unmarked},
 };
 use serde_json::{Map, Value, json};
 
@@ -175,7 +175,7 @@ fn configure(
     testbed: Option<&NativeTestbed>,
     authorities: Option<&str>,
 ) -> Result<Client, Error> {
-    let mut options = Given::from(options);
+    let mut options = CallArgs::from(options);
     let url = take(&mut options, "url")?;
     // A user can log in with a password; a key that is `undefined` by mistake comes as `null`.
     let guest = !options.values().contains_key("apiKey");
@@ -234,7 +234,7 @@ fn configure(
     })
 }
 
-fn take(options: &mut Given, name: &str) -> Result<Option<String>, Error> {
+fn take(options: &mut CallArgs, name: &str) -> Result<Option<String>, Error> {
     match options.remove(name) {
         None | Some(Value::Null) => Ok(None),
         Some(Value::String(text)) => Ok(Some(text)),
@@ -276,7 +276,7 @@ async fn carry_out(mut client: Client, name: &str, asked: &Asked) -> Answer {
             }
         };
         settings::durations(definition, &mut arguments)?;
-        let mut given = Given::from(arguments);
+        let mut given = CallArgs::from(arguments);
         given.page.clone_from(&asked.wanted.page);
         if looks {
             let tell = asked.tell.clone();

@@ -11,7 +11,7 @@ use pyo3::{
 };
 use sdk_transport::{
     ChangeLog, Error, ErrorKind, Page, Pager, Settings,
-    definition::{Answer, Api, Given, Type, find, interrupted, invoke, key_of},
+    definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, key_of},
     input::Quoting,
 };
 use serde::Deserialize;
@@ -238,7 +238,7 @@ fn settings(
             ))));
         }
     };
-    let settings = Settings::taken(Given::from(given)).map_err(|error| raise(&error))?;
+    let settings = Settings::taken(CallArgs::from(given)).map_err(|error| raise(&error))?;
     Ok((settings, clock))
 }
 
@@ -348,7 +348,7 @@ impl Client {
         timeout: Option<&Bound<'_, PyAny>>,
         on_progress: Option<Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
-        let mut given = Given::from(self::arguments(arguments)?);
+        let mut given = CallArgs::from(self::arguments(arguments)?);
         let progress = Progress::default();
         if let Some(callback) = on_progress {
             if !callback.is_callable() {
@@ -420,7 +420,7 @@ impl Client {
         arguments: &Bound<'_, PyAny>,
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Pages> {
-        let given = Given::from(self::arguments(arguments)?);
+        let given = CallArgs::from(self::arguments(arguments)?);
         let server = slf.get().timed(timeout)?;
         let kind =
             either!(&server, client => answer(client, &name)).map_err(|error| raise(&error))?;

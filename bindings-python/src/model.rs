@@ -20,7 +20,7 @@ use pyo3::{
 };
 use sdk_transport::{
     Error,
-    definition::{Api, Field, Given, KIND, Record, Type, normal, part, put},
+    definition::{Api, CallArgs, Field, KIND, Record, Type, normal, part, put},
 };
 use serde::{
     Deserializer,
@@ -514,7 +514,7 @@ pub(crate) fn node_pool_options<'py>(
 ) -> PyResult<Bound<'py, PyAny>> {
     let pool: palette_client::NodePool =
         serde_json::from_str(pool.get().part.text()).map_err(unreadable)?;
-    let mut options = Given::new();
+    let mut options = CallArgs::new();
     options.put("options", &pool.to_options());
     plain(py, options.values())
 }

@@ -16,8 +16,8 @@ use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Redactor,
     ResponseLog, WaitOptions, Waiter,
     definition::{
-        Answer, Answered, Api, Asked, Block, Definition, Given, LookUp, Readable, Record,
-        Remembered, Type, normal, normal_element, part, read_answer, read_element,
+        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
+        Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
     },
     lenient,
     list_size::ListSize,
@@ -75,7 +75,7 @@ pub struct Client {
     watches: Arc<Watches>,
     explained: Arc<Explained>,
     reserving: Arc<Reserving>,
-    remembered: Remembered,
+    remembered: NameCache,
     for_people: bool,
 }
 
@@ -159,7 +159,7 @@ impl Client {
     #[must_use]
     pub fn for_handle(&self) -> Self {
         Self {
-            remembered: Remembered::of_handle(),
+            remembered: NameCache::of_handle(),
             ..self.clone()
         }
     }
@@ -219,8 +219,14 @@ impl Client {
 
     /// Returns `text` with all secrets that the client knows or recognizes redacted.
     #[doc(hidden)]
-    pub fn cleaned(&self, text: &str) -> String {
+    pub fn redact(&self, text: &str) -> String {
         self.http.redactor().clean(text).into_owned()
+    }
+
+    /// Former name of [`Client::redact`].
+    #[doc(hidden)]
+    pub fn cleaned(&self, text: &str) -> String {
+        self.redact(text)
     }
 
     /// Sends a log-in, which lies outside of the API, without credentials.
@@ -245,7 +251,7 @@ impl Client {
     async fn prepare(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Option<(HttpClient, Call)>, Error> {
         let Some(operation) = &definition.operation else {
             return Err(Error::new(ErrorKind::Internal, "the call sends nothing"));
@@ -279,9 +285,9 @@ impl Client {
     async fn execute(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Option<(HttpClient, Call, Result<Response<Bytes>, Error>)>, Error> {
-        let mut asked = Asked::new(self, definition, given).await?;
+        let mut asked = NameResolver::new(self, definition, given).await?;
         loop {
             let Some((http, call)) = self.prepare(definition, asked.take()).await? else {
                 return Ok(None);
@@ -305,10 +311,10 @@ impl Client {
     async fn execute_list<T: Send>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
         read: impl Fn(usize, &[u8]) -> Result<T, Error> + Send + Sync,
     ) -> Result<List<T>, Error> {
-        let mut asked = Asked::new(self, definition, given).await?;
+        let mut asked = NameResolver::new(self, definition, given).await?;
         loop {
             let Some((http, call)) = self.prepare(definition, asked.take()).await? else {
                 return Ok(List::default());
@@ -331,7 +337,7 @@ impl Client {
     pub(crate) async fn json<T: Readable + Send>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<T, Error> {
         let mut answer = T::blank();
         let mut read = |text: &[u8]| read_answer(text, answer.slot());
@@ -343,7 +349,7 @@ impl Client {
     async fn read(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
         read: &mut (dyn FnMut(&[u8]) -> Result<(), Error> + Send),
     ) -> Result<(), Error> {
         let Some(operation) = &definition.operation else {
@@ -389,7 +395,7 @@ impl Client {
     async fn raw(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Box<RawValue>, Error> {
         let mut raw = Box::default();
         let mut read = |text: &[u8]| lenient::decode(text).map(|it| raw = it);
@@ -449,7 +455,7 @@ impl Client {
     pub(crate) async fn bytes(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Bytes, Error> {
         match self.execute(definition, given).await? {
             Some((_, _, answer)) => answer.map(Response::into_body),
@@ -460,7 +466,7 @@ impl Client {
     pub(crate) async fn elements<T: Readable + Send>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<List<T>, Error> {
         let read = |index, text: &[u8]| read_element("", index, text);
         self.execute_list(definition, given, read).await
@@ -470,7 +476,7 @@ impl Client {
     pub(crate) async fn elements_as<T: DeserializeOwned + Send>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<List<T>, Error> {
         let read = |index, text: &[u8]| lenient::decode_element("", index, text);
         self.execute_list(definition, given, read).await
@@ -480,7 +486,7 @@ impl Client {
     pub(crate) async fn done(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<(), Error> {
         let named = missing_nodes::named(definition, given.values());
         match self.execute(definition, given).await? {
@@ -560,7 +566,7 @@ fn known_as(machine: &Machine) -> String {
 impl Api for Client {
     const BLOCKS: &'static [&'static Block<Self>] = crate::CALLS;
 
-    async fn send(&self, call: &'static Definition, given: Given) -> Result<Answer, Error> {
+    async fn send(&self, call: &'static Definition, given: CallArgs) -> Result<Answer, Error> {
         match call.answer {
             Type::Nothing => {
                 self.done(call, given).await?;
@@ -622,7 +628,7 @@ impl Api for Client {
         })
     }
 
-    fn remembered(&self) -> &Remembered {
+    fn remembered(&self) -> &NameCache {
         &self.remembered
     }
 
@@ -757,7 +763,7 @@ impl ClientBuilder {
             watches: Arc::default(),
             explained: Arc::default(),
             reserving: Arc::default(),
-            remembered: Remembered::default(),
+            remembered: NameCache::default(),
             for_people: false,
         })
     }

@@ -183,7 +183,7 @@ pub(crate) fn interfaces(list: &Value) -> Result<String, String> {
     joined(list, ";", interface)
 }
 
-fn given<T: sdk_transport::definition::Give>(value: &T) -> Value {
+fn given<T: sdk_transport::definition::ToArg>(value: &T) -> Value {
     let mut value = value.give().unwrap_or_default();
     if let Some(speed) = value.get_mut("min_link_speed").map(Value::take) {
         value["link_speed"] = speed;

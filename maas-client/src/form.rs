@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fmt};
 
 use sdk_transport::{
-    definition::{Described, Give, IntoMany, Type, taken},
+    definition::{Described, IntoMany, ToArg, Type, taken},
     redact::MASK,
 };
 use serde::{Deserialize, Deserializer, Serialize};
@@ -178,7 +178,7 @@ impl Described for CommaList {
     const TYPE: Type = Type::CommaList;
 }
 
-impl Give for CommaList {
+impl ToArg for CommaList {
     fn give(&self) -> Option<Value> {
         self.0.give()
     }

@@ -10,8 +10,8 @@ use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
     Page, Pager, Redactor, ResponseLog, Secret, Service, WaitOptions, Waiter,
     definition::{
-        Answer, Answered, Api, Asked, Block, Definition, Given, LookUp, Operation, Readable,
-        Record, Remembered, Type, normal, normal_element, part, read_answer, read_element,
+        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
+        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
     },
     lenient,
     url::parse_base,
@@ -61,7 +61,7 @@ pub struct Client {
     base: Arc<Url>,
     scope: Scope,
     pub(crate) credentials: Arc<Credentials>,
-    remembered: Remembered,
+    remembered: NameCache,
 }
 
 /// What a handle's calls apply to.
@@ -172,7 +172,7 @@ impl Client {
     #[must_use]
     pub fn for_handle(&self) -> Self {
         Self {
-            remembered: Remembered::of_handle(),
+            remembered: NameCache::of_handle(),
             ..self.clone()
         }
     }
@@ -220,17 +220,17 @@ impl Client {
     }
 
     /// Sends what a described call sends; `None` if the answer is known to be empty.
-    async fn ask(
+    async fn send_resolving_names(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Option<Response<Bytes>>, Error> {
         let Some(operation) = &definition.operation else {
             return Err(Error::new(ErrorKind::Internal, "the call sends nothing"));
         };
-        let mut asked = Asked::new(self, definition, given).await?;
+        let mut asked = NameResolver::new(self, definition, given).await?;
         loop {
-            let answer = self.ask_once(definition, operation, asked.take()).await;
+            let answer = self.send_once(definition, operation, asked.take()).await;
             if asked.is_named(self, &answer).await? {
                 continue;
             }
@@ -241,11 +241,11 @@ impl Client {
         }
     }
 
-    async fn ask_once(
+    async fn send_once(
         &self,
         definition: &'static Definition,
         operation: &'static Operation,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Option<Response<Bytes>>, Error> {
         let Some(mut request) = definition.request(operation, given)? else {
             return Ok(None);
@@ -344,9 +344,9 @@ impl Client {
     pub(crate) async fn json<T: Readable>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<T, Error> {
-        let answer = self.ask(definition, given).await?;
+        let answer = self.send_resolving_names(definition, given).await?;
         let mut value = T::blank();
         let read = |text: &[u8]| read_answer(text, value.slot());
         self.read(definition, answer.as_ref(), read)?;
@@ -357,25 +357,25 @@ impl Client {
     pub(crate) async fn done(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<(), Error> {
-        self.ask(definition, given).await.map(drop)
+        self.send_resolving_names(definition, given).await.map(drop)
     }
 
     /// For answers that are no JSON.
     pub(crate) async fn bytes(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<Bytes, Error> {
-        let answer = self.ask(definition, given).await?;
+        let answer = self.send_resolving_names(definition, given).await?;
         Ok(answer.map(Response::into_body).unwrap_or_default())
     }
 
     async fn page<T>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
         token: Option<String>,
         mut read: impl FnMut(usize, &[u8]) -> Result<T, Error>,
         size_of: fn(&T) -> usize,
@@ -414,7 +414,7 @@ impl Client {
     async fn ask_page(
         &self,
         definition: &'static Definition,
-        mut given: Given,
+        mut given: CallArgs,
         token: Option<String>,
     ) -> Result<Option<Response<Bytes>>, Error> {
         if matches!(definition.answer, Type::Pages(_)) {
@@ -423,13 +423,13 @@ impl Client {
                 .query
                 .extend(token.map(|token| ("continue".to_owned(), token)));
         }
-        self.ask(definition, given).await
+        self.send_resolving_names(definition, given).await
     }
 
     pub(crate) async fn elements<T: Readable>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Result<List<T>, Error> {
         let page = self
             .page(definition, given, None, element, size_of_val)
@@ -441,7 +441,7 @@ impl Client {
     pub(crate) fn pages<T: Readable + Send + 'static>(
         &self,
         definition: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> Pager<T> {
         let client = self.clone();
         Pager::new(move |token| {
@@ -466,7 +466,7 @@ impl Api for Client {
         key != "uid" || is_uid(text)
     }
 
-    fn remembered(&self) -> &Remembered {
+    fn remembered(&self) -> &NameCache {
         &self.remembered
     }
 
@@ -478,7 +478,7 @@ impl Api for Client {
         }
     }
 
-    async fn send(&self, call: &'static Definition, mut given: Given) -> Result<Answer, Error> {
+    async fn send(&self, call: &'static Definition, mut given: CallArgs) -> Result<Answer, Error> {
         match call.answer {
             Type::Nothing => {
                 self.done(call, given).await?;
@@ -495,7 +495,7 @@ impl Api for Client {
             }
             Type::Bytes => self.bytes(call, given).await?.answer(),
             _ => {
-                let answer = self.ask(call, given).await?;
+                let answer = self.send_resolving_names(call, given).await?;
                 self.read(call, answer.as_ref(), |body| normal(&call.answer, body))
                     .map(Answer::Value)
             }
@@ -673,7 +673,7 @@ impl ClientBuilder {
             http,
             base: Arc::new(base),
             credentials,
-            remembered: Remembered::default(),
+            remembered: NameCache::default(),
             scope: match self.project {
                 Some(project) => Scope::Project(Arc::new(ProjectScope::new(project))),
                 None => Scope::Tenant,

@@ -572,7 +572,7 @@ fn sending(
         Delimiter::Brace,
         quote! {
             let call = &Self::#calls.calls[#index].definition;
-            let mut given = ::sdk_transport::definition::Given::new();
+            let mut given = ::sdk_transport::definition::CallArgs::new();
             #keys
             #(#given)*
             #send
@@ -688,7 +688,7 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             let take = taken.iter().map(|argument| {
                 let (name, text, owned) =
                     (&argument.name, argument.name.to_string(), &argument.owned);
-                quote! { let #name = <#owned as ::sdk_transport::definition::Taken>::take(&mut given, #text)?; }
+                quote! { let #name = <#owned as ::sdk_transport::definition::FromArg>::take(&mut given, #text)?; }
             });
             let passed = taken.iter().map(|argument| &argument.passed);
             let this = if is_client {
@@ -867,7 +867,7 @@ fn made(
 
             /// Says which object a request is about.
             #[allow(dead_code, unused_variables, clippy::unused_self, reason = "a collection has no key")]
-            pub(crate) fn give_keys(&self, given: &mut ::sdk_transport::definition::Given) {
+            pub(crate) fn give_keys(&self, given: &mut ::sdk_transport::definition::CallArgs) {
                 #(given.put(#texts, &self.#names);)*
             }
 
@@ -875,9 +875,9 @@ fn made(
             #[allow(dead_code, unused_variables, clippy::unnecessary_wraps, reason = "a collection has no key")]
             pub(crate) fn of_keys(
                 client: crate::Client,
-                given: &mut ::sdk_transport::definition::Given,
+                given: &mut ::sdk_transport::definition::CallArgs,
             ) -> Result<Self, ::sdk_transport::Error> {
-                Ok(Self { client, #(#names: ::sdk_transport::definition::Taken::take(given, #texts)?),* })
+                Ok(Self { client, #(#names: ::sdk_transport::definition::FromArg::take(given, #texts)?),* })
             }
         }
     })

@@ -434,15 +434,15 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
             fn record() -> &'static ::sdk_transport::definition::Record #record
         }
 
-        impl ::sdk_transport::definition::Give for #ident {
+        impl ::sdk_transport::definition::ToArg for #ident {
             fn give(&self) -> Option<::sdk_transport::definition::Value> {
-                let mut given = ::sdk_transport::definition::Given::new();
+                let mut given = ::sdk_transport::definition::CallArgs::new();
                 #(given.put_field(#names, &self.#idents);)*
                 given.put_field("extra", &self.extra);
                 Some(given.into_value())
             }
 
-            fn give_as(&self, _: &str, given: &mut ::sdk_transport::definition::Given) {
+            fn give_as(&self, _: &str, given: &mut ::sdk_transport::definition::CallArgs) {
                 given.put_all(self.give());
             }
         }

@@ -282,7 +282,7 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
             const TYPE: ::sdk_transport::definition::Type = ::sdk_transport::definition::Type::Choice(Self::choices);
         }
 
-        impl ::sdk_transport::definition::Give for #ident {
+        impl ::sdk_transport::definition::ToArg for #ident {
             fn give(&self) -> Option<::sdk_transport::definition::Value> {
                 Some(self.to_string().into())
             }

@@ -14,7 +14,7 @@ type Sleep = Pin<Box<dyn Future<Output = ()> + Send>>;
 type NowFn = dyn Fn() -> Timestamp + Send + Sync;
 type SleepFn = dyn Fn(Duration) -> Sleep + Send + Sync;
 type PassedFn = dyn Fn() -> Duration + Send + Sync;
-type PutRightFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
+type CorrectSkewFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
 
 /// The source of time for polling and waiting. Cheap to clone.
 ///
@@ -26,7 +26,7 @@ pub struct Clock {
     sleep: Arc<SleepFn>,
     /// Where the time does not only depend on what the clock shows.
     passed: Option<Arc<PassedFn>>,
-    put_right: Option<Arc<PutRightFn>>,
+    correct_skew: Option<Arc<CorrectSkewFn>>,
 }
 
 impl Clock {
@@ -52,17 +52,17 @@ impl Clock {
             now: Arc::new(now),
             sleep: Arc::new(move |duration| Box::pin(sleep(duration))),
             passed: None,
-            put_right: None,
+            correct_skew: None,
         }
     }
 
-    /// The same clock for somebody who learns, perhaps only later, how wrong it is.
+    /// Returns this clock with a skew correction. The correction may change after the clock is created.
     pub(crate) fn corrected(
         &self,
-        put_right: impl Fn(Timestamp) -> Timestamp + Send + Sync + 'static,
+        correct_skew: impl Fn(Timestamp) -> Timestamp + Send + Sync + 'static,
     ) -> Self {
         Self {
-            put_right: Some(Arc::new(put_right)),
+            correct_skew: Some(Arc::new(correct_skew)),
             ..self.clone()
         }
     }
@@ -83,20 +83,26 @@ impl Clock {
 
     /// Returns the current time.
     pub fn now(&self) -> Timestamp {
-        self.put_right(self.uncorrected())
+        self.correct_skew(self.uncorrected())
     }
 
     /// Returns the host's current time, without the correction for clock skew against the server.
     ///
-    /// Store this value if the skew may still change while you measure. Convert it later with [`Clock::put_right`].
+    /// Store this value if the skew may still change while you measure. Convert it later with [`Clock::correct_skew`].
     pub fn uncorrected(&self) -> Timestamp {
         (self.now)()
     }
 
     /// Corrects a timestamp from the host's clock by the latest known clock skew.
-    pub fn put_right(&self, moment: Timestamp) -> Timestamp {
-        let put_right = self.put_right.as_ref();
-        put_right.map_or(moment, |put_right| put_right(moment))
+    pub fn correct_skew(&self, timestamp: Timestamp) -> Timestamp {
+        let correct_skew = self.correct_skew.as_ref();
+        correct_skew.map_or(timestamp, |correct_skew| correct_skew(timestamp))
+    }
+
+    /// Former name of [`Clock::correct_skew`].
+    #[doc(hidden)]
+    pub fn put_right(&self, timestamp: Timestamp) -> Timestamp {
+        self.correct_skew(timestamp)
     }
 
     /// Sleeps until `duration` has passed on this clock.
@@ -133,8 +139,11 @@ impl fmt::Debug for Clock {
     }
 }
 
+#[doc(hidden)]
+pub use format_duration as in_words;
+
 /// Formats a duration for display: `300 ms`, `1.5 s`, `2 min`, `1 h 30 min`.
-pub fn in_words(span: Duration) -> String {
+pub fn format_duration(span: Duration) -> String {
     let seconds = span.as_secs();
     if seconds == 0 {
         return format!("{} ms", span.as_micros() as f64 / 1000.0);
@@ -164,7 +173,7 @@ mod tests {
             (5_400_000, "1 h 30 min"),
             (86_400_000, "24 h"),
         ] {
-            assert_eq!(in_words(Duration::from_millis(ms)), words);
+            assert_eq!(format_duration(Duration::from_millis(ms)), words);
         }
     }
 

@@ -29,7 +29,7 @@ pub use service::{Call, Failure, Retryability, Service};
 use crate::{Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient};
 use classify::outcome_unknown;
 use options::{CALL_TIMEOUT, LIST_SILENCE};
-use sending::{Elements, Heard, Listener, Whole};
+use sending::{BufferedBody, Elements, ListEvent, Listener};
 use server_time::ServerTime;
 
 /// Sends API requests with retries, limits and redaction. Clones share connections, limits and the known secrets.
@@ -194,9 +194,9 @@ impl HttpClient {
     /// # Errors
     /// Any error kind, except the kinds that only waiters and lifecycle rules produce.
     pub async fn execute(&self, call: &Call) -> Result<Response<Bytes>, Error> {
-        let mut whole = Whole::new(self.limits().clone());
-        let patience = self.patience(call);
-        let head = self.run(&self.named(call), patience, &mut whole).await?;
+        let mut whole = BufferedBody::new(self.limits().clone());
+        let timeouts = self.timeouts(call);
+        let head = self.run(&self.named(call), timeouts, &mut whole).await?;
         Ok(head.map(|()| whole.body.freeze()))
     }
 
@@ -239,10 +239,10 @@ impl HttpClient {
         mut read: impl FnMut(usize, &[u8]) -> Result<T, Error> + Send,
     ) -> Result<List<T>, Error> {
         let mut items = Vec::new();
-        let mut listener = |heard: Heard<'_>| {
-            match heard {
-                Heard::Beginning => items.clear(),
-                Heard::Element(index, element) => items.push(read(index, element)?),
+        let mut listener = |event: ListEvent<'_>| {
+            match event {
+                ListEvent::Beginning => items.clear(),
+                ListEvent::Element(index, element) => items.push(read(index, element)?),
             }
             Ok(())
         };
@@ -257,8 +257,8 @@ impl HttpClient {
     /// Tells the elements of a list and returns the errors of those that could not be read.
     async fn listen(&self, call: &Call, listener: &mut Listener<'_>) -> Result<Vec<Error>, Error> {
         let mut elements = Elements::new(self.limits(), listener);
-        let patience = self.patience_for_list(call);
-        let head = self.run(&self.named(call), patience, &mut elements).await?;
+        let timeouts = self.list_timeouts(call);
+        let head = self.run(&self.named(call), timeouts, &mut elements).await?;
         let about = |error| self.about(call, error, head.status());
         Ok(elements.unreadable.iter().map(about).collect())
     }
@@ -280,19 +280,19 @@ impl HttpClient {
         })
     }
 
-    fn patience(&self, call: &Call) -> Patience {
-        let in_all = self.timeout_of(call).unwrap_or(CALL_TIMEOUT);
-        Patience {
-            silence: in_all,
-            in_all,
+    fn timeouts(&self, call: &Call) -> Timeouts {
+        let total = self.timeout_of(call).unwrap_or(CALL_TIMEOUT);
+        Timeouts {
+            silence: total,
+            total,
         }
     }
 
-    fn patience_for_list(&self, call: &Call) -> Patience {
+    fn list_timeouts(&self, call: &Call) -> Timeouts {
         let silence = self.timeout_of(call).unwrap_or(LIST_SILENCE);
-        Patience {
+        Timeouts {
             silence,
-            in_all: silence.saturating_mul(6),
+            total: silence.saturating_mul(6),
         }
     }
 
@@ -334,11 +334,11 @@ impl HttpClient {
 
 /// How long one attempt may take.
 #[derive(Clone, Copy, Debug)]
-struct Patience {
+struct Timeouts {
     /// The longest time without a sign of life: of the server, or of the calls that are in front of this one.
     silence: Duration,
     /// The longest time from sending to the last byte.
-    in_all: Duration,
+    total: Duration,
 }
 
 impl fmt::Debug for HttpClient {

@@ -17,6 +17,7 @@ use crate::{Error, web_page};
 ///
 /// # Errors
 /// Any error from deserializing `T`.
+#[doc(hidden)]
 pub fn null_default<'de, D, T>(deserializer: D) -> Result<T, D::Error>
 where
     D: Deserializer<'de>,
@@ -29,6 +30,7 @@ where
 ///
 /// # Errors
 /// Fails for any other input, or if the value is out of range for the type.
+#[doc(hidden)]
 pub fn integer<'de, D, T>(deserializer: D) -> Result<T, D::Error>
 where
     D: Deserializer<'de>,

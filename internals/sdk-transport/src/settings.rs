@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, time::Duration};
 
 use crate::{
     ClientOptions, Error, Proxy, RetryPolicy, Secret, TlsOptions,
-    definition::{Definition, Field, Given, Recorded, Taken, Type, options},
+    definition::{CallArgs, Definition, Field, FromArg, Recorded, Type, options},
 };
 
 /// Client settings other than the URL and credentials.
@@ -68,7 +68,7 @@ impl Settings {
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the name of the unknown or invalid setting.
-    pub fn taken(mut given: Given) -> Result<Self, Error> {
+    pub fn taken(mut given: CallArgs) -> Result<Self, Error> {
         GIVEN.check(std::iter::empty(), &given)?;
         Self::take(&mut given, "settings")
     }

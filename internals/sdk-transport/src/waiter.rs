@@ -5,7 +5,7 @@ use std::{fmt, future::Future, sync::Arc, time::Duration};
 use serde::Serialize;
 use tokio_util::sync::CancellationToken;
 
-use crate::{Clock, Error, ErrorKind, Redactor, clock::in_words};
+use crate::{Clock, Error, ErrorKind, Redactor, clock::format_duration};
 
 /// The result of polling an object once while waiting for it to reach a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -242,7 +242,7 @@ impl<'a> Waiter<'a> {
                     format!(
                         "{}: not reached within {}; the last state seen is {state}",
                         self.subject,
-                        in_words(timeout)
+                        format_duration(timeout)
                     ),
                 ));
             }

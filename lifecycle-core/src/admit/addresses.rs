@@ -1,13 +1,13 @@
 //! Admission checks for IP addresses and ranges.
 
-use super::{Judge, is_below, warnings_or_refusal};
+use super::{AdmissionContext, is_below, warnings_or_refusal};
 use crate::fleet::capacity::free_ips;
 use crate::fleet::{Cluster, Phase};
 use crate::network::{InUse, range_findings, usage};
 use crate::prelude::*;
 use crate::{Desired, Finding, PoolRole, PoolSpec, Refusal};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     /// Rejects overlapping ranges and exhausted subnets under `path`, and returns the warnings for that path.
     pub(super) fn addresses(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
         let subnets = &self.w.observed.subnets;

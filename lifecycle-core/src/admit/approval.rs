@@ -1,10 +1,10 @@
 //! Admission of requests to approve or revert a repave.
 
-use super::{Answer, Judge, refuse};
+use super::{AdmissionContext, Answer, refuse};
 use crate::prelude::*;
 use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     /// Returns the cluster's spec if a repave awaits approval: a pool differs from its approved revision, or has none.
     fn pending(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
         let spec = self.standing(id)?;

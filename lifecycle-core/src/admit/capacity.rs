@@ -4,7 +4,7 @@ use core::fmt;
 
 use crate::fleet::capacity::{forecast, is_free, unavailable};
 use crate::fleet::pool::Turn;
-use crate::fleet::{Cluster, Fleet, MadeUp, Pool, States};
+use crate::fleet::{Cluster, Fleet, Pool, States, SyntheticSpecs};
 use crate::prelude::*;
 use crate::{
     ClusterSpec, Constraint, Id, Machine, Millis, Planner, PoolRole, PoolSpec, State, World,
@@ -85,8 +85,8 @@ impl fmt::Display for CapacityReport {
 /// are counted.
 #[must_use]
 pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
-    let made_up = MadeUp::new(world);
-    let fleet = Fleet::new(world, &made_up, Planner::Engine);
+    let synthetic = SyntheticSpecs::new(world);
+    let fleet = Fleet::new(world, &synthetic, Planner::Engine);
     let mut supply = Supply::after_others(&fleet, &cluster.id);
     supply.serve(&fleet, cluster)
 }
@@ -105,9 +105,9 @@ fn by_zone(pool: &Pool<'_>) -> BTreeMap<String, u32> {
 
 impl<'a> Supply<'a> {
     fn all(fleet: &Fleet<'a>) -> Self {
-        let memory = fleet.seen.memory;
+        let memory = fleet.index.memory;
         let failures = memory.machines.iter();
-        let ready = fleet.seen.ready.iter().copied();
+        let ready = fleet.index.ready.iter().copied();
         Self {
             free: ready.filter(|m| is_free(fleet, memory, m)).collect(),
             failures: failures
@@ -200,10 +200,10 @@ impl<'a> Supply<'a> {
             need,
             ..PoolCapacity::default()
         };
-        let coming = forecast(fleet, fleet.seen.memory, pool);
+        let coming = forecast(fleet, fleet.index.memory, pool);
         (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
-        for machine in &fleet.seen.machines {
-            let state = unavailable(fleet, fleet.seen.memory, machine);
+        for machine in &fleet.index.machines {
+            let state = unavailable(fleet, fleet.index.memory, machine);
             // Both the machine and the pool can report `Excluded`.
             let misses = machine.misses(pool).filter(|miss| Some(*miss) != state);
             let why: Vec<Constraint> = state.into_iter().chain(misses).collect();

@@ -1,7 +1,7 @@
 //! Admission of requests to create a cluster.
 
 use super::capacity::{CapacityReport, Supply};
-use super::{Answer, Judge, refusal, refuse, shown, terminating};
+use super::{AdmissionContext, Answer, refusal, refuse, shown, terminating};
 use crate::fleet::capacity::near_misses;
 use crate::fleet::palette::gateway_word;
 use crate::model::{counted, is_deleted};
@@ -10,7 +10,7 @@ use crate::{
     ClusterObs, ClusterSpec, Code, Desired, Finding, Millis, PoolSpec, Refusal, State, clock_text,
 };
 
-impl<'a> Judge<'a> {
+impl<'a> AdmissionContext<'a> {
     pub(super) fn create(&self, wanted: &ClusterSpec, queue_if_short: bool) -> Answer {
         self.name_is_free(&wanted.id)?;
         let mut spec = ClusterSpec {
@@ -87,8 +87,8 @@ impl<'a> Judge<'a> {
         let named = self.fleet.find(id);
         let ours = named.filter(|g| g.is_pcg).map(|g| self.state(g));
         // Palette's own are known by what it says of them.
-        let seen = self.w.observed.pcgs.get(id);
-        let theirs = || seen.map(|_| gateway_word(seen, false));
+        let observed = self.w.observed.pcgs.get(id);
+        let theirs = || observed.map(|_| gateway_word(observed, false));
         let another = "use another gateway";
         let (message, hint) = match ours.or_else(theirs) {
             Some(State::Deleted) => (format!("gateway {id} is deleted"), another),

@@ -1,7 +1,7 @@
 //! Admission of requests to create, resize, upgrade or delete a gateway.
 
 use super::remove::orphans;
-use super::{Answer, Judge, refusal, refuse, shown, some_of, state_name, update};
+use super::{AdmissionContext, Answer, refusal, refuse, shown, some_of, state_name, update};
 use crate::fleet::etcd::View;
 use crate::fleet::gateway::{is_healthy, only_waits, users_left};
 use crate::fleet::{Cluster, NodeView, Pool, States, gateway_as_cluster};
@@ -13,7 +13,7 @@ use crate::{
     p50_s,
 };
 
-impl<'a> Judge<'a> {
+impl<'a> AdmissionContext<'a> {
     pub(super) fn create_gateway(&self, wanted: &PcgSpec) -> Answer {
         self.name_is_free(&wanted.id)?;
         let spec = PcgSpec {
@@ -61,9 +61,12 @@ impl<'a> Judge<'a> {
         // Palette shows how many nodes its gateway has, not which.
         let unseen = match spec.managed_by {
             ManagedBy::Engine => 0,
-            ManagedBy::Palette | ManagedBy::ClusterApi => {
-                self.w.observed.pcgs.get(id).map_or(0, |seen| seen.size)
-            }
+            ManagedBy::Palette | ManagedBy::ClusterApi => self
+                .w
+                .observed
+                .pcgs
+                .get(id)
+                .map_or(0, |gateway| gateway.size),
         };
         let mut wanted = spec.clone();
         wanted.pool.size = size.saturating_sub(unseen);

@@ -1,6 +1,6 @@
 //! Admission of maintenance requests and power-off confirmations.
 
-use super::{Answer, Judge, refuse, shown, stale};
+use super::{AdmissionContext, Answer, refuse, shown, stale};
 use crate::fleet::etcd::{View, quorum};
 use crate::fleet::node::count;
 use crate::fleet::{Cluster, NodeView};
@@ -8,7 +8,7 @@ use crate::model::{Findings, counted};
 use crate::prelude::*;
 use crate::{Code, Finding, MachineSet};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     /// Starts a maintenance, unless etcd would lose quorum or a pool would lose its last available node.
     pub(super) fn begin_maintenance(&self, machines: &MachineSet) -> Answer {
         let mut admission = self.unchanged()?;
@@ -16,7 +16,7 @@ impl Judge<'_> {
             return Ok(admission);
         }
         self.fresh()?;
-        if !self.fleet.seen.machines.iter().any(|m| machines.has(m)) {
+        if !self.fleet.index.machines.iter().any(|m| machines.has(m)) {
             let message = format!("no machine matches {}", shown(&machines.to_string()));
             let hint = "look at its name in MAAS";
             return refuse(Code::NotFound, message, hint, facts! {});

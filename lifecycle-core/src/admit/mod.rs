@@ -14,7 +14,7 @@ mod update;
 pub use capacity::{CapacityReport, PoolCapacity, check_capacity};
 
 use crate::fleet::clock::{self, Clock};
-use crate::fleet::{Cluster, Fleet, MadeUp, state};
+use crate::fleet::{Cluster, Fleet, SyntheticSpecs, state};
 use crate::model::shown;
 use crate::prelude::*;
 use crate::validate::{over_limit, validate_under};
@@ -49,9 +49,9 @@ use crate::{
 /// # Errors
 /// Returns a [`Refusal`] with a stable code and a hint. If waiting can help, it includes the time after which to retry.
 pub fn admit(request: &Request, world: &World) -> Result<Admission, Refusal> {
-    let made_up = MadeUp::new(world);
-    let fleet = Fleet::new(world, &made_up, Planner::Engine);
-    let judge = Judge {
+    let synthetic = SyntheticSpecs::new(world);
+    let fleet = Fleet::new(world, &synthetic, Planner::Engine);
+    let judge = AdmissionContext {
         request,
         w: world,
         fleet: &fleet,
@@ -89,7 +89,7 @@ pub fn admit(request: &Request, world: &World) -> Result<Admission, Refusal> {
 }
 
 /// The request and the state that it is checked against.
-struct Judge<'a> {
+struct AdmissionContext<'a> {
     request: &'a Request,
     w: &'a World,
     fleet: &'a Fleet<'a>,
@@ -98,7 +98,7 @@ struct Judge<'a> {
 
 type Answer = Result<Admission, Refusal>;
 
-impl<'a> Judge<'a> {
+impl<'a> AdmissionContext<'a> {
     /// Looks up a cluster by name. Fails if the name is unknown or belongs to a gateway.
     fn cluster(&self, id: &str) -> Result<&'a Cluster<'a>, Refusal> {
         let args = facts! {"id": shown(id)};
@@ -135,7 +135,7 @@ impl<'a> Judge<'a> {
 
     /// Fails with `E_STALE_INPUT` if the machine list is unread or too old for capacity and address checks.
     fn fresh(&self) -> Result<(), Refusal> {
-        let age = self.fleet.seen.age_ms();
+        let age = self.fleet.index.age_ms();
         let most = ms_of(self.w.policy.observation_max_age_s);
         if self.w.observed.unread.contains("machines") {
             return Err(stale("the machines could not be read"));
@@ -206,8 +206,8 @@ impl<'a> Judge<'a> {
     fn held(&self, desired: &Desired) -> Desired {
         let mut held = desired.clone();
         for cluster in &mut held.clusters {
-            let seen = self.fleet.find(&cluster.id).map(|seen| self.state(seen));
-            if seen == Some(State::Deleted) {
+            let state = self.fleet.find(&cluster.id).map(|known| self.state(known));
+            if state == Some(State::Deleted) {
                 cluster.network = NetSpec::default();
                 cluster.control_plane = None;
                 cluster.workers.clear();

@@ -1,10 +1,10 @@
 //! Admission of pause and resume requests.
 
-use super::{Answer, Judge, refuse, shown, terminating};
+use super::{AdmissionContext, Answer, refuse, shown, terminating};
 use crate::prelude::*;
 use crate::{ClusterSpec, Code, Refusal};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     /// Returns the cluster's spec, unless the cluster is terminating or deleted.
     pub(super) fn standing(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
         let cluster = self.cluster(id)?;

@@ -1,12 +1,12 @@
 //! Admission of delete, abort and force delete requests (rules 3.4 and 3.7).
 
-use super::{Answer, Judge, refuse, some_of, state_name, terminating};
+use super::{AdmissionContext, Answer, refuse, some_of, state_name, terminating};
 use crate::fleet::clock;
 use crate::model::{DisplayNames, counted};
 use crate::prelude::*;
 use crate::{Code, FORCE_DELETE_AFTER_MS, Finding, ForceDelete, Refusal, Role, State, clock_text};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     pub(super) fn delete(&self, id: &str) -> Answer {
         let cluster = self.cluster(id)?;
         match self.state(cluster) {

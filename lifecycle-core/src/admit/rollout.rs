@@ -3,7 +3,7 @@
 
 use super::capacity::Supply;
 use super::create::zones;
-use super::{Judge, refuse};
+use super::{AdmissionContext, refuse};
 use crate::fleet::capacity::{forecast, near_misses};
 use crate::fleet::node::pick;
 use crate::fleet::{Cluster, NodeView, Pool};
@@ -11,7 +11,7 @@ use crate::model::json_name;
 use crate::prelude::*;
 use crate::{ClusterSpec, Code, Finding, OnNoSpare, PoolRole, PoolSpec, Refusal, Repave};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     /// Checks each pool whose nodes `spec` replaces. Pools update one after another, so they can share a spare machine.
     pub(super) fn rollout(
         &self,

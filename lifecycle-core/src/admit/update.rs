@@ -1,6 +1,6 @@
 //! Admission of requests to update a cluster.
 
-use super::{Answer, Judge, refuse, shown, terminating};
+use super::{AdmissionContext, Answer, refuse, shown, terminating};
 use crate::fleet::etcd::{View, member_node};
 use crate::fleet::node::count;
 use crate::fleet::{Cluster, NodeView, Pool};
@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::validate::skew;
 use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave, State, Version};
 
-impl Judge<'_> {
+impl AdmissionContext<'_> {
     pub(super) fn update(&self, wanted: &ClusterSpec) -> Answer {
         let id = wanted.id.as_str();
         let cluster = self.cluster(id)?;

@@ -13,7 +13,7 @@ use crate::fleet::lookup::{Ids, in_order};
 use crate::fleet::node::LeftAlone;
 use crate::fleet::phase::{derive, left_alone};
 use crate::fleet::pool::{mark_revision, target};
-use crate::fleet::{Cluster, NodeView, Phase, Pool, Seen, evidence, palette, returning};
+use crate::fleet::{Cluster, NodeView, Phase, Pool, WorldIndex, evidence, palette, returning};
 
 /// Returns whether the machine has an owner and still has to be released: it is neither free nor out of service.
 pub(crate) fn is_held(m: &Machine) -> bool {
@@ -25,7 +25,7 @@ type Views<'a> = BTreeMap<&'a str, Vec<NodeView<'a>>>;
 
 /// The inputs for building one cluster's view.
 pub(crate) struct Parts<'f, 'a> {
-    pub(crate) seen: &'f Seen<'a>,
+    pub(crate) index: &'f WorldIndex<'a>,
     pub(crate) spec: &'a ClusterSpec,
     pub(crate) is_pcg: bool,
     pub(crate) number: usize,
@@ -45,33 +45,33 @@ pub(crate) struct Parts<'f, 'a> {
 
 impl<'a> Parts<'_, 'a> {
     pub(crate) fn cluster(mut self, diagnostics: &mut Vec<Diagnostic>) -> Cluster<'a> {
-        let (snapshot, spec) = (self.seen, self.spec);
+        let (snapshot, spec) = (self.index, self.spec);
         let mut finder = Finder::new(&self);
         let mut views = finder.views(&self);
         let listed = finder.listed;
         diagnostics.append(&mut finder.diagnostics);
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
         let cp = cp_id.and_then(|id| views.get(id));
-        let seen = snapshot.observed.etcd.get(spec.id.as_str());
+        let etcd_view = snapshot.observed.etcd.get(spec.id.as_str());
         let (doubts, is_confirmed) = if self.is_palette() {
             (Vec::new(), false)
         } else {
             let known = [
                 (Source::Machines, listed),
-                (Source::Nodes, self.known_nodes(&views, seen)),
-                (Source::Etcd, known_members(cp, seen)),
+                (Source::Nodes, self.known_nodes(&views, etcd_view)),
+                (Source::Etcd, known_members(cp, etcd_view)),
             ];
             evidence::doubts(snapshot, spec, known)
         };
         let etcd = if cp_id.is_some() {
             let cp_joined = cp.is_some_and(|nodes| nodes.iter().any(NodeView::is_joined));
             let is_believed = doubts.iter().all(|d| d.source != Source::Etcd);
-            let seen = seen.filter(|_| is_believed);
+            let etcd_view = etcd_view.filter(|_| is_believed);
             let has = |nodes: &Vec<NodeView<'_>>, id: &str| {
                 nodes.binary_search_by(|view| view.id.cmp(id)).is_ok()
             };
             let is_node = |id: &str| views.values().any(|nodes| has(nodes, id));
-            EtcdTerms::new(snapshot, spec.etcd, self.obs, seen, cp_joined, is_node)
+            EtcdTerms::new(snapshot, spec.etcd, self.obs, etcd_view, cp_joined, is_node)
         } else {
             EtcdTerms::NONE
         };
@@ -127,7 +127,7 @@ impl<'a> Parts<'_, 'a> {
 
     /// Builds the pools: the control plane first, then the workers by name.
     fn pools(&self, etcd: &EtcdTerms<'a>, views: &mut Views<'a>) -> Vec<Pool<'a>> {
-        let (seen, spec) = (self.seen, self.spec);
+        let (index, spec) = (self.index, self.spec);
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
         let workers = spec.workers.iter().chain(self.extra.iter().copied());
         let mut specs: Vec<&PoolSpec> = workers.collect();
@@ -153,9 +153,9 @@ impl<'a> Parts<'_, 'a> {
                     node.member = etcd.member_of(node.id);
                 }
                 if self.is_palette() {
-                    palette::derive(seen, self.obs, pool, target, node);
+                    palette::derive(index, self.obs, pool, target, node);
                 } else {
-                    derive(seen, &context, node);
+                    derive(index, &context, node);
                     mark_revision(node, pool, target);
                 }
             }
@@ -165,10 +165,10 @@ impl<'a> Parts<'_, 'a> {
                 let of_it = |o: &crate::Owner| o.pool.as_deref() == Some(&pool.id);
                 m.owner.as_ref().is_some_and(of_it)
                     && !known.contains(m.system_id.as_str())
-                    && !returning::is_stuck(seen, m, pool.erase)
+                    && !returning::is_stuck(index, m, pool.erase)
             };
             let stray = to_u32(returning.iter().filter(is_stray).count());
-            Pool::new(seen, &context, target, nodes, stray)
+            Pool::new(index, &context, target, nodes, stray)
         };
         all.map(pool).collect()
     }
@@ -199,7 +199,7 @@ impl<'a> Parts<'_, 'a> {
 
 /// Matches nodes to machines, with at most one node per machine.
 struct Finder<'p, 'a> {
-    seen: &'p Seen<'a>,
+    index: &'p WorldIndex<'a>,
     spec: &'a ClusterSpec,
     is_palette: bool,
     machines: &'p [&'a Machine],
@@ -219,7 +219,7 @@ impl<'p, 'a> Finder<'p, 'a> {
     fn new(parts: &'p Parts<'_, 'a>) -> Self {
         let machines = &parts.machines;
         Self {
-            seen: parts.seen,
+            index: parts.index,
             spec: parts.spec,
             is_palette: parts.is_palette(),
             ids: Ids::new(machines.iter().map(|m| m.system_id.as_str())),
@@ -262,7 +262,7 @@ impl<'p, 'a> Finder<'p, 'a> {
             {
                 let planned = NodeView {
                     id: node,
-                    machine: self.seen.machine(system_id),
+                    machine: self.index.machine(system_id),
                     created_ms: p.issued_ms,
                     pending: true,
                     ..NodeView::default()
@@ -274,7 +274,7 @@ impl<'p, 'a> Finder<'p, 'a> {
         }
         // A fleet always has machines: a list without any lacks those of every cluster that was begun.
         let is_begun = parts.obs.initialized || parts.obs.provisioned_ms.is_some();
-        if self.seen.machines.is_empty() && is_begun {
+        if self.index.machines.is_empty() && is_begun {
             self.listed.is_empty = true;
             self.listed.missing = self.listed.missing.max(1);
         }
@@ -288,15 +288,15 @@ impl<'p, 'a> Finder<'p, 'a> {
     }
 
     fn view(&mut self, n: &'a Node, pending: &[&PendingAction]) -> NodeView<'a> {
-        let seen = self.seen;
+        let index = self.index;
         let moments = [
             Some(n.created_ms),
             n.joined_ms,
             n.ready_since_ms,
             n.drain.started_ms,
         ];
-        for at in moments.into_iter().flatten().filter(|at| *at > seen.now) {
-            let by = at.saturating_sub(seen.now);
+        for at in moments.into_iter().flatten().filter(|at| *at > index.now) {
+            let by = at.saturating_sub(index.now);
             self.future = (self.future.0.saturating_add(1), self.future.1.max(by));
         }
         let machine = self.machine_of(n);
@@ -307,8 +307,8 @@ impl<'p, 'a> Finder<'p, 'a> {
             created_ms: n.created_ms,
             joined_ms: n.joined_ms,
             drain_ms: (n.drain.by == DrainBy::Engine)
-                .then(|| n.drain.started_ms.unwrap_or(seen.now)),
-            is_called_for: machine.is_some_and(|m| seen.is_called_for(m)),
+                .then(|| n.drain.started_ms.unwrap_or(index.now)),
+            is_called_for: machine.is_some_and(|m| index.is_called_for(m)),
             is_off: !n.ready.is_true() && self.spec.confirmed_off.contains(&n.id),
             pending: !pending.is_empty(),
             phase: Phase::Gone,
@@ -326,15 +326,16 @@ impl<'p, 'a> Finder<'p, 'a> {
                 _ => {}
             }
         }
-        node.left_alone = left_alone(seen, self.spec, &node).or_else(|| self.misplaced(n, machine));
+        node.left_alone =
+            left_alone(index, self.spec, &node).or_else(|| self.misplaced(n, machine));
         if node.is_absent() {
             node.drain_ms = None;
         }
         if let Some(m) = machine {
-            node.pending |= seen.is_releasing(m);
+            node.pending |= index.is_releasing(m);
             node.stuck = m.status.is_returning() && {
                 let erase = self.spec.pool(&n.pool).map_or(Erase::None, |p| p.erase);
-                returning::is_stuck(seen, m, erase)
+                returning::is_stuck(index, m, erase)
             };
         }
         node
@@ -342,11 +343,11 @@ impl<'p, 'a> Finder<'p, 'a> {
 
     /// Returns the node's machine if it exists, belongs to this node, and is claimed by no other node.
     fn machine_of(&mut self, n: &'a Node) -> Option<&'a Machine> {
-        let seen = self.seen;
+        let index = self.index;
         let id = n.system_id.as_deref()?;
         let at = self.ids.find_near(self.next, id);
         self.next = at.map_or(self.next, |at| at + 1);
-        let machine = at.map(|at| self.machines[at]).or_else(|| seen.machine(id));
+        let machine = at.map(|at| self.machines[at]).or_else(|| index.machine(id));
         self.listed.all += 1;
         self.listed.missing += usize::from(machine.is_none());
         let m = machine.filter(|m| !m.status.is_gone())?;
@@ -390,9 +391,9 @@ impl<'p, 'a> Finder<'p, 'a> {
             LeftAlone::new(why, "find out where it runs", true)
         }
         let id = n.system_id.as_deref().unwrap_or("");
-        match self.seen.machine(id) {
+        match self.index.machine(id) {
             None => {
-                if !self.seen.observed.unread.contains("machines") {
+                if !self.index.observed.unread.contains("machines") {
                     self.doubt(DiagnosticCode::MachineNotListed, n, id);
                 }
                 Some(found("on a machine that MAAS does not list"))
@@ -408,14 +409,18 @@ impl<'p, 'a> Finder<'p, 'a> {
 
 /// Counts the deployed control-plane nodes, and those that etcd does not list. If only drained nodes are missing, they
 /// have left etcd.
-fn known_members(cp: Option<&Vec<NodeView<'_>>>, seen: Option<&EtcdView>) -> Known {
-    let (Some(cp), Some(seen)) = (cp, seen) else {
+fn known_members(cp: Option<&Vec<NodeView<'_>>>, etcd_view: Option<&EtcdView>) -> Known {
+    let (Some(cp), Some(etcd_view)) = (cp, etcd_view) else {
         return Known::default();
     };
     let runs = |m: &Machine| m.status == MachineStatus::Deployed;
     let works = |node: &&NodeView<'_>| node.is_joined() && node.machine.is_some_and(runs);
-    let is_listed =
-        |node: &NodeView<'_>| seen.members.iter().any(|m| member_node(m) == Some(node.id));
+    let is_listed = |node: &NodeView<'_>| {
+        etcd_view
+            .members
+            .iter()
+            .any(|m| member_node(m) == Some(node.id))
+    };
     let lacking = || cp.iter().filter(works).filter(|node| !is_listed(node));
     let have_left = lacking().all(|node| node.drain().is_some());
     Known {

@@ -2,28 +2,29 @@
 use crate::prelude::*;
 use crate::{Constraint, Machine, MachineStatus, Memory, Millis, Planner, PoolSpec};
 
-use crate::fleet::index::{exclusion, kept_out_until};
+use crate::fleet::index::{exclusion, unavailable_until};
 use crate::fleet::supply::{Forecast, NearMisses};
 use crate::fleet::{Cluster, Fleet, Phase, Pool, returning};
 
 /// Returns whether the machine is requested or tagged for maintenance.
 fn is_needed(fleet: &Fleet<'_>, m: &Machine) -> bool {
-    fleet.seen.is_called_for(m) || m.tags.contains(&fleet.seen.policy.maintenance_tag)
+    fleet.index.is_called_for(m) || m.tags.contains(&fleet.index.policy.maintenance_tag)
 }
 
 /// Returns why no pool may allocate this machine now, or `None` if it is free.
 pub(crate) fn unavailable(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> Option<Constraint> {
-    let seen = &fleet.seen;
+    let index = &fleet.index;
     if m.status != MachineStatus::Ready {
         Some(Constraint::Status)
     } else if m.locked {
         Some(Constraint::Locked)
-    } else if m.owner.is_some() || seen.allocating.contains(m.system_id.as_str()) {
+    } else if m.owner.is_some() || index.allocating.contains(m.system_id.as_str()) {
         Some(Constraint::Owner)
     } else if is_needed(fleet, m) {
         Some(Constraint::Maintenance)
-    } else if seen.planner == Planner::Engine && kept_out_until(memory, m, seen.now).is_some() {
-        let excluded = exclusion(memory, m, seen.now);
+    } else if index.planner == Planner::Engine && unavailable_until(memory, m, index.now).is_some()
+    {
+        let excluded = exclusion(memory, m, index.now);
         Some(excluded.map_or(Constraint::Quarantine, |_| Constraint::Excluded))
     } else {
         None
@@ -46,7 +47,7 @@ pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMiss
     };
     let count = |is_alone: bool| {
         let mut by: BTreeMap<Constraint, u32> = BTreeMap::new();
-        for m in fleet.seen.ready.iter().filter(|m| m.owner.is_none()) {
+        for m in fleet.index.ready.iter().filter(|m| m.owner.is_none()) {
             let misses = || held(m).into_iter().chain(m.misses(pool));
             if !is_alone || misses().nth(1).is_none() {
                 misses().for_each(|why| *by.entry(why).or_default() += 1);
@@ -67,7 +68,7 @@ pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMiss
 
 /// Returns a subnet's free addresses, or `None` if the subnet is not observed.
 pub(crate) fn free_ips(fleet: &Fleet<'_>, subnet: Option<&str>) -> Option<u32> {
-    let subnet = fleet.seen.subnets.get(subnet?)?;
+    let subnet = fleet.index.subnets.get(subnet?)?;
     let planned = fleet.supply.planned.get(&subnet.id).copied().unwrap_or(0);
     Some(subnet.free_ips.saturating_sub(planned))
 }
@@ -90,7 +91,7 @@ pub(crate) fn fitting_any(fleet: &Fleet<'_>, memory: &Memory, pools: &[Pool<'_>]
     let known = fleet.supply.fitting.borrow().get(&kinds).copied();
     known.unwrap_or_else(|| {
         let fits = |m: &Machine| kinds.iter().any(|k| m.fits(fleet.kinds[*k]));
-        let machines = fleet.seen.ready.iter();
+        let machines = fleet.index.ready.iter();
         let machines = machines.filter(|m| fits(m) && is_free(fleet, memory, m));
         let n = to_u32(machines.count());
         fleet.supply.fitting.borrow_mut().insert(kinds, n);
@@ -109,23 +110,23 @@ pub(crate) fn forecast_for(fleet: &Fleet<'_>, memory: &Memory, pool: &Pool<'_>) 
 }
 
 pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> Forecast {
-    let seen = &fleet.seen;
+    let index = &fleet.index;
     let (mut returning, mut in_quarantine, mut excluded) = (0, 0, 0);
     let mut first_ms: Option<Millis> = None;
     let mut due = |t: Millis| first_ms = Some(first_ms.map_or(t, |first| first.min(t)));
-    let machines = seen.returning.iter().chain(&seen.ready);
+    let machines = index.returning.iter().chain(&index.ready);
     for m in machines.filter(|m| m.fits(pool)) {
         if m.status.is_returning() {
             let erase = fleet.pool_of(m).map_or(pool.erase, |p| p.erase);
-            if !returning::is_stuck(seen, m, erase) {
+            if !returning::is_stuck(index, m, erase) {
                 returning += 1;
-                due(returning::due(seen, m, erase));
+                due(returning::due(index, m, erase));
             }
         } else if m.owner.is_none()
             && !m.locked
-            && let Some(until) = kept_out_until(memory, m, seen.now)
+            && let Some(until) = unavailable_until(memory, m, index.now)
         {
-            match exclusion(memory, m, seen.now) {
+            match exclusion(memory, m, index.now) {
                 Some(_) => excluded += 1,
                 None => in_quarantine += 1,
             }
@@ -136,9 +137,9 @@ pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> F
     for own in fleet.clusters.iter().flat_map(|cluster| &cluster.pools) {
         for m in own.in_phase(Phase::Leaving).filter_map(|node| node.machine) {
             if m.fits(pool) && !m.status.is_returning() && !m.locked {
-                let eta = returning::eta(seen, m, own.spec.erase);
+                let eta = returning::eta(index, m, own.spec.erase);
                 returning += 1;
-                due(eta.max(seen.now.saturating_add(1000)));
+                due(eta.max(index.now.saturating_add(1000)));
             }
         }
     }
@@ -156,10 +157,13 @@ pub(crate) fn exclusions<'f>(
     memory: &'f Memory,
     pool: &PoolSpec,
 ) -> BTreeSet<&'f str> {
-    let seen = &fleet.seen;
-    let free = seen.ready.iter().filter(|m| m.owner.is_none() && !m.locked);
+    let index = &fleet.index;
+    let free = index
+        .ready
+        .iter()
+        .filter(|m| m.owner.is_none() && !m.locked);
     let fitting = free.filter(|m| m.fits(pool));
     fitting
-        .filter_map(|m| exclusion(memory, m, seen.now))
+        .filter_map(|m| exclusion(memory, m, index.now))
         .collect()
 }

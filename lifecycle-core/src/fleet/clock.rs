@@ -90,8 +90,8 @@ pub(crate) fn early_ms(started_ms: Millis, at: Millis) -> Millis {
 
 /// Returns whether the stored force delete is valid. A request that was made too early never takes effect.
 pub(crate) fn force_honoured(cluster: &Cluster<'_>, started_ms: Millis) -> bool {
-    cluster.spec.force_delete.as_ref().is_some_and(|seen| {
-        early_ms(started_ms, seen.requested_ms) == 0
-            && matches!(seen.actor_role, Role::TenantAdmin | Role::ProjectAdmin)
+    cluster.spec.force_delete.as_ref().is_some_and(|request| {
+        early_ms(started_ms, request.requested_ms) == 0
+            && matches!(request.actor_role, Role::TenantAdmin | Role::ProjectAdmin)
     })
 }

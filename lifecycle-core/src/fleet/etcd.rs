@@ -3,7 +3,7 @@ use crate::prelude::*;
 use crate::{ClusterObs, Etcd, EtcdMember, EtcdView, ms_of};
 
 use crate::fleet::lookup::in_order;
-use crate::fleet::{NodeView, Phase, Seen};
+use crate::fleet::{NodeView, Phase, WorldIndex};
 
 /// What the engine knows about etcd's quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,15 +56,16 @@ impl<'a> EtcdTerms<'a> {
     /// Evaluates an etcd observation. `cp_joined` says whether a control-plane node has joined. Every healthy voter
     /// must satisfy `is_node`.
     pub(crate) fn new(
-        snapshot: &Seen<'a>,
+        snapshot: &WorldIndex<'a>,
         kind: Etcd,
         obs: &ClusterObs,
-        seen: Option<&'a EtcdView>,
+        observed: Option<&'a EtcdView>,
         cp_joined: bool,
         is_node: impl Fn(&str) -> bool,
     ) -> Self {
-        let mut members: Vec<&EtcdMember> =
-            seen.map(|v| v.members.iter().collect()).unwrap_or_default();
+        let mut members: Vec<&EtcdMember> = observed
+            .map(|v| v.members.iter().collect())
+            .unwrap_or_default();
         in_order(&mut members, |a, b| a.member_id.cmp(&b.member_id));
         members.dedup_by(|a, b| a.member_id == b.member_id);
         let count =
@@ -73,7 +74,7 @@ impl<'a> EtcdTerms<'a> {
         let healthy = count(&EtcdMember::is_healthy_voter);
         let is_known = |m: &EtcdMember| member_node(m).is_some_and(&is_node);
         let strange = count(&|m| m.is_healthy_voter() && !is_known(m)) > 0;
-        let known = seen.is_some_and(|v| {
+        let known = observed.is_some_and(|v| {
             v.reachable
                 && snapshot.now.saturating_sub(v.as_of_ms)
                     <= ms_of(snapshot.policy.etcd_view_max_age_s)

@@ -3,7 +3,7 @@
 use crate::prelude::*;
 use crate::{ClusterSpec, Machine, MachineStatus, Node, Power};
 
-use crate::fleet::Seen;
+use crate::fleet::WorldIndex;
 use crate::fleet::index::is_free_status;
 
 /// M-3: returns whether the node's pods may still run. They cannot if its machine is off, free, reassigned or erasing
@@ -84,12 +84,12 @@ pub(crate) fn known_nodes<'m>(
 
 /// Returns the untrusted sources, and whether an operator has confirmed the gaps by resuming the cluster.
 pub(crate) fn doubts(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     spec: &ClusterSpec,
     known: [(Source, Known); 3],
 ) -> (Vec<Doubt>, bool) {
-    let unread = &seen.observed.unread;
-    let since = seen
+    let unread = &index.observed.unread;
+    let since = index
         .world
         .memory
         .clusters

@@ -10,8 +10,8 @@ use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States, palette};
 /// reports the health of its own gateways.
 pub(crate) fn is_healthy(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
     if g.spec.managed_by.follows_cluster_api() {
-        let seen = fleet.seen.observed.pcgs.get(g.id);
-        return seen.is_some_and(|seen| seen.healthy);
+        let observed = fleet.index.observed.pcgs.get(g.id);
+        return observed.is_some_and(|observed| observed.healthy);
     }
     g.etcd.view == View::Good && g.nodes().any(|node| node.phase == Phase::Active)
 }
@@ -19,9 +19,9 @@ pub(crate) fn is_healthy(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
 /// Returns whether the gateway is healthy, idle and only waiting for a machine, which does not count as busy.
 pub(crate) fn only_waits(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
     let stands = |node: &NodeView<'_>| node.phase == Phase::Active || node.is_over() || node.stuck;
-    let memory = &fleet.seen.memory;
+    let memory = &fleet.index.memory;
     let free = |p: &Pool<'_>| {
-        let mut ready = fleet.seen.ready.iter();
+        let mut ready = fleet.index.ready.iter();
         free_ips(fleet, g.subnet(p.spec)) != Some(0)
             && ready.any(|m| m.fits(p.spec) && is_free(fleet, memory, m))
     };
@@ -38,7 +38,7 @@ fn is_blocking(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool)
         State::Deleting if is_going && !g.is_palette => !is_healthy(fleet, g),
         State::Upgrading | State::Resizing if !g.is_palette && only_waits(fleet, g) => false,
         State::Installing | State::Upgrading | State::Deleting | State::Deleted => true,
-        State::Resizing => fleet.seen.policy.queue_while_resizing || !is_healthy(fleet, g),
+        State::Resizing => fleet.index.policy.queue_while_resizing || !is_healthy(fleet, g),
         _ => !is_healthy(fleet, g),
     }
 }
@@ -56,9 +56,9 @@ pub(crate) fn blocker<'s>(
             is_blocking(fleet, gateway, states.of(gateway), is_going)
         }
         // Nobody's but Palette's: what it says is all there is.
-        None => fleet.seen.observed.pcgs.get(id).is_some_and(|seen| {
-            let state = palette::gateway_word(Some(seen), false);
-            !seen.healthy || state != State::Running
+        None => fleet.index.observed.pcgs.get(id).is_some_and(|observed| {
+            let state = palette::gateway_word(Some(observed), false);
+            !observed.healthy || state != State::Running
         }),
     };
     blocks.then_some(id)
@@ -84,12 +84,12 @@ impl Trouble {
 }
 
 pub(crate) fn trouble(fleet: &Fleet<'_>, states: &States, id: &str) -> Trouble {
-    let seen = fleet.seen.observed.pcgs.get(id);
+    let observed = fleet.index.observed.pcgs.get(id);
     let (state, healthy) = match fleet.find(id).filter(|g| g.is_pcg) {
         Some(g) => (states.of(g), is_healthy(fleet, g)),
         None => {
-            let healthy = seen.is_some_and(|seen| seen.healthy);
-            (palette::gateway_word(seen, false), healthy)
+            let healthy = observed.is_some_and(|observed| observed.healthy);
+            (palette::gateway_word(observed, false), healthy)
         }
     };
     match state {
@@ -107,7 +107,7 @@ pub(crate) fn done_ms(fleet: &Fleet<'_>, id: &str) -> Option<crate::Millis> {
         return None;
     }
     let pools = gateway.pools.iter();
-    pools.filter_map(|p| p.eta(&fleet.seen)).max()
+    pools.filter_map(|p| p.eta(&fleet.index)).max()
 }
 
 /// Returns the undeleted clusters that use the gateway, which block its deletion.

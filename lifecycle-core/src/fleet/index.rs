@@ -16,7 +16,7 @@ pub(crate) fn is_free_status(s: MachineStatus) -> bool {
 }
 
 /// Returns the end of the machine's quarantine or exclusion, if one is active.
-pub(crate) fn kept_out_until(memory: &Memory, m: &Machine, now: Millis) -> Option<Millis> {
+pub(crate) fn unavailable_until(memory: &Memory, m: &Machine, now: Millis) -> Option<Millis> {
     let known = memory.machines.get(&m.system_id);
     let remembered = known.and_then(|known| known.quarantined_until_ms);
     let excluded = m.excluded.as_ref().map(|excluded| excluded.until_ms);
@@ -25,7 +25,7 @@ pub(crate) fn kept_out_until(memory: &Memory, m: &Machine, now: Millis) -> Optio
 
 /// Returns the caller's reason for excluding the machine, if an exclusion is active.
 pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> Option<&'m str> {
-    kept_out_until(memory, m, now)?;
+    unavailable_until(memory, m, now)?;
     let excluded = m
         .excluded
         .as_ref()
@@ -40,7 +40,7 @@ pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> 
 type Known<'a> = (u64, MachineStatus, &'a Machine);
 
 /// The indexed input that every rule can read.
-pub(crate) struct Seen<'a> {
+pub(crate) struct WorldIndex<'a> {
     pub(crate) world: &'a World,
     pub(crate) observed: &'a Observed,
     pub(crate) memory: &'a Memory,
@@ -52,7 +52,7 @@ pub(crate) struct Seen<'a> {
     pub(crate) machines: Vec<&'a Machine>,
     machine_ids: Ids<'a>,
     /// The same machines in input order, which is faster to iterate.
-    pub(crate) lying: Vec<&'a Machine>,
+    pub(crate) in_input_order: Vec<&'a Machine>,
     /// Ready machines, sorted by system ID.
     pub(crate) ready: Vec<&'a Machine>,
     /// Machines that are being released, sorted by system ID.
@@ -70,7 +70,7 @@ pub(crate) struct Seen<'a> {
     node_memory: BTreeMap<(&'a str, &'a str), &'a NodeMemory>,
 }
 
-impl<'a> Seen<'a> {
+impl<'a> WorldIndex<'a> {
     pub(crate) fn new(w: &'a World, planner: Planner) -> Self {
         // Sorted with what is asked of them all: to look at each in the order of ids takes far longer.
         let known = |m: &'a Machine| (beginning(&m.system_id), m.status, m);
@@ -91,7 +91,7 @@ impl<'a> Seen<'a> {
         let ready = of(&|s| s == MachineStatus::Ready);
         let returning = of(&MachineStatus::is_returning);
         let machines: Vec<&Machine> = machines.into_iter().map(|(_, _, m)| m).collect();
-        let lying: Vec<&Machine> = if machines.len() == w.observed.machines.len() {
+        let in_input_order: Vec<&Machine> = if machines.len() == w.observed.machines.len() {
             w.observed.machines.iter().collect()
         } else {
             machines.clone()
@@ -99,7 +99,7 @@ impl<'a> Seen<'a> {
         let mut frame = Self {
             ready,
             returning,
-            lying,
+            in_input_order,
             world: w,
             observed: &w.observed,
             memory: &w.memory,
@@ -180,8 +180,8 @@ impl<'a> Seen<'a> {
 }
 
 /// Reports machines that are listed twice. Only one entry of each is used.
-pub(crate) fn twice_listed(seen: &Seen<'_>, world: &World) -> Vec<Diagnostic> {
-    if seen.machines.len() == world.observed.machines.len() {
+pub(crate) fn duplicate_machines(index: &WorldIndex<'_>, world: &World) -> Vec<Diagnostic> {
+    if index.machines.len() == world.observed.machines.len() {
         return Vec::new();
     }
     let mut ids: Vec<&str> = world

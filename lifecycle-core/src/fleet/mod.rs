@@ -8,7 +8,7 @@
 //! | `capacity`, `supply` | Machines and addresses that are or will become free |
 //! | `evidence` | Detection of incomplete observations |
 //! | `clock` | The monotonic clock for force deletes |
-//! | `seen`, `assembly`, `lookup` | Indexing and construction of the views |
+//! | `index`, `assembly`, `lookup` | Indexing and construction of the views |
 pub(crate) mod assembly;
 pub(crate) mod capacity;
 pub(crate) mod clock;
@@ -28,7 +28,7 @@ pub(crate) mod state;
 pub(crate) mod supply;
 
 pub(crate) use cluster::Cluster;
-pub(crate) use index::Seen;
+pub(crate) use index::WorldIndex;
 pub(crate) use node::{NodeView, Phase};
 pub(crate) use pool::Pool;
 pub(crate) use state::States;
@@ -40,18 +40,18 @@ use crate::{
 };
 
 use crate::fleet::assembly::{Parts, is_held};
-use crate::fleet::index::twice_listed;
+use crate::fleet::index::duplicate_machines;
 use crate::fleet::lookup::{Ids, beginning, in_order};
 use crate::fleet::supply::Supply;
 
 /// Specs that the engine synthesizes: gateways as clusters, and size-0 pools for nodes whose pool was removed.
-pub(crate) struct MadeUp {
+pub(crate) struct SyntheticSpecs {
     gateways: Vec<ClusterSpec>,
     pools: Vec<(Id, PoolSpec)>,
     nothing: ClusterObs,
 }
 
-impl MadeUp {
+impl SyntheticSpecs {
     pub(crate) fn new(world: &World) -> Self {
         let gateways = world.desired.pcgs.iter().map(gateway_as_cluster).collect();
         let mut clusters: Vec<&ClusterSpec> = world.desired.clusters.iter().collect();
@@ -93,7 +93,7 @@ pub(crate) fn gateway_as_cluster(g: &PcgSpec) -> ClusterSpec {
 
 /// All clusters and gateways, indexed for the rules.
 pub(crate) struct Fleet<'a> {
-    pub(crate) seen: Seen<'a>,
+    pub(crate) index: WorldIndex<'a>,
     /// Clusters and gateways, sorted by ID.
     pub(crate) clusters: Vec<Cluster<'a>>,
     pub(crate) ids: Ids<'a>,
@@ -123,14 +123,18 @@ fn mark_pools<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a PoolSpec> {
 }
 
 impl<'a> Fleet<'a> {
-    pub(crate) fn new(world: &'a World, made_up: &'a MadeUp, planner: Planner) -> Self {
-        let snapshot = Seen::new(world, planner);
-        let mut diagnostics = twice_listed(&snapshot, world);
-        let specs = specs(world, made_up, &mut diagnostics);
+    pub(crate) fn new(world: &'a World, synthetic: &'a SyntheticSpecs, planner: Planner) -> Self {
+        let snapshot = WorldIndex::new(world, planner);
+        let mut diagnostics = duplicate_machines(&snapshot, world);
+        let specs = specs(world, synthetic, &mut diagnostics);
         let ids = Ids::new(specs.iter().map(|(c, _)| c.id.as_str()));
-        let seen: Vec<&Node> = world.observed.nodes.iter().collect();
-        let (mut nodes, _) = ids.share_out(&seen, |n| &n.cluster);
-        let owned = snapshot.lying.iter().copied().filter(|m| m.owner.is_some());
+        let observed: Vec<&Node> = world.observed.nodes.iter().collect();
+        let (mut nodes, _) = ids.share_out(&observed, |n| &n.cluster);
+        let owned = snapshot
+            .in_input_order
+            .iter()
+            .copied()
+            .filter(|m| m.owner.is_some());
         let owned: Vec<&Machine> = owned.collect();
         let (mut machines, mut strangers) = ids.share_out(&owned, owner);
         for own in &mut machines {
@@ -144,7 +148,7 @@ impl<'a> Fleet<'a> {
             pending.entry(cluster).or_default().push(p);
         }
         let mut extra: BTreeMap<&str, Vec<&PoolSpec>> = BTreeMap::new();
-        for (cluster, pool) in &made_up.pools {
+        for (cluster, pool) in &synthetic.pools {
             extra.entry(cluster).or_default().push(pool);
             let args = facts! {"cluster": cluster.as_str(), "pool": pool.id.as_str()};
             diagnostics.push(Diagnostic::new(DiagnosticCode::UnknownPool, args));
@@ -152,7 +156,11 @@ impl<'a> Fleet<'a> {
         let mut clusters = Vec::with_capacity(specs.len());
         for (number, (spec, is_pcg)) in specs.into_iter().enumerate() {
             let id = spec.id.as_str();
-            let record = world.observed.clusters.get(id).unwrap_or(&made_up.nothing);
+            let record = world
+                .observed
+                .clusters
+                .get(id)
+                .unwrap_or(&synthetic.nothing);
             let is_new = is_of_another(record, spec);
             let mut own = core::mem::take(&mut nodes[number]);
             let mut machines = core::mem::take(&mut machines[number]);
@@ -165,11 +173,11 @@ impl<'a> Fleet<'a> {
             }
             one_of_each(&mut own, id, &mut diagnostics);
             let parts = Parts {
-                seen: &snapshot,
+                index: &snapshot,
                 spec,
                 is_pcg,
                 number,
-                obs: if is_new { &made_up.nothing } else { record },
+                obs: if is_new { &synthetic.nothing } else { record },
                 is_new,
                 nodes: own,
                 machines,
@@ -187,7 +195,7 @@ impl<'a> Fleet<'a> {
         let kinds = mark_pools(&mut clusters);
         Self {
             supply: Supply::new(&clusters),
-            seen: snapshot,
+            index: snapshot,
             ids,
             clusters,
             kinds,
@@ -221,11 +229,11 @@ impl<'a> Fleet<'a> {
 /// Returns the specs sorted by ID. Among duplicates, keeps the earliest request and then the smallest JSON text.
 fn specs<'a>(
     world: &'a World,
-    made_up: &'a MadeUp,
+    synthetic: &'a SyntheticSpecs,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Vec<(&'a ClusterSpec, bool)> {
     let clusters = world.desired.clusters.iter().map(|c| (c, false));
-    let gateways = made_up.gateways.iter().map(|g| (g, true));
+    let gateways = synthetic.gateways.iter().map(|g| (g, true));
     let mut specs: Vec<(&ClusterSpec, bool)> = clusters.chain(gateways).collect();
     specs.sort_by(|(a, a_pcg), (b, b_pcg)| {
         (&a.id, a.requested_ms, a_pcg).cmp(&(&b.id, b.requested_ms, b_pcg))

@@ -5,7 +5,7 @@ use crate::model::json_name;
 use crate::prelude::*;
 use crate::{Drain, DrainBy, EtcdMember, Machine, MachineStatus, Millis, Node, Power, Tri, ms_of};
 
-use crate::fleet::Seen;
+use crate::fleet::WorldIndex;
 
 /// A node's lifecycle phase. The first phase that matches applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -60,7 +60,7 @@ impl Phase {
     }
 
     /// Describes the phase for messages, as in "cp-1 is being deployed".
-    pub(crate) const fn in_words(self) -> &'static str {
+    pub(crate) const fn describe(self) -> &'static str {
         match self {
             Self::Planned => "being allocated",
             Self::Allocated => "about to be deployed",
@@ -215,11 +215,11 @@ impl<'a> NodeView<'a> {
     }
 
     /// Returns when an unhealthy node's grace period ends, or `None` if the caller manages its health.
-    pub(crate) fn patience_ends(&self, seen: &Seen<'_>) -> Option<Millis> {
+    pub(crate) fn patience_ends(&self, index: &WorldIndex<'_>) -> Option<Millis> {
         if self.unready().is_some() {
             return None;
         }
-        let policy = &seen.policy;
+        let policy = &index.policy;
         let in_place_of_a_step = if self.answers() {
             0
         } else {

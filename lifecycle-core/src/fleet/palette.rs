@@ -2,11 +2,11 @@
 use crate::{ClusterObs, PcgObs, PoolSpec, State};
 
 use crate::fleet::pool::Target;
-use crate::fleet::{Cluster, NodeView, Phase, Seen};
+use crate::fleet::{Cluster, NodeView, Phase, WorldIndex};
 
 /// Derives a node's phase from Palette's data, which has no machine and may have no revision.
 pub(crate) fn derive(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     obs: &ClusterObs,
     pool: &PoolSpec,
     target: Option<Target<'_>>,
@@ -32,7 +32,7 @@ pub(crate) fn derive(
     view.up_to_date = !view.outdated;
     view.avail = view.phase == Phase::Active && !view.is_absent();
     if !ready {
-        view.suspect_ms = Some(node.ready_since_ms.unwrap_or(seen.now));
+        view.suspect_ms = Some(node.ready_since_ms.unwrap_or(index.now));
     }
 }
 

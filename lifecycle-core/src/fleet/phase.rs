@@ -7,11 +7,15 @@ use crate::{
 use crate::fleet::etcd::NodeContext;
 use crate::fleet::node::LeftAlone;
 use crate::fleet::remediation;
-use crate::fleet::{NodeView, Phase, Seen};
+use crate::fleet::{NodeView, Phase, WorldIndex};
 
 /// Returns the time at which a new node in this phase counts as failed. The step deadlines add up from its allocation.
-pub(crate) fn creation_deadline(seen: &Seen<'_>, created_ms: Millis, phase: Phase) -> Millis {
-    let t = &seen.policy.timings;
+pub(crate) fn creation_deadline(
+    index: &WorldIndex<'_>,
+    created_ms: Millis,
+    phase: Phase,
+) -> Millis {
+    let t = &index.policy.timings;
     let mut s = t.allocate.deadline_s;
     if phase != Phase::Allocated && phase != Phase::Planned {
         s = s.saturating_add(t.deploy.deadline_s);
@@ -24,7 +28,7 @@ pub(crate) fn creation_deadline(seen: &Seen<'_>, created_ms: Millis, phase: Phas
 }
 
 /// Derives a node's phase and health. `view` must already have its identity, machine, etcd member and drain.
-pub(crate) fn derive(snapshot: &Seen<'_>, c: &NodeContext<'_>, view: &mut NodeView<'_>) {
+pub(crate) fn derive(snapshot: &WorldIndex<'_>, c: &NodeContext<'_>, view: &mut NodeView<'_>) {
     let Some(node) = view.observed else {
         view.phase = Phase::Planned;
         return;
@@ -41,8 +45,8 @@ pub(crate) fn derive(snapshot: &Seen<'_>, c: &NodeContext<'_>, view: &mut NodeVi
     if (!is_ready || member_down) && view.is_joined() {
         mem = snapshot.node_memory(c.cluster, view.id);
         let remembered = mem.and_then(|m| m.suspect_since_ms).unwrap_or(now);
-        let seen = node.ready_since_ms.filter(|_| !is_ready);
-        view.suspect_ms = Some(remembered.min(seen.unwrap_or(now)));
+        let reported = node.ready_since_ms.filter(|_| !is_ready);
+        view.suspect_ms = Some(remembered.min(reported.unwrap_or(now)));
     }
     let suspect = view.suspect_ms.is_some();
     let step_runs = suspect && remediation::step_runs(snapshot, mem);
@@ -56,7 +60,7 @@ pub(crate) fn derive(snapshot: &Seen<'_>, c: &NodeContext<'_>, view: &mut NodeVi
 }
 
 fn phase(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &NodeContext<'_>,
     node: &NodeView<'_>,
     suspect: bool,
@@ -74,7 +78,7 @@ fn phase(
         return Phase::Returning;
     }
     let drained_out = node.drain_ms.is_some() && cluster.etcd_counts() && node.member.is_none();
-    if seen.is_releasing(machine) || drained_out {
+    if index.is_releasing(machine) || drained_out {
         return Phase::Leaving;
     }
     if !node.is_joined() {
@@ -83,18 +87,18 @@ fn phase(
             s if s.is_allocated() || s == MachineStatus::Deploying => Phase::Deploying,
             _ => Phase::Joining,
         };
-        let late = seen.now >= creation_deadline(seen, node.created_ms, step);
+        let late = index.now >= creation_deadline(index, node.created_ms, step);
         let failed = machine.status == MachineStatus::FailedDeployment || node.failed().is_some();
         let is_given_up = !node.settled && (failed || late && node.unready().is_none());
         return if is_given_up { Phase::Discarded } else { step };
     }
     if let Some(started) = node.drain_ms {
-        let for_ms = seen.now.saturating_sub(started);
+        let for_ms = index.now.saturating_sub(started);
         let is_kept =
             !node.answers() && node.drain().is_some_and(|d| d.state == DrainState::Blocked);
         let cut_off =
-            node.unhealthy && !is_kept && for_ms >= ms_of(drain_s(seen, cluster.pool, node));
-        return if cut_off || is_drained(seen, cluster.pool, node) {
+            node.unhealthy && !is_kept && for_ms >= ms_of(drain_s(index, cluster.pool, node));
+        return if cut_off || is_drained(index, cluster.pool, node) {
             Phase::Drained
         } else {
             Phase::Draining
@@ -104,18 +108,18 @@ fn phase(
 }
 
 /// Returns whether the engine's drain has finished, or has passed its deadline with `on_drain_deadline: force`.
-fn is_drained(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
+fn is_drained(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
     let may_force = pool.on_drain_deadline == OnDrainDeadline::Force;
-    let is_late = |t: Millis| seen.now.saturating_sub(t) >= ms_of(pool.drain_deadline_s);
+    let is_late = |t: Millis| index.now.saturating_sub(t) >= ms_of(pool.drain_deadline_s);
     node.drain().is_some_and(|d| d.state == DrainState::Done)
         || (may_force && node.drain_ms.is_some_and(is_late))
 }
 
 /// Returns the drain deadline in seconds. It is short for an unhealthy node with a known power state, whose pods are
 /// already down.
-pub(crate) fn drain_s(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> u32 {
+pub(crate) fn drain_s(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> u32 {
     if node.unhealthy && node.answers() {
-        seen.policy.bad_drain_s
+        index.policy.bad_drain_s
     } else {
         pool.drain_deadline_s
     }
@@ -124,7 +128,7 @@ pub(crate) fn drain_s(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> 
 /// Rule 3.5.1: returns any override by an operator or the caller. A cordon from the engine's own drain is not an
 /// override.
 pub(crate) fn left_alone<'a>(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &ClusterSpec,
     view: &NodeView<'a>,
 ) -> Option<LeftAlone<'a>> {
@@ -140,13 +144,13 @@ pub(crate) fn left_alone<'a>(
         return Some(LeftAlone::new(why, back, true));
     }
     // Cluster API replaces a node whatever an operator does with it.
-    if !view.is_joined() || seen.planner != Planner::Engine {
+    if !view.is_joined() || index.planner != Planner::Engine {
         return None;
     }
-    let tag = &seen.policy.maintenance_tag;
+    let tag = &index.policy.maintenance_tag;
     // One that no longer reports has been switched off already.
     let pool = || cluster.pool(&node.pool);
-    let is_empty = || !view.ready().is_true() || pool().is_some_and(|p| is_drained(seen, p, view));
+    let is_empty = || !view.ready().is_true() || pool().is_some_and(|p| is_drained(index, p, view));
     Some(if node.maintenance == Maintenance::Cordoned {
         taken("in maintenance", "end its maintenance")
     } else if node.drain.by == DrainBy::Operator {

@@ -2,7 +2,7 @@
 use crate::fleet::etcd::NodeContext;
 use crate::fleet::node::{count, pick};
 use crate::fleet::returning::total_gb;
-use crate::fleet::{Fleet, NodeView, Phase, Seen};
+use crate::fleet::{Fleet, NodeView, Phase, WorldIndex};
 use crate::prelude::*;
 use crate::{
     ClusterSpec, Erase, Millis, OnNoSpare, Place, Planner, PoolMemory, PoolSpec, Repave,
@@ -58,7 +58,7 @@ pub(crate) struct Pool<'a> {
 
 impl<'a> Pool<'a> {
     pub(crate) fn new(
-        seen: &Seen<'a>,
+        index: &WorldIndex<'a>,
         cluster: &NodeContext<'a>,
         target: Option<Target<'a>>,
         nodes: Vec<NodeView<'a>>,
@@ -67,12 +67,12 @@ impl<'a> Pool<'a> {
         let spec = cluster.pool;
         let size = spec.size;
         let (surge, unavailable) = spec.surge_and_unavailable();
-        let floor = match seen.planner {
+        let floor = match index.planner {
             Planner::Engine if falls_back(spec) => size.saturating_sub(unavailable.max(1)),
             _ => size.saturating_sub(unavailable),
         };
         let key = crate::cluster_pool_key(cluster.cluster, &spec.id);
-        let mem = seen.memory.pools.get(&key);
+        let mem = index.memory.pools.get(&key);
         let mut pool = Self {
             key,
             is_cp: cluster.is_cp,
@@ -96,8 +96,8 @@ impl<'a> Pool<'a> {
             as_desired: 0,
             hold_off_ms: mem
                 .and_then(|m| m.last_cancel_ms)
-                .map(|t| t.saturating_add(ms_of(seen.policy.cancel_hold_s)))
-                .filter(|until| seen.now < *until),
+                .map(|t| t.saturating_add(ms_of(index.policy.cancel_hold_s)))
+                .filter(|until| index.now < *until),
             reached: mem.and_then(|m| m.reached),
             spec,
             nodes,
@@ -215,12 +215,12 @@ impl<'a> Pool<'a> {
     }
 
     /// Estimates when the pool reaches its desired state, from median step durations. Returns `None` if it already has.
-    pub(crate) fn eta(&self, seen: &Seen<'_>) -> Option<Millis> {
+    pub(crate) fn eta(&self, index: &WorldIndex<'_>) -> Option<Millis> {
         let left = self.size - self.done();
         if left == 0 {
             return None;
         }
-        let t = &seen.policy.timings;
+        let t = &index.policy.timings;
         let mut create = t.creation_p50_s();
         let back = p50_s(&[t.release, self.erase_time(t)]);
         let mut first = 0;
@@ -234,7 +234,7 @@ impl<'a> Pool<'a> {
         }
         let rounds = left.div_ceil(if self.is_cp { 1 } else { self.parallel() });
         let s = create.saturating_mul(rounds).saturating_add(first);
-        Some(seen.now.saturating_add(ms_of(s)))
+        Some(index.now.saturating_add(ms_of(s)))
     }
 
     /// Returns the erase time of the pool's machine with the most storage.
@@ -377,7 +377,7 @@ pub(crate) fn falls_back(pool: &PoolSpec) -> bool {
 
 /// Returns whether the pool's rollout was suspended at the end of the previous decision.
 pub(crate) fn was_suspended(fleet: &Fleet<'_>, pool: &Pool<'_>) -> bool {
-    let mem = fleet.seen.memory.pools.get(&pool.key);
+    let mem = fleet.index.memory.pools.get(&pool.key);
     mem.and_then(|m| to_target(m, pool))
         .is_some_and(|r| r.frozen_ms.is_some())
 }

@@ -2,7 +2,7 @@
 use crate::{Etcd, MachineStatus, Millis, NodeMemory, Power, ms_of};
 
 use crate::fleet::etcd::{NodeContext, View, is_other_active};
-use crate::fleet::{NodeView, Phase, Seen};
+use crate::fleet::{NodeView, Phase, WorldIndex};
 
 const HOUR_MS: Millis = 3_600_000;
 
@@ -13,41 +13,41 @@ pub(crate) enum Step {
     Cycle,
 }
 
-fn within(seen: &Seen<'_>, at: Option<Millis>, ms: Millis) -> bool {
-    at.is_some_and(|t| seen.now.saturating_sub(t) < ms)
+fn within(index: &WorldIndex<'_>, at: Option<Millis>, ms: Millis) -> bool {
+    at.is_some_and(|t| index.now.saturating_sub(t) < ms)
 }
 
 /// Returns whether a repair step is still running. A step lasts for the 90th-percentile power duration.
-pub(crate) fn step_runs(seen: &Seen<'_>, mem: Option<&NodeMemory>) -> bool {
-    step_ends(seen, mem).is_some_and(|t| seen.now < t)
+pub(crate) fn step_runs(index: &WorldIndex<'_>, mem: Option<&NodeMemory>) -> bool {
+    step_ends(index, mem).is_some_and(|t| index.now < t)
 }
 
 /// Returns the time at which the latest repair step ends.
-pub(crate) fn step_ends(seen: &Seen<'_>, mem: Option<&NodeMemory>) -> Option<Millis> {
-    let runs = ms_of(seen.policy.timings.power.p90_s);
+pub(crate) fn step_ends(index: &WorldIndex<'_>, mem: Option<&NodeMemory>) -> Option<Millis> {
+    let runs = ms_of(index.policy.timings.power.p90_s);
     mem.and_then(|m| m.power_on_ms.max(m.power_cycle_ms))
         .map(|t| t.saturating_add(runs))
 }
 
 /// Returns the earliest time at which a NotReady node may be power-cycled, regardless of its etcd member.
-pub(crate) fn cycle_due_ms(seen: &Seen<'_>, node: &NodeView<'_>) -> Option<Millis> {
+pub(crate) fn cycle_due_ms(index: &WorldIndex<'_>, node: &NodeView<'_>) -> Option<Millis> {
     let since = node
         .observed
         .and_then(|n| n.ready_since_ms)
         .or(node.suspect_ms)?;
-    Some(since.saturating_add(ms_of(seen.policy.grace_s)))
+    Some(since.saturating_add(ms_of(index.policy.grace_s)))
 }
 
 /// Returns the repair step that the node has not tried in the last hour, even if it is not due yet. Returns `None` if
 /// the caller manages the node's health.
 pub(crate) fn next_step(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &NodeContext<'_>,
     node: &NodeView<'_>,
     mem: Option<&NodeMemory>,
 ) -> Option<Step> {
     let machine = node.machine?;
-    let eligible = seen.policy.remediation
+    let eligible = index.policy.remediation
         && node.is_joined()
         && node.left_alone.is_none()
         && node.unready().is_none()
@@ -57,9 +57,9 @@ pub(crate) fn next_step(
         return None;
     }
     match machine.power {
-        Power::Off if !within(seen, mem.and_then(|m| m.power_on_ms), HOUR_MS) => Some(Step::On),
+        Power::Off if !within(index, mem.and_then(|m| m.power_on_ms), HOUR_MS) => Some(Step::On),
         Power::On
-            if !within(seen, mem.and_then(|m| m.power_cycle_ms), HOUR_MS)
+            if !within(index, mem.and_then(|m| m.power_cycle_ms), HOUR_MS)
                 && may_cycle(cluster, node) =>
         {
             Some(Step::Cycle)
@@ -84,22 +84,22 @@ fn may_cycle(cluster: &NodeContext<'_>, node: &NodeView<'_>) -> bool {
 /// Returns the repair step that is due now. Power-on is immediate. A power cycle waits for the grace period, one
 /// control-plane node at a time.
 pub(crate) fn step_due(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     c: &NodeContext<'_>,
     node: &NodeView<'_>,
     cp: &[NodeView<'_>],
 ) -> Option<Step> {
-    let mem = seen.node_memory(c.cluster, node.id);
-    match next_step(seen, c, node, mem)? {
+    let mem = index.node_memory(c.cluster, node.id);
+    match next_step(index, c, node, mem)? {
         Step::On => Some(Step::On),
         Step::Cycle => {
-            let graced = cycle_due_ms(seen, node).is_some_and(|t| seen.now >= t);
-            let runs = ms_of(seen.policy.timings.power.p90_s);
+            let graced = cycle_due_ms(index, node).is_some_and(|t| index.now >= t);
+            let runs = ms_of(index.policy.timings.power.p90_s);
             let cycles = |y: &NodeView<'_>| {
-                let at = seen
+                let at = index
                     .node_memory(c.cluster, y.id)
                     .and_then(|m| m.power_cycle_ms);
-                y.phase == Phase::Recovering && within(seen, at, runs)
+                y.phase == Phase::Recovering && within(index, at, runs)
             };
             let other_cycles = c.is_cp && cp.iter().any(|y| y.id != node.id && cycles(y));
             let other_active = c.etcd != Etcd::External || !c.is_cp || is_other_active(node, cp);

@@ -1,14 +1,14 @@
 //! Rule 3.4 for releases: when a machine is expected to be free, and when its release counts as stuck.
 use crate::{Erase, Machine, MachineStatus, Millis, ms_of, p50_s};
 
-use crate::fleet::Seen;
+use crate::fleet::WorldIndex;
 
 /// Returns the time at which the machine's release began, or the current time if it has not begun.
-pub(crate) fn since(seen: &Seen<'_>, m: &Machine) -> Millis {
-    let remembered = || seen.machine_memory(m)?.returning_since_ms;
+pub(crate) fn since(index: &WorldIndex<'_>, m: &Machine) -> Millis {
+    let remembered = || index.machine_memory(m)?.returning_since_ms;
     let since_ms = m.status_since_ms.or_else(remembered);
     let since_ms = since_ms.filter(|_| m.status.is_returning());
-    since_ms.unwrap_or(seen.now)
+    since_ms.unwrap_or(index.now)
 }
 
 pub(crate) fn total_gb(m: &Machine) -> u32 {
@@ -16,31 +16,31 @@ pub(crate) fn total_gb(m: &Machine) -> u32 {
 }
 
 /// Estimates when the machine is free, from the median release and erase durations.
-pub(crate) fn eta(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
-    let t = &seen.policy.timings;
+pub(crate) fn eta(index: &WorldIndex<'_>, m: &Machine, erase: Erase) -> Millis {
+    let t = &index.policy.timings;
     let s = p50_s(&[t.release, t.erase(erase, total_gb(m))]);
-    since(seen, m).saturating_add(ms_of(s))
+    since(index, m).saturating_add(ms_of(s))
 }
 
 /// Returns when to check the machine next: its estimated end, or its deadline if that estimate has passed.
-pub(crate) fn due(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
-    let eta = eta(seen, m, erase);
-    if eta > seen.now {
+pub(crate) fn due(index: &WorldIndex<'_>, m: &Machine, erase: Erase) -> Millis {
+    let eta = eta(index, m, erase);
+    if eta > index.now {
         eta
     } else {
-        deadline(seen, m, erase)
+        deadline(index, m, erase)
     }
 }
 
 /// Returns the time at which the release counts as stuck.
-pub(crate) fn deadline(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
-    let t = &seen.policy.timings;
+pub(crate) fn deadline(index: &WorldIndex<'_>, m: &Machine, erase: Erase) -> Millis {
+    let t = &index.policy.timings;
     let mut s = t.release.deadline_s;
     if m.status == MachineStatus::DiskErasing {
         let erase = erase.max(Erase::Quick);
         s = s.saturating_add(t.erase(erase, total_gb(m)).deadline_s);
     }
-    since(seen, m).saturating_add(ms_of(s))
+    since(index, m).saturating_add(ms_of(s))
 }
 
 /// Returns whether MAAS reports that the release or erase failed.
@@ -50,18 +50,18 @@ pub(crate) const fn has_failed(m: &Machine) -> bool {
 }
 
 /// Returns whether the release has failed, is overdue, or was stuck before. A retry does not clear this state.
-pub(crate) fn is_stuck(seen: &Seen<'_>, m: &Machine, erase: Erase) -> bool {
-    let was = || seen.machine_memory(m).is_some_and(|k| k.stuck);
-    has_failed(m) || (m.status.is_returning() && (was() || seen.now >= deadline(seen, m, erase)))
+pub(crate) fn is_stuck(index: &WorldIndex<'_>, m: &Machine, erase: Erase) -> bool {
+    let was = || index.machine_memory(m).is_some_and(|k| k.stuck);
+    has_failed(m) || (m.status.is_returning() && (was() || index.now >= deadline(index, m, erase)))
 }
 
 /// Returns the time of the next release retry: after 1, 2, 4 and up to 60 minutes.
-pub(crate) fn next_try(seen: &Seen<'_>, m: &Machine) -> Millis {
-    let tried = seen
+pub(crate) fn next_try(index: &WorldIndex<'_>, m: &Machine) -> Millis {
+    let tried = index
         .machine_memory(m)
         .and_then(|k| Some((k.tried_ms?, k.tries)));
     match tried {
-        None => since(seen, m).saturating_add(60_000),
+        None => since(index, m).saturating_add(60_000),
         Some((at, tries)) => after_tries(at, tries),
     }
 }

@@ -45,8 +45,8 @@ impl States {
 pub(crate) fn state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
     if cluster.is_palette {
         return if cluster.is_pcg {
-            let seen = fleet.seen.observed.pcgs.get(cluster.id);
-            palette::gateway_word(seen, cluster.spec.delete_requested_ms.is_some())
+            let index = fleet.index.observed.pcgs.get(cluster.id);
+            palette::gateway_word(index, cluster.spec.delete_requested_ms.is_some())
         } else {
             palette::cluster_state(cluster)
         };

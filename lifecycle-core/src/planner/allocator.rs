@@ -5,7 +5,7 @@ use crate::prelude::*;
 use crate::{ConditionCode, Machine, Millis, Place, Power, Verb, ms_of};
 
 use crate::fleet::capacity::{free_ips, is_free};
-use crate::fleet::index::kept_out_until;
+use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::{Short, class};
 use crate::planner::{Context, Demand, Draft, Rule, actions};
@@ -153,8 +153,8 @@ pub(crate) struct Allocator<'f, 'a> {
 
 impl<'f, 'a> Allocator<'f, 'a> {
     pub(crate) fn new(fleet: &'f Fleet<'a>, out: &Draft<'_>) -> Self {
-        let seen = &fleet.seen;
-        let ready = seen.ready.iter().copied();
+        let index = &fleet.index;
+        let ready = index.ready.iter().copied();
         let mut free: Vec<&Machine> = ready.filter(|m| is_free(fleet, &out.memory, m)).collect();
         let failures = |m: &Machine| {
             let known = out.memory.machines.get(&m.system_id);
@@ -173,7 +173,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         };
         let nodes = fleet.clusters.iter().flat_map(Cluster::nodes);
         let busy = to_u32(nodes.filter(is_busy).count());
-        let addresses = seen.observed.subnets.iter().filter_map(|subnet| {
+        let addresses = index.observed.subnets.iter().filter_map(|subnet| {
             let free = free_ips(fleet, Some(&subnet.id))?;
             let addresses = Addresses {
                 free,
@@ -191,7 +191,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             reserves: BTreeMap::new(),
             own: BTreeMap::new(),
             addresses: addresses.collect(),
-            slots: seen.policy.max_concurrent_deploys.saturating_sub(busy),
+            slots: index.policy.max_concurrent_deploys.saturating_sub(busy),
             loads: BTreeMap::new(),
             given: BTreeMap::new(),
         }
@@ -281,9 +281,9 @@ impl<'f, 'a> Allocator<'f, 'a> {
     /// Returns when a machine in a better failure domain becomes free, if the wait is no longer than creating a node.
     fn better_ms(&mut self, d: &Demand, machine: &Machine, out: &Draft<'_>) -> Option<Millis> {
         let at = Context::of(self.fleet, d);
-        let (seen, pool) = (&at.fleet.seen, at.pool);
-        let creation_ms = ms_of(seen.policy.timings.creation_p50_s());
-        let by = seen.now.saturating_add(creation_ms);
+        let (index, pool) = (&at.fleet.index, at.pool);
+        let creation_ms = ms_of(index.policy.timings.creation_p50_s());
+        let by = index.now.saturating_add(creation_ms);
         if self.has_share(&at, d, machine, out) {
             return Some(by);
         }
@@ -297,11 +297,11 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let load = self.load(d.pool());
         let now = rank(load, pool.spec.place(machine));
         let usable = |m: &&Machine| {
-            let rests = kept_out_until(&out.memory, m, seen.now).is_some();
+            let rests = unavailable_until(&out.memory, m, index.now).is_some();
             m.fits(pool.spec) && !m.locked && !rests && rank(load, pool.spec.place(m)) < now
         };
         let due = back.filter(usable);
-        let due = due.map(|m| returning::due(seen, m, pool.spec.erase));
+        let due = due.map(|m| returning::due(index, m, pool.spec.erase));
         due.filter(|t| *t <= by).min()
     }
 
@@ -353,7 +353,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     /// Serves a demand with an `Allocate` action, or returns what is short.
     pub(crate) fn serve(&mut self, d: &Demand, out: &mut Draft<'_>) -> Result<(), Short> {
         let at = Context::of(self.fleet, d);
-        let (seen, pool) = (&at.fleet.seen, at.pool);
+        let (index, pool) = (&at.fleet.index, at.pool);
         let respects = d.class >= class::GROWTH;
         let own = self.own(d.cluster_at, pool).to_vec();
         let found = best(self.load(d.pool()), &own).or_else(|| {
@@ -379,14 +379,14 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
         let node = next_name(pool, out);
         let action = actions::allocate(&at, &node, machine);
-        if seen.pending_ids.contains(action.id.as_str()) {
+        if index.pending_ids.contains(action.id.as_str()) {
             return Ok(());
         }
         self.take(d, i, subnet);
         say_created(&at, &node, machine, out);
         self.zone_skew(&at, d, out);
-        let most_ms = ms_of(seen.policy.timings.allocate.deadline_s);
-        out.wake(seen.now.saturating_add(most_ms));
+        let most_ms = ms_of(index.policy.timings.allocate.deadline_s);
+        out.wake(index.now.saturating_add(most_ms));
         out.act(action);
         Ok(())
     }

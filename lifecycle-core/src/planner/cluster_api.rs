@@ -51,7 +51,7 @@ pub(crate) fn allocate(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) 
                 break;
             }
             let demand = |_| at.by(Rule::MdScaleNewMachineSet).demand(class::GROWTH);
-            demands.extend(Demand::many(&fleet.seen, at.pool.size, demand));
+            demands.extend(Demand::many(&fleet.index, at.pool.size, demand));
         }
     }
     demands.sort_by_key(|d| (d.requested_ms, d.pool()));
@@ -76,7 +76,7 @@ fn control_plane(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     };
     if let Some(node) = pool.nodes.iter().find(busy) {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
-        let doing = node.phase.in_words();
+        let doing = node.phase.describe();
         let text = format!("one machine at a time: {{node}} is {doing}");
         return out.waits(about, &text, facts, UnblockKind::Node);
     }
@@ -189,7 +189,7 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         } else {
             class::GROWTH
         };
-        let demands = Demand::many(&fleet.seen, grow, |_| new.demand(class));
+        let demands = Demand::many(&fleet.index, grow, |_| new.demand(class));
         out.demands.extend(demands);
     }
     let surplus = deployment.new.wanted.saturating_sub(targets.new);

@@ -57,7 +57,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     pub(crate) fn names(&self) -> DisplayNames<'a> {
-        self.fleet.seen.world.names()
+        self.fleet.index.world.names()
     }
 
     /// Adds a status condition to the cluster.

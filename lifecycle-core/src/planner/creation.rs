@@ -5,7 +5,7 @@ use crate::{ConditionCode, Machine, Planner, UnblockKind, Version, ms_of};
 
 use crate::fleet::capacity::{free_fits, is_free};
 use crate::fleet::etcd::View;
-use crate::fleet::index::kept_out_until;
+use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 
@@ -39,7 +39,7 @@ pub(crate) fn control_plane_busy(cluster: &Cluster<'_>, names: DisplayNames<'_>)
         .iter()
         .find(|node| moves(node) && !node.is_absent())?;
     let name = names.node(cluster.id, moving.id);
-    Some(format!("{name} is {}", moving.phase.in_words()))
+    Some(format!("{name} is {}", moving.phase.describe()))
 }
 
 /// Returns why workers may not run this version: it is newer than a control-plane node, or more than three minor
@@ -79,7 +79,7 @@ impl<'r, 'a> Context<'r, 'a> {
         let Some(target) = pool.target else {
             return Err(NoCreate::Unapproved);
         };
-        if fleet.seen.planner == Planner::ClusterApi {
+        if fleet.index.planner == Planner::ClusterApi {
             return Ok(target.revision);
         }
         if suspension::is_suspended(out, pool) {
@@ -142,7 +142,7 @@ impl<'r, 'a> Context<'r, 'a> {
 
     /// Returns whether the node's own machine can be allocated to the pool again after its release.
     pub(crate) fn own_fits(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
-        let rests = |m: &Machine| kept_out_until(&out.memory, m, self.fleet.seen.now);
+        let rests = |m: &Machine| unavailable_until(&out.memory, m, self.fleet.index.now);
         let usable = |m: &Machine| m.fits(self.pool.spec) && !m.locked && rests(m).is_none();
         node.machine.is_some_and(usable)
     }
@@ -155,7 +155,7 @@ impl<'r, 'a> Context<'r, 'a> {
         &'s self,
         out: &'s Draft<'_>,
     ) -> impl Fn(&NodeView<'a>) -> u32 + use<'s, 'r, 'a> {
-        let (seen, pool) = (&self.fleet.seen, self.pool);
+        let (index, pool) = (&self.fleet.index, self.pool);
         let mut new = BTreeMap::new();
         for node in pool.nodes.iter().filter(|node| node.phase.is_staying()) {
             *new.entry(pool.place_of(node)).or_insert(0) += u32::from(node.up_to_date);
@@ -163,13 +163,13 @@ impl<'r, 'a> Context<'r, 'a> {
         let most = new.values().copied().max().unwrap_or(0);
         let is_there = |m: &Machine| m.fits(pool.spec) && is_free(self.fleet, &out.memory, m);
         new.retain(|place, n| {
-            let mut all = seen.ready.iter();
+            let mut all = index.ready.iter();
             *n < most && !all.any(|m| pool.spec.place(m) == *place && is_there(m))
         });
-        let creation_s = seen.policy.timings.creation_p50_s();
-        let in_time = seen.now.saturating_add(ms_of(creation_s));
+        let creation_s = index.policy.timings.creation_p50_s();
+        let in_time = index.now.saturating_add(ms_of(creation_s));
         move |node| {
-            let is_back = |m| returning::eta(seen, m, pool.spec.erase) <= in_time;
+            let is_back = |m| returning::eta(index, m, pool.spec.erase) <= in_time;
             let serves = || self.own_fits(node, out) && node.machine.is_some_and(is_back);
             let lacks = new.get(&pool.place_of(node)).copied();
             lacks.filter(|_| serves()).unwrap_or(u32::MAX)

@@ -5,7 +5,7 @@ use crate::{
     Verdict, World,
 };
 
-use crate::fleet::{Cluster, Fleet, MadeUp, NodeView, Pool, States, clock, state};
+use crate::fleet::{Cluster, Fleet, NodeView, Pool, States, SyntheticSpecs, clock, state};
 use crate::planner::engine::{allocation, control_plane, guards, unexplained, workers};
 use crate::planner::explain::explain;
 use crate::planner::permit::Permit;
@@ -46,7 +46,7 @@ pub fn decide(world: &World) -> Decision {
 /// [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
 #[must_use]
 pub fn decide_by(planner: Planner, world: &World) -> Decision {
-    let mut decision = decide_saying(planner, world, Saying::Everything);
+    let mut decision = decide_at_level(planner, world, ExplainLevel::Everything);
     for explanation in &mut decision.explain {
         world.names().rename_subject(&mut explanation.subject);
     }
@@ -55,17 +55,21 @@ pub fn decide_by(planner: Planner, world: &World) -> Decision {
 
 /// How fully a decision explains waits. Actions are always explained.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Saying {
+pub(crate) enum ExplainLevel {
     /// Explain every pool and node that is not in its desired state.
     Everything,
     /// Keep only the explanations that rules produce themselves. Used for simulation steps.
-    Deeds,
-    /// Like `Deeds`, and also omit polling wake-ups. Used once a simulation is idle.
+    Actions,
+    /// Like `Actions`, and also omit polling wake-ups. Used once a simulation is idle.
     Deadlines,
 }
 
 /// Like [`decide_by`], but subjects keep their node IDs, so that a preview can still use them as keys.
-pub(crate) fn decide_saying(planner: Planner, world: &World, saying: Saying) -> Decision {
+pub(crate) fn decide_at_level(
+    planner: Planner,
+    world: &World,
+    explain_level: ExplainLevel,
+) -> Decision {
     if let Some(diagnostic) = over_limit(world) {
         return Decision {
             memory: world.memory.clone(),
@@ -73,9 +77,9 @@ pub(crate) fn decide_saying(planner: Planner, world: &World, saying: Saying) -> 
             ..Decision::default()
         };
     }
-    let made_up = MadeUp::new(world);
-    let fleet = Fleet::new(world, &made_up, planner);
-    Run::new(&fleet, saying).decision()
+    let synthetic = SyntheticSpecs::new(world);
+    let fleet = Fleet::new(world, &synthetic, planner);
+    Run::new(&fleet, explain_level).decision()
 }
 
 fn over_limit(world: &World) -> Option<Diagnostic> {
@@ -101,7 +105,7 @@ fn over_limit(world: &World) -> Option<Diagnostic> {
 /// State of one decision while it is being computed.
 struct Run<'f, 'a> {
     fleet: &'f Fleet<'a>,
-    saying: Saying,
+    explain_level: ExplainLevel,
     states: States,
     clock: clock::Clock,
     out: Draft<'a>,
@@ -111,15 +115,15 @@ struct Run<'f, 'a> {
 }
 
 impl<'f, 'a> Run<'f, 'a> {
-    fn new(fleet: &'f Fleet<'a>, saying: Saying) -> Self {
+    fn new(fleet: &'f Fleet<'a>, explain_level: ExplainLevel) -> Self {
         let states = States::new(fleet);
-        let clock = clock::read(fleet.seen.now, fleet.seen.memory);
+        let clock = clock::read(fleet.index.now, fleet.index.memory);
         let pools = fleet.clusters.iter().map(|c| c.pools.len()).sum();
-        let mut out = Draft::new(fleet.seen.now, pools, fleet.seen.world.names());
-        out.is_patient = saying == Saying::Deadlines;
+        let mut out = Draft::new(fleet.index.now, pools, fleet.index.world.names());
+        out.is_patient = explain_level == ExplainLevel::Deadlines;
         Self {
             fleet,
-            saying,
+            explain_level,
             states,
             clock,
             out,
@@ -139,7 +143,7 @@ impl<'f, 'a> Run<'f, 'a> {
         }
         // What follows is about the whole fleet; clusters that a guard holds have no part in it.
         self.out.begin();
-        if fleet.seen.planner == Planner::ClusterApi {
+        if fleet.index.planner == Planner::ClusterApi {
             cluster_api::allocate(fleet, &self.states, &mut self.out);
         } else {
             allocation::run(fleet, &self.states, &self.stopped, &mut self.out);
@@ -148,11 +152,11 @@ impl<'f, 'a> Run<'f, 'a> {
         wakeup::pending(fleet, &mut self.out);
         self.out
             .actions
-            .retain(|a| !fleet.seen.pending_ids.contains(a.id.as_str()));
+            .retain(|a| !fleet.index.pending_ids.contains(a.id.as_str()));
         quarantine::note_failed_machines(fleet, &mut self.out);
         self.out.order();
         memory::note_actions(fleet, &mut self.out);
-        if self.saying == Saying::Everything {
+        if self.explain_level == ExplainLevel::Everything {
             unexplained::fleet(fleet, &self.states, &mut self.out);
         }
         let status = status::fleet_status(fleet, &self.states, &mut self.out);
@@ -172,7 +176,7 @@ impl<'f, 'a> Run<'f, 'a> {
         let state = self.states.of(c);
         if c.is_palette {
             if state != State::Deleted {
-                palette::conditions(&fleet.seen, c, state, out);
+                palette::conditions(&fleet.index, c, state, out);
             }
             self.stopped.insert(cluster_at);
             return;
@@ -182,7 +186,7 @@ impl<'f, 'a> Run<'f, 'a> {
             self.stopped.insert(cluster_at);
             return self.going(c, state);
         }
-        let by_cluster_api = fleet.seen.planner == Planner::ClusterApi;
+        let by_cluster_api = fleet.index.planner == Planner::ClusterApi;
         if !by_cluster_api {
             out.is_breaker_open = !c.is_unseen() && guards::mass_failure(fleet, c, out);
             out.permit = guards::permit(fleet, c, out.is_breaker_open);
@@ -195,7 +199,7 @@ impl<'f, 'a> Run<'f, 'a> {
             self.stopped.insert(cluster_at);
             out.of_cluster(c.id)
                 .doubted_since_ms
-                .get_or_insert(fleet.seen.now);
+                .get_or_insert(fleet.index.now);
             return guards::say_doubts(fleet, c, out);
         }
         if c.is_started() {
@@ -231,7 +235,7 @@ impl<'f, 'a> Run<'f, 'a> {
         if !matches!(out.permit, Permit::Everything) {
             self.stopped.insert(cluster_at);
         }
-        if c.is_started() && self.saying == Saying::Everything {
+        if c.is_started() && self.explain_level == ExplainLevel::Everything {
             unexplained::nodes(fleet, c, out);
         }
     }
@@ -252,7 +256,7 @@ impl<'f, 'a> Run<'f, 'a> {
         if is_stale {
             guards::say_stale(fleet, c, out);
         }
-        if state.is_terminating() && self.saying == Saying::Everything {
+        if state.is_terminating() && self.explain_level == ExplainLevel::Everything {
             unexplained::going(fleet, c, out);
         }
     }
@@ -303,7 +307,7 @@ fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
 fn record(fleet: &Fleet<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
     let is_new = cluster.provisioned_ms.is_none() && cluster.is_started();
     if is_new && cluster.pools.iter().all(Pool::is_complete) {
-        out.record(cluster.id, RecordField::ProvisionedMs, fleet.seen.now);
+        out.record(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
     }
     if matches!(state, State::Updating | State::Upgrading | State::Resizing) {
         let rollouts = cluster

@@ -24,10 +24,10 @@ pub(crate) fn run(
     clock: &Clock,
     out: &mut Draft<'_>,
 ) {
-    let since = started(fleet.seen.world, cluster, clock);
+    let since = started(fleet.index.world, cluster, clock);
     out.of_cluster(cluster.id).terminating_since_ms = Some(since);
     let gate = since.saturating_add(crate::FORCE_DELETE_AFTER_MS);
-    if fleet.seen.now < gate {
+    if fleet.index.now < gate {
         out.wake(gate);
     }
     ignored_force(cluster, since, out);
@@ -59,7 +59,7 @@ pub(crate) fn run(
         let action = actions::finish_deleted(cluster.id, orphans, false);
         return out.act_and_say(action, about, text, facts! {});
     }
-    let remaining = force_remaining_ms(fleet.seen.world, since, clock);
+    let remaining = force_remaining_ms(fleet.index.world, since, clock);
     if let Some(pcg) = blocker(fleet, states, cluster) {
         return say_blocked(fleet, cluster, states, pcg, remaining, out);
     }
@@ -153,7 +153,7 @@ fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft<'_>) {
 pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let nodes = by_machine(cluster);
     let machines = cluster.machines.iter();
-    for m in machines.filter(|m| !fleet.seen.is_releasing(m)) {
+    for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
         let is_given_back = !matches!(out.permit, Permit::CancelledDrains);
         if is_given_back && !m.status.is_returning() && releasable(m) {
             let text = "{machine} turned up after the cluster was deleted: it is released";
@@ -181,7 +181,7 @@ fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let first = left.map(|m| rank(m)).min();
     let nodes = by_machine(cluster);
     let machines = cluster.machines.iter();
-    for m in machines.filter(|m| !fleet.seen.is_releasing(m)) {
+    for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
         if m.status.is_returning() || (releasable(m) && Some(rank(m)) == first) {
             release(fleet, cluster, m, &nodes, out);
         } else if m.status.is_maintenance() {
@@ -216,16 +216,16 @@ fn release(
     nodes: &BTreeMap<&str, &str>,
     out: &mut Draft<'_>,
 ) {
-    let (seen, id) = (&fleet.seen, cluster.id);
+    let (index, id) = (&fleet.index, cluster.id);
     let pool = m.owner.as_ref().and_then(|o| o.pool.as_deref());
     let erase = fleet.erase_of(m);
     let node = nodes.get(m.system_id.as_str()).copied();
     let node = node.unwrap_or(&m.system_id);
     let again = || actions::release(id, pool.unwrap_or(""), node, m, erase);
     if m.status.is_returning() {
-        housekeeping::come_back(seen, id, m, erase, id.to_owned(), again, out);
+        housekeeping::come_back(index, id, m, erase, id.to_owned(), again, out);
     } else if releasable(m) && m.locked {
-        housekeeping::locked(seen, id, id, m, out);
+        housekeeping::locked(index, id, id, m, out);
     } else if releasable(m) {
         out.act(again());
     }

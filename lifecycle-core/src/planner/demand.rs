@@ -2,7 +2,7 @@
 use crate::Millis;
 use crate::prelude::*;
 
-use crate::fleet::{Cluster, Pool, Seen};
+use crate::fleet::{Cluster, Pool, WorldIndex};
 use crate::planner::Rule;
 
 /// Priority classes of demands. Lower numbers are served first.
@@ -64,11 +64,11 @@ impl Demand {
 
     /// Builds `n` demands, capped at the number of machines plus one, so that a huge pool size stays cheap.
     pub(crate) fn many(
-        seen: &Seen<'_>,
+        index: &WorldIndex<'_>,
         n: u32,
         demand: impl Fn(u32) -> Self,
     ) -> impl Iterator<Item = Self> {
-        let most = n.min(to_u32(seen.machines.len()).saturating_add(1));
+        let most = n.min(to_u32(index.machines.len()).saturating_add(1));
         (0..most).map(move |i| Self {
             more: if i + 1 == most { n - most } else { 0 },
             ..demand(i)

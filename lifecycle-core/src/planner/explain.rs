@@ -33,7 +33,7 @@ pub(crate) fn render(
         };
         match facts.get(name) {
             Some(serde_json::Value::String(s)) => {
-                out.push_str(display_text(names, subject, name, s))
+                out.push_str(display_text(names, subject, name, s));
             }
             Some(serde_json::Value::Array(list)) => {
                 let to_text = |value: &serde_json::Value| match value.as_str() {

@@ -9,7 +9,7 @@ use crate::fleet::etcd::{View, is_other_active};
 use crate::fleet::evidence::may_run;
 use crate::fleet::node::may_found;
 use crate::fleet::remediation::{Step, cycle_due_ms, step_due};
-use crate::fleet::{Cluster, Fleet, NodeView, Phase, Seen, returning};
+use crate::fleet::{Cluster, Fleet, NodeView, Phase, WorldIndex, returning};
 use crate::planner::creation::NoCreate;
 use crate::planner::{Context, Draft, Rule, actions, memory};
 
@@ -21,7 +21,7 @@ pub(crate) fn run(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>)
             if !view.pending {
                 node(&at, view, out);
             } else if let Some(m) = view.machine.filter(|_| view.stuck) {
-                say_stuck(&fleet.seen, cluster.id, m, at.subject(view.id), out);
+                say_stuck(&fleet.index, cluster.id, m, at.subject(view.id), out);
             }
         }
     }
@@ -33,7 +33,7 @@ fn node(at: &Context<'_, '_>, view: &NodeView<'_>, out: &mut Draft<'_>) {
     let tidies = at.by(Rule::TidyUp);
     match view.phase {
         Phase::Joining if view.settled => {
-            let (field, now) = (RecordField::JoinedMs, at.fleet.seen.now);
+            let (field, now) = (RecordField::JoinedMs, at.fleet.index.now);
             let (id, node) = (&at.pool.spec.id, Some(view.id));
             out.act(actions::record(cluster.id, id, node, field, now));
         }
@@ -75,19 +75,19 @@ fn in_place<'p>(at: &Context<'p, '_>, node: &NodeView<'_>) -> Option<&'p str> {
 
 /// Returns whether the node's pods can certainly no longer run.
 fn is_certainly_off(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
-    let machine = |n: &Node| at.fleet.seen.machine(n.system_id.as_deref()?);
+    let machine = |n: &Node| at.fleet.index.machine(n.system_id.as_deref()?);
     let may_run = node.observed.is_some_and(|n| may_run(n, machine(n)));
     node.is_off || !may_run
 }
 
 /// Deletes the Node object of a released machine once its pods can no longer run, so that they are rescheduled.
 fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
-    let (seen, subject) = (&at.fleet.seen, at.subject(node.id));
+    let (index, subject) = (&at.fleet.index, at.subject(node.id));
     if node.observed.is_some_and(|n| n.object) {
         if is_certainly_off(at, node) {
             out.act(actions::delete_object(at, node));
             if let Some(m) = node.machine.filter(|_| node.stuck) {
-                say_stuck(seen, at.cluster.id, m, subject, out);
+                say_stuck(index, at.cluster.id, m, subject, out);
             }
             return;
         }
@@ -106,7 +106,7 @@ fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     if let Some(m) = node.machine.filter(|_| node.phase == Phase::Returning) {
         let (erase, id) = (at.pool.spec.erase, at.pool.spec.id.as_str());
         let again = || actions::release(at.cluster.id, id, node.id, m, erase);
-        come_back(seen, at.cluster.id, m, erase, subject, again, out);
+        come_back(index, at.cluster.id, m, erase, subject, again, out);
     }
 }
 
@@ -139,7 +139,7 @@ pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft
     };
     if machine.locked {
         let subject = at.subject(node.id);
-        return locked(&at.fleet.seen, at.cluster.id, &subject, machine, out);
+        return locked(&at.fleet.index, at.cluster.id, &subject, machine, out);
     }
     if node.left_alone.is_some() {
         return;
@@ -164,14 +164,14 @@ pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft
 /// Reports `MachineLocked` for a machine that MAAS would not release. Checks again after 1, 2, 4 and up to 60 minutes,
 /// and releases it once it is unlocked.
 pub(crate) fn locked(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &str,
     subject: &str,
     machine: &Machine,
     out: &mut Draft<'_>,
 ) {
-    let now = seen.now;
-    let mem = memory::entry(seen, &machine.system_id, out);
+    let now = index.now;
+    let mem = memory::entry(index, &machine.system_id, out);
     let (tried, tries) = match mem.tried_ms {
         None => (now, 0),
         Some(at) if now >= returning::after_tries(at, mem.tries) => {
@@ -192,7 +192,7 @@ pub(crate) fn locked(
 /// Monitors a release. Reports `ReturnStuck` after its deadline, and retries a failed release after 1, 2, 4 and up to
 /// 60 minutes.
 pub(crate) fn come_back(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &str,
     m: &Machine,
     erase: Erase,
@@ -200,33 +200,33 @@ pub(crate) fn come_back(
     again: impl FnOnce() -> Action,
     out: &mut Draft<'_>,
 ) {
-    if !returning::is_stuck(seen, m, erase) {
-        out.wake(returning::deadline(seen, m, erase));
+    if !returning::is_stuck(index, m, erase) {
+        out.wake(returning::deadline(index, m, erase));
         return;
     }
-    let failed = say_stuck(seen, cluster, m, subject, out);
+    let failed = say_stuck(index, cluster, m, subject, out);
     if failed && m.locked {
-        locked(seen, cluster, cluster, m, out);
-    } else if failed && seen.now >= returning::next_try(seen, m) {
-        out.wake(seen.now.saturating_add(60_000));
+        locked(index, cluster, cluster, m, out);
+    } else if failed && index.now >= returning::next_try(index, m) {
+        out.wake(index.now.saturating_add(60_000));
         out.act(again());
     }
 }
 
 /// Reports `ReturnStuck`. Returns true if MAAS reports that the release failed.
 fn say_stuck(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &str,
     m: &Machine,
     subject: String,
     out: &mut Draft<'_>,
 ) -> bool {
     let failed = returning::has_failed(m);
-    let mut next_try = returning::next_try(seen, m);
-    if failed && !m.locked && next_try <= seen.now {
+    let mut next_try = returning::next_try(index, m);
+    if failed && !m.locked && next_try <= index.now {
         // The try that is due is made now: the next one is the one after it.
-        let tries = seen.machine_memory(m).map_or(0, |k| k.tries);
-        next_try = returning::after_tries(seen.now, tries.saturating_add(1));
+        let tries = index.machine_memory(m).map_or(0, |k| k.tries);
+        next_try = returning::after_tries(index.now, tries.saturating_add(1));
     }
     let facts = facts! {"machine": m.system_id.as_str(), "next_try_ms": next_try};
     out.condition(cluster, ConditionCode::ReturnStuck, facts.clone());
@@ -279,7 +279,7 @@ fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
 fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
     let cp = cluster.cp().map(|p| p.nodes.as_slice()).unwrap_or_default();
-    let Some(step) = step_due(&fleet.seen, &cluster.context(pool), node, cp) else {
+    let Some(step) = step_due(&fleet.index, &cluster.context(pool), node, cp) else {
         if is_alone(at, node) {
             let facts = facts! {"node": node.id, "why": "no other control-plane node is active"};
             at.note(ConditionCode::CannotRemediate, &facts, out);
@@ -296,7 +296,7 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
             "{node} is not ready and its machine is off: it is powered on",
         ),
         // Cluster API's MAAS provider powers a machine on, but does not cycle it.
-        Step::Cycle if fleet.seen.planner == Planner::ClusterApi => return,
+        Step::Cycle if fleet.index.planner == Planner::ClusterApi => return,
         // One control-plane machine at a time.
         Step::Cycle if pool.is_cp && out.own_actions().iter().any(is_cycle) => return,
         Step::Cycle => (
@@ -304,15 +304,15 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
             "{node} has not been ready for {grace_s} s: its machine is power-cycled",
         ),
     };
-    let facts = facts! {"node": node.id, "grace_s": fleet.seen.policy.grace_s};
+    let facts = facts! {"node": node.id, "grace_s": fleet.index.policy.grace_s};
     out.act_and_say(action, at.node(node.id), text, facts);
 }
 
 /// Returns whether this is the last control-plane node of a cluster with external etcd, which is never power-cycled.
 fn is_alone(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
-    let (seen, pool) = (&at.fleet.seen, at.pool);
+    let (index, pool) = (&at.fleet.index, at.pool);
     let is_ours = node.left_alone.is_none() && node.unready().is_none();
-    let is_due = is_ours && cycle_due_ms(seen, node).is_some_and(|t| seen.now >= t);
+    let is_due = is_ours && cycle_due_ms(index, node).is_some_and(|t| index.now >= t);
     let is_on = node.machine.is_some_and(|m| m.power == Power::On);
     let is_external = pool.is_cp && at.cluster.etcd.kind == Etcd::External;
     is_external && is_due && is_on && !is_other_active(node, &pool.nodes)
@@ -340,7 +340,7 @@ fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     with_node.sort_unstable();
     for m in &cluster.machines {
         let id = m.system_id.as_str();
-        let pending = fleet.seen.allocating.contains(id) || fleet.seen.is_releasing(m);
+        let pending = fleet.index.allocating.contains(id) || fleet.index.is_releasing(m);
         let is_known = with_node.binary_search(&id).is_ok();
         if is_known || pending || m.status.is_maintenance() {
             continue;
@@ -353,19 +353,19 @@ fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
             let node = owner.and_then(|o| o.node.as_deref()).unwrap_or(id);
             let subject = format!("{}/{pool}/{node}", cluster.id);
             let again = || actions::release(cluster.id, pool, node, m, erase);
-            come_back(&fleet.seen, cluster.id, m, erase, subject, again, out);
+            come_back(&fleet.index, cluster.id, m, erase, subject, again, out);
             continue;
         }
         if may_be_needed(cluster, pool, owner.and_then(|o| o.node.as_deref())) {
             continue;
         }
-        let mem = memory::entry(&fleet.seen, id, out);
-        let since = *mem.orphan_since_ms.get_or_insert(fleet.seen.now);
+        let mem = memory::entry(&fleet.index, id, out);
+        let since = *mem.orphan_since_ms.get_or_insert(fleet.index.now);
         let due = since.saturating_add(ORPHAN_AFTER_MS);
-        if fleet.seen.now < due {
+        if fleet.index.now < due {
             out.wake(due);
         } else if m.locked {
-            locked(&fleet.seen, cluster.id, cluster.id, m, out);
+            locked(&fleet.index, cluster.id, cluster.id, m, out);
         } else {
             let action = actions::release(cluster.id, pool, id, m, erase);
             let text = "{machine} belongs to the cluster but to none of its nodes: it is released";

@@ -6,14 +6,14 @@ use crate::{
 };
 
 use crate::fleet::index::is_free_status;
-use crate::fleet::{Cluster, Fleet, NodeView, Pool, Seen, returning};
+use crate::fleet::{Cluster, Fleet, NodeView, Pool, WorldIndex, returning};
 use crate::planner::Draft;
 use crate::planner::quarantine::{DAY_MS, lift_quarantines, remember_exclusion};
 use crate::planner::suspension::remember_rollout;
 
 /// Builds the next memory: drops obsolete entries, adds new ones, and counts each failure once.
 pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let (seen, old) = (&fleet.seen, fleet.seen.memory);
+    let (index, old) = (&fleet.index, fleet.index.memory);
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
             // A cluster of an earlier one's name begins anew.
@@ -46,18 +46,18 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
             remember_node(fleet, c, view, out);
         }
     }
-    for m in &seen.lying {
+    for m in &index.in_input_order {
         remember_exclusion(fleet, m, out);
     }
     // Of all others there is nothing to remember.
-    let returning = seen.returning.iter().map(|m| &m.system_id);
+    let returning = index.returning.iter().map(|m| &m.system_id);
     let known = old.machines.keys().chain(out.memory.machines.keys());
     let remembered: BTreeSet<String> = returning.chain(known).cloned().collect();
-    let is_unread = seen.machines.is_empty() || seen.observed.unread.contains("machines");
+    let is_unread = index.machines.is_empty() || index.observed.unread.contains("machines");
     for id in &remembered {
-        match seen.machine(id) {
+        match index.machine(id) {
             Some(m) => remember_machine(fleet, m, out),
-            None if is_unread => drop(entry(seen, id, out)),
+            None if is_unread => drop(entry(index, id, out)),
             None => {}
         }
     }
@@ -75,11 +75,11 @@ fn remember_node(
     node: &NodeView<'_>,
     out: &mut Draft<'_>,
 ) {
-    let seen = &fleet.seen;
-    let mem = seen.node_memory(cluster.id, node.id).cloned();
+    let index = &fleet.index;
+    let mem = index.node_memory(cluster.id, node.id).cloned();
     let mut mem = mem.unwrap_or_default();
     mem.suspect_since_ms = node.suspect_ms;
-    let hour = |t: &Millis| seen.now.saturating_sub(*t) < 3_600_000;
+    let hour = |t: &Millis| index.now.saturating_sub(*t) < 3_600_000;
     mem.power_on_ms = mem.power_on_ms.filter(hour);
     mem.power_cycle_ms = mem.power_cycle_ms.filter(hour);
     if mem != NodeMemory::default() {
@@ -89,17 +89,17 @@ fn remember_node(
 }
 
 fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
-    let now = fleet.seen.now;
+    let now = fleet.index.now;
     let owner = m.owner.as_ref();
     let ours = || owner.is_some_and(|o| fleet.find(&o.cluster).is_some());
     // MAAS drops the owner of a machine that it releases, and says of none since when.
     let theirs = || owner.is_some() && !ours();
     let is_known =
-        fleet.seen.machine_memory(m).is_some() || out.memory.machines.contains_key(&m.system_id);
+        fleet.index.machine_memory(m).is_some() || out.memory.machines.contains_key(&m.system_id);
     if !is_known && (!m.status.is_returning() || theirs()) {
         return;
     }
-    let mem = entry(&fleet.seen, &m.system_id, out);
+    let mem = entry(&fleet.index, &m.system_id, out);
     mem.failures.retain(|t| now.saturating_sub(*t) < DAY_MS);
     mem.quarantined_until_ms = mem.quarantined_until_ms.filter(|t| now < *t);
     mem.excluded = (mem.excluded.take()).filter(|_| mem.quarantined_until_ms.is_some());
@@ -107,7 +107,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     if m.status.is_returning() {
         let since = m.status_since_ms.unwrap_or(now);
         mem.returning_since_ms.get_or_insert(since);
-        mem.stuck = returning::is_stuck(&fleet.seen, m, fleet.erase_of(m));
+        mem.stuck = returning::is_stuck(&fleet.index, m, fleet.erase_of(m));
     } else {
         mem.returning_since_ms = None;
         mem.stuck = false;
@@ -133,19 +133,19 @@ fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
 
 /// Returns a machine's entry in the next memory, copying the previous entry on first use.
 pub(crate) fn entry<'o>(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     system_id: &str,
     out: &'o mut Draft<'_>,
 ) -> &'o mut MachineMemory {
-    let known = || seen.memory.machines.get(system_id).cloned();
+    let known = || index.memory.machines.get(system_id).cloned();
     let all = &mut out.memory.machines;
     all.entry(system_id.to_owned())
         .or_insert_with(|| known().unwrap_or_default())
 }
 
 fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out: &mut Draft<'_>) {
-    let seen = &fleet.seen;
-    let old = seen.memory.pools.get(&pool.key);
+    let index = &fleet.index;
+    let old = index.memory.pools.get(&pool.key);
     // What is under way began when it is recorded to have begun, though nobody remembers it.
     let began_ms = cluster.record.update_started_ms;
     let began_ms = began_ms.filter(|_| old.is_none() && pool.outdated > 0);
@@ -155,8 +155,8 @@ fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out:
         mem.reached = Some(pool.size);
     }
     mem.reached = mem.reached.map(|r| r.min(pool.size));
-    let hold_ms = ms_of(seen.policy.cancel_hold_s);
-    let holds = |t: &Millis| seen.now.saturating_sub(*t) < hold_ms;
+    let hold_ms = ms_of(index.policy.cancel_hold_s);
+    let holds = |t: &Millis| index.now.saturating_sub(*t) < hold_ms;
     mem.last_cancel_ms = mem.last_cancel_ms.filter(holds);
     mem.rollout = remember_rollout(fleet, cluster, pool, mem.rollout.take(), began_ms, out);
     out.pools[pool.number] = mem;
@@ -197,7 +197,7 @@ fn last_k(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
 
 /// Records the power actions and release retries of the final action list in memory.
 pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let now = Some(fleet.seen.now);
+    let now = Some(fleet.index.now);
     let actions = core::mem::take(&mut out.actions);
     for a in &actions {
         let key = || cluster_pool_key(a.cluster().unwrap_or(""), a.node().unwrap_or(""));
@@ -209,9 +209,9 @@ pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
                 out.memory.nodes.entry(key()).or_default().power_cycle_ms = now;
             }
             Verb::Release { system_id, .. } => {
-                let machine = fleet.seen.machine(system_id);
+                let machine = fleet.index.machine(system_id);
                 if machine.is_some_and(|m| m.status.is_returning()) {
-                    let mem = entry(&fleet.seen, system_id, out);
+                    let mem = entry(&fleet.index, system_id, out);
                     mem.tries = mem.tries.saturating_add(1);
                     mem.tried_ms = now;
                 }

@@ -2,7 +2,7 @@
 use crate::prelude::*;
 use crate::{ConditionCode, State};
 
-use crate::fleet::{Cluster, Pool, Seen};
+use crate::fleet::{Cluster, Pool, WorldIndex};
 use crate::planner::{Draft, Rule};
 
 /// Returns whether this is a Palette state that the engine recognizes.
@@ -24,16 +24,16 @@ fn is_known(word: &str) -> bool {
 
 /// Converts Palette's state to conditions and explanations, and polls while Palette is busy.
 pub(crate) fn conditions(
-    seen: &Seen<'_>,
+    index: &WorldIndex<'_>,
     cluster: &Cluster<'_>,
     state: State,
     out: &mut Draft<'_>,
 ) {
-    let gateway = seen.observed.pcgs.get(cluster.id);
+    let gateway = index.observed.pcgs.get(cluster.id);
     let gateway = gateway.filter(|_| cluster.is_pcg);
     let told = gateway.map_or(&cluster.record.state, |g| &g.state);
     let word = told.as_deref().unwrap_or("").to_ascii_lowercase();
-    let (about, at) = ((cluster.id, Rule::FollowLifeCycle), seen.next_poll_ms());
+    let (about, at) = ((cluster.id, Rule::FollowLifeCycle), index.next_poll_ms());
     match word.as_str() {
         "error" | "failed" => {
             let facts = facts! {"message": cluster.record.message.clone().unwrap_or_default()};

@@ -22,8 +22,8 @@ pub(super) fn count_failure(
     let Some(machine) = node.machine else {
         return false;
     };
-    let (now, policy) = (fleet.seen.now, &fleet.seen.policy);
-    let mem = entry(&fleet.seen, &machine.system_id, out);
+    let (now, policy) = (fleet.index.now, &fleet.index.policy);
+    let mem = entry(&fleet.index, &machine.system_id, out);
     if mem.failures.iter().any(|t| *t >= since) {
         return false;
     }
@@ -42,7 +42,7 @@ pub(super) fn count_failure(
 /// Records a failure for each unhealthy node whose machine is released. The drain is too early for this, because it can
 /// be cancelled.
 pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let grace_ms = ms_of(fleet.seen.policy.grace_s);
+    let grace_ms = ms_of(fleet.index.policy.grace_s);
     let unhealthy = |view: &NodeView<'_>| {
         // Without its member a node is not well: what counts is whether it was when its drain began.
         let at_drain = view.suspect_ms.map(|t| t.saturating_add(grace_ms)) <= view.drain_ms;
@@ -57,7 +57,7 @@ pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let released = out.actions.iter().filter(releases).filter_map(node);
     let failed: Vec<_> = released.filter(|(.., view)| unhealthy(view)).collect();
     for (c, pool, view) in failed {
-        if count_failure(fleet, view, view.drain_ms.unwrap_or(fleet.seen.now), out) {
+        if count_failure(fleet, view, view.drain_ms.unwrap_or(fleet.index.now), out) {
             suggest_broken(fleet, c, pool, view, out);
         }
     }
@@ -66,10 +66,10 @@ pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
 /// Remembers a caller's exclusion, which the caller may stop reporting once the machine is free.
 pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     let excluded = m.excluded.as_ref();
-    let Some(excluded) = excluded.filter(|it| fleet.seen.now < it.until_ms) else {
+    let Some(excluded) = excluded.filter(|it| fleet.index.now < it.until_ms) else {
         return;
     };
-    let mem = entry(&fleet.seen, &m.system_id, out);
+    let mem = entry(&fleet.index, &m.system_id, out);
     mem.quarantined_until_ms = mem.quarantined_until_ms.max(Some(excluded.until_ms));
     mem.excluded = Some(excluded.why.clone());
 }
@@ -77,7 +77,7 @@ pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft
 /// Lifts quarantines if a revision failed on two machines and had no success in 24 hours, because the revision is then
 /// at fault. Otherwise, reports machines that fail repeatedly.
 pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let now = fleet.seen.now;
+    let now = fleet.index.now;
     let succeeded = |node: &NodeView<'_>| {
         let lately = |t| now.saturating_sub(t) < DAY_MS;
         node.at_target && node.phase == Phase::Active && node.joined_ms.is_some_and(lately)
@@ -121,9 +121,9 @@ fn suggest_broken(
     let Some(id) = node.system_id() else { return };
     let last = |memory: &Memory| memory.machines.get(id)?.failures.last().copied();
     let is_new =
-        last(&out.memory) == Some(fleet.seen.now) && last(fleet.seen.memory) != last(&out.memory);
+        last(&out.memory) == Some(fleet.index.now) && last(fleet.index.memory) != last(&out.memory);
     let failures = out.memory.machines.get(id).map_or(0, |m| m.failures.len());
-    if is_new && to_u32(failures) >= fleet.seen.policy.suggest_broken_after {
+    if is_new && to_u32(failures) >= fleet.index.policy.suggest_broken_after {
         let args = facts! {"system_id": id, "failures": failures};
         let (pool, code) = (&pool.spec.id, "SuggestMarkBroken");
         out.act(actions::notify(cluster.id, pool, id, code, args));

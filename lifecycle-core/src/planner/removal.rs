@@ -27,9 +27,9 @@ impl Context<'_, '_> {
         if !node.unhealthy && self.waits_for_storage(node, out) {
             return;
         }
-        let seen = &self.fleet.seen;
-        let ms = ms_of(drain_s(seen, self.pool.spec, node));
-        let deadline_ms = seen.now.saturating_add(ms);
+        let index = &self.fleet.index;
+        let ms = ms_of(drain_s(index, self.pool.spec, node));
+        let deadline_ms = index.now.saturating_add(ms);
         let action = actions::on(self, node, |node| Verb::Drain { node, deadline_ms });
         // It goes for its host's reason, unless it would go anyway.
         let its_own = node.must_go().filter(|_| why.is_about_age());
@@ -43,7 +43,7 @@ impl Context<'_, '_> {
         if node.pending {
             return;
         }
-        out.pools[self.pool.number].last_cancel_ms = Some(self.fleet.seen.now);
+        out.pools[self.pool.number].last_cancel_ms = Some(self.fleet.index.now);
         let text = "the drain of {node} is cancelled: {why}";
         let facts = facts! {"node": node.id, "why": why.text()};
         let action = actions::cancel_drain(self, node);

@@ -68,7 +68,7 @@ pub(crate) fn say_cannot_start(
 
 /// Returns the facts about a subnet that is short of addresses.
 fn address_facts(fleet: &Fleet<'_>, subnet: Option<&str>, need: u32, left: u32) -> Args {
-    let known = subnet.and_then(|id| fleet.seen.subnets.get(id));
+    let known = subnet.and_then(|id| fleet.index.subnets.get(id));
     let range = known.map_or_else(String::new, |s| s.cidr.to_string());
     facts! {"need": need, "available": left, "subnet": subnet.unwrap_or(""), "range": range}
 }
@@ -149,7 +149,7 @@ pub(crate) fn say_short(
     let (fleet, pool) = (at.fleet, at.pool);
     out.waiting.insert(pool.number);
     if short == Short::Slot {
-        let facts = facts! {"limit": fleet.seen.policy.max_concurrent_deploys};
+        let facts = facts! {"limit": fleet.index.policy.max_concurrent_deploys};
         let text = "{limit:machine is|machines are} being deployed, as many as allowed at a time";
         return out.waits(at.whole(), text, facts, UnblockKind::Machine);
     }

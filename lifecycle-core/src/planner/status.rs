@@ -168,7 +168,7 @@ fn cluster_status(
 /// Returns the last progress of a deletion: the start of the latest release, or else the start of the deletion.
 fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft<'_>) -> Option<Millis> {
     let back = cluster.machines.iter().filter(|m| m.status.is_returning());
-    let back = back.map(|m| returning::since(&fleet.seen, m)).max();
+    let back = back.map(|m| returning::since(&fleet.index, m)).max();
     let remembered = out.memory.clusters.get(cluster.id);
     back.max(remembered.and_then(|m| m.terminating_since_ms))
         .max(cluster.record.deletion_started_ms)
@@ -178,12 +178,12 @@ fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft<'_>) -> O
 fn giving_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_open: bool) -> Progress {
     let left = to_u32(cluster.machines.len());
     let total = to_u32(cluster.nodes().count()).max(left);
-    let back = |m: &&crate::Machine| returning::eta(&fleet.seen, m, fleet.erase_of(m));
+    let back = |m: &&crate::Machine| returning::eta(&fleet.index, m, fleet.erase_of(m));
     let eta = cluster.machines.iter().map(back);
     Progress {
         done: total - left,
         total,
-        eta_ms: eta.max().filter(|t| is_open && *t > fleet.seen.now),
+        eta_ms: eta.max().filter(|t| is_open && *t > fleet.index.now),
     }
 }
 
@@ -191,7 +191,7 @@ fn sum(fleet: &Fleet<'_>, pools: &BTreeMap<String, PoolStatus>) -> Progress {
     let all = || pools.values().map(|p| &p.progress);
     let sum = |of: fn(&Progress) -> u32| all().map(of).fold(0, u32::saturating_add);
     // One pool after the other: the control plane first, then the workers. Of what nobody can say, nothing is said.
-    let now = fleet.seen.now;
+    let now = fleet.index.now;
     let is_known = !all().any(|p| p.done < p.total && p.eta_ms.is_none());
     let left = all()
         .filter_map(|p| p.eta_ms)
@@ -227,7 +227,7 @@ impl Look<'_, '_> {
             State::Pending => acts,
             _ => !has(self.conditions, &OPEN_END) && (moves || !stands || acts),
         };
-        let eta_ms = pool.eta(&self.fleet.seen).filter(|_| is_open);
+        let eta_ms = pool.eta(&self.fleet.index).filter(|_| is_open);
         PoolStatus {
             size: pool.size,
             live: pool.live,
@@ -275,7 +275,7 @@ impl Look<'_, '_> {
     /// Returns what the pool's rollout is waiting for, or `None` if it is progressing.
     fn gate(&self, pool: &Pool<'_>) -> Option<String> {
         let holds = |code| has(self.conditions, &[code]);
-        if self.fleet.seen.planner != Planner::Engine {
+        if self.fleet.index.planner != Planner::Engine {
             None
         } else if holds(ConditionCode::ObservationStale) {
             Some("observation".to_owned())

@@ -27,7 +27,7 @@ pub(crate) fn rollout<'o>(out: &'o Draft<'_>, pool: &Pool<'_>) -> Option<&'o Rol
 
 /// Returns the reason for a suspension: `new_revision_failing` or `no_progress`.
 pub(crate) fn why_suspended(fleet: &Fleet<'_>, r: &RolloutMemory) -> &'static str {
-    if r.failures >= fleet.seen.policy.failure_limit {
+    if r.failures >= fleet.index.policy.failure_limit {
         "new_revision_failing"
     } else {
         "no_progress"
@@ -42,7 +42,7 @@ pub(super) fn remember_rollout(
     began_ms: Option<Millis>,
     out: &mut Draft<'_>,
 ) -> Option<RolloutMemory> {
-    let now = fleet.seen.now;
+    let now = fleet.index.now;
     let target = pool.target?;
     let mut r = old
         .filter(|r| r.revision == target.revision)
@@ -89,7 +89,7 @@ pub(super) fn remember_rollout(
         forgive(&mut r);
         r.last_progress_ms = now;
     }
-    if r.failures >= fleet.seen.policy.failure_limit
+    if r.failures >= fleet.index.policy.failure_limit
         && r.frozen_ms.is_none()
         && cluster.provisioned_ms.is_some()
     {
@@ -109,7 +109,7 @@ fn forgive(r: &mut RolloutMemory) {
 /// Suspends rollouts that have made no progress for three times the 90th-percentile replacement time. The timer
 /// restarts while a pool is idle or waits for an external cause.
 pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let (now, timings) = (fleet.seen.now, &fleet.seen.policy.timings);
+    let (now, timings) = (fleet.index.now, &fleet.index.policy.timings);
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
             // While it is provisioned, nothing but the back-off holds a cluster up.
@@ -169,10 +169,10 @@ pub(crate) fn refill_revision<'p>(
 /// failure, up to 1 hour.
 pub(crate) fn back_off(fleet: &Fleet<'_>, out: &Draft<'_>, pool: &Pool<'_>) -> Option<Millis> {
     let r = rollout(out, pool)?;
-    let over = r.failures.checked_sub(fleet.seen.policy.failure_limit)?;
+    let over = r.failures.checked_sub(fleet.index.policy.failure_limit)?;
     let s = 300_u32.saturating_mul(1 << over.min(8)).min(3600);
     let until = r.failed_ms?.saturating_add(ms_of(s));
-    (fleet.seen.now < until).then_some(until)
+    (fleet.index.now < until).then_some(until)
 }
 
 /// Returns the most common revision of the Active nodes. Ties go to the smallest string.

@@ -4,7 +4,7 @@ use crate::{Code, ConditionCode, UnblockKind};
 
 use crate::fleet::capacity::forecast_for;
 use crate::fleet::etcd::quorum;
-use crate::fleet::index::{exclusion, kept_out_until};
+use crate::fleet::index::{exclusion, unavailable_until};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 
@@ -12,11 +12,11 @@ impl Context<'_, '_> {
     /// Explains that Contract First would lose capacity, because neither a free machine nor the node's own machine
     /// matches.
     pub(crate) fn say_would_lose(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
-        let (seen, pool) = (&self.fleet.seen, self.pool);
+        let (index, pool) = (&self.fleet.index, self.pool);
         let coming = forecast_for(self.fleet, &out.memory, pool);
         let fitting = node.machine.filter(|m| m.fits(pool.spec));
-        let quarantine = fitting.and_then(|m| kept_out_until(&out.memory, m, seen.now));
-        let excluded = fitting.and_then(|m| exclusion(&out.memory, m, seen.now));
+        let quarantine = fitting.and_then(|m| unavailable_until(&out.memory, m, index.now));
+        let excluded = fitting.and_then(|m| exclusion(&out.memory, m, index.now));
         let lack = node
             .machine
             .and_then(|m| Some((m, m.misses(pool.spec).next()?)));
@@ -105,16 +105,16 @@ impl Context<'_, '_> {
 
     /// Explains that the pool is at its machine limit until a release finishes.
     pub(crate) fn wait_for_return(&self, out: &mut Draft<'_>) {
-        let (seen, pool) = (&self.fleet.seen, self.pool);
+        let (index, pool) = (&self.fleet.index, self.pool);
         let back = pool.in_phase(Phase::Returning);
         let back = back.filter_map(|node| node.machine);
-        let due = back.map(|m| (returning::eta(seen, m, pool.spec.erase), m));
+        let due = back.map(|m| (returning::eta(index, m, pool.spec.erase), m));
         let due = due.min_by_key(|(t, m)| (*t, &m.system_id));
         let mut facts = facts! {"held": pool.held, "ceiling": pool.ceiling()};
         if let Some((eta, machine)) = due {
             facts.insert("machine", machine.system_id.as_str().into());
             facts.insert("eta_ms", eta.into());
-            out.wake(returning::deadline(seen, machine, pool.spec.erase));
+            out.wake(returning::deadline(index, machine, pool.spec.erase));
         }
         out.waiting.insert(pool.number);
         let text =
@@ -128,7 +128,7 @@ impl Context<'_, '_> {
         let Some(r) = suspension::rollout(out, self.pool) else {
             return;
         };
-        let limit = self.fleet.seen.policy.failure_limit;
+        let limit = self.fleet.index.policy.failure_limit;
         let facts = facts! {"why": suspension::why_suspended(self.fleet, r), "failures": r.failures, "limit": limit, "revision": r.revision.as_str()};
         let text = if r.failures >= limit {
             "the rollout to {revision} is frozen: {failures:new node has|new nodes have} failed (limit {limit})"

@@ -26,37 +26,37 @@ fn node(
     view: &NodeView<'_>,
     out: &mut Draft<'_>,
 ) {
-    let seen = &fleet.seen;
+    let index = &fleet.index;
     // How long it may take, its host knows.
     let is_watched = view.unready().is_some();
     let ends = match view.phase {
         Phase::Joining | Phase::Suspect if is_watched => return out.poll(),
         Phase::Allocated | Phase::Deploying | Phase::Joining => {
-            out.wake(creation_deadline(seen, view.created_ms, view.phase));
+            out.wake(creation_deadline(index, view.created_ms, view.phase));
             [settle_due(fleet, view), None]
         }
         Phase::Draining => {
-            let s = drain_s(seen, pool.spec, view).min(pool.spec.drain_deadline_s);
+            let s = drain_s(index, pool.spec, view).min(pool.spec.drain_deadline_s);
             [view.drain_ms.map(|t| t.saturating_add(ms_of(s))), None]
         }
         Phase::Returning => {
             if let Some(m) = view.machine.filter(|_| !view.stuck) {
-                out.wake(returning::deadline(seen, m, pool.spec.erase));
+                out.wake(returning::deadline(index, m, pool.spec.erase));
             }
             return;
         }
         Phase::Suspect => {
-            let cycle = remediation::cycle_due_ms(seen, view);
-            [view.patience_ends(seen), cycle]
+            let cycle = remediation::cycle_due_ms(index, view);
+            [view.patience_ends(index), cycle]
         }
         Phase::Recovering => {
             let key = crate::cluster_pool_key(cluster.id, view.id);
             let mem = out.memory.nodes.get(&key);
-            [remediation::step_ends(seen, mem), None]
+            [remediation::step_ends(index, mem), None]
         }
         _ => return,
     };
-    for at in ends.into_iter().flatten().filter(|at| seen.now < *at) {
+    for at in ends.into_iter().flatten().filter(|at| index.now < *at) {
         out.wake(at);
     }
 }
@@ -65,13 +65,13 @@ fn node(
 fn settle_due(fleet: &Fleet<'_>, node: &NodeView<'_>) -> Option<Millis> {
     let ready = node.observed.filter(|n| n.ready.is_true());
     let since = ready.and_then(|n| n.ready_since_ms);
-    since.map(|t| t.saturating_add(ms_of(fleet.seen.policy.settle_s)))
+    since.map(|t| t.saturating_add(ms_of(fleet.index.policy.settle_s)))
 }
 
 /// Reports pending actions that are past their deadline. They still count as pending.
 pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let t = &fleet.seen.policy.timings;
-    for p in &fleet.seen.pending {
+    let t = &fleet.index.policy.timings;
+    for p in &fleet.index.pending {
         let step = match p.action.verb {
             Verb::Deploy { .. } => t.deploy,
             Verb::Drain { .. } | Verb::CancelDrain { .. } => t.drain,
@@ -81,7 +81,7 @@ pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
             _ => t.allocate,
         };
         let due = p.issued_ms.saturating_add(ms_of(step.deadline_s));
-        if fleet.seen.now < due {
+        if fleet.index.now < due {
             out.wake(due);
             continue;
         }

@@ -10,7 +10,7 @@ mod simulate;
 use serde_json::Value;
 
 use crate::model::counted;
-use crate::planner::decide::{Saying, decide_saying};
+use crate::planner::decide::{ExplainLevel, decide_at_level};
 use crate::prelude::*;
 use crate::{
     Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Plan, Planner, PreviewOptions,
@@ -235,12 +235,12 @@ impl Scope {
         let mut halted = false;
         let mut looks = 0;
         loop {
-            let saying = if looks < LOOKS {
-                Saying::Deeds
+            let explain_level = if looks < LOOKS {
+                ExplainLevel::Actions
             } else {
-                Saying::Deadlines
+                ExplainLevel::Deadlines
             };
-            let mut decision = decide_saying(self.planner, &sim.world, saying);
+            let mut decision = decide_at_level(self.planner, &sim.world, explain_level);
             figures.observe(&sim.world, &decision);
             let before =
                 core::mem::replace(&mut sim.world.memory, core::mem::take(&mut decision.memory));
@@ -280,7 +280,7 @@ impl Scope {
                 halted = true;
                 // Now what is waited for matters: the same decision once more, in full.
                 sim.world.memory = before;
-                let decision = decide_saying(self.planner, &sim.world, Saying::Everything);
+                let decision = decide_at_level(self.planner, &sim.world, ExplainLevel::Everything);
                 plan.blockers
                     .extend(halts(&decision, self.subject.as_deref()));
                 break;

@@ -2,7 +2,7 @@
 
 use sdk_transport::{
     Error, ErrorKind,
-    definition::{Give, Value, calls},
+    definition::{ToArg, Value, calls},
     warning::warn,
 };
 use serde_json::{Map, json};
@@ -119,7 +119,7 @@ impl MachineHandle {
                 Ok(now) => snapshot.follow(&now),
                 Err(error) => return Ended::Failed(error, None),
             }
-            match snapshot.carry_out(&self.client, &step).await {
+            match snapshot.execute(&self.client, &step).await {
                 Ok(written) => seen.write(written),
                 Err(error) => return Ended::Failed(error, Some(Box::new(step))),
             }

@@ -270,11 +270,7 @@ impl Snapshot {
     }
 
     /// Makes one call.
-    pub(super) async fn carry_out(
-        &mut self,
-        client: &Client,
-        step: &Step,
-    ) -> Result<Written, Error> {
+    pub(super) async fn execute(&mut self, client: &Client, step: &Step) -> Result<Written, Error> {
         let system_id = self.machine.system_id.as_str();
         let tagged = |tag: &String, state| Written::one(Thing::Tag(tag.clone()), state);
         match &step.act {
@@ -308,12 +304,12 @@ impl Snapshot {
             }
             Act::Device(name, act) => {
                 if let Some(storage) = &mut self.storage {
-                    return storage.carry_out(client, system_id, name, act).await;
+                    return storage.execute(client, system_id, name, act).await;
                 }
             }
             Act::Interface(name, act) => {
                 if let Some(network) = &mut self.network {
-                    return network.carry_out(client, system_id, name, act).await;
+                    return network.execute(client, system_id, name, act).await;
                 }
             }
         }

@@ -10,7 +10,7 @@ use futures_util::future::join_all;
 use jiff::Timestamp;
 use ring::rand::{SecureRandom as _, SystemRandom};
 use sdk_transport::{
-    Error, ErrorKind, Observation, WaitOptions, clock::in_words as lasting, definition::Give,
+    Error, ErrorKind, Observation, WaitOptions, clock::format_duration, definition::ToArg,
 };
 use serde::Deserialize;
 use tokio::sync::Mutex;
@@ -19,7 +19,7 @@ use super::{
     AfterFailure, AllocateOptions, DeployAny, DeployCheck, DeployOptions, Diagnosis, Machine,
     MachineFilter, Machines, NodeStatus, ReleaseOptions,
     deployable::{DeployFacts as Facts, check},
-    no_match::in_words,
+    no_match::format_names,
     watch::{Changed, IDS, Position},
 };
 
@@ -198,7 +198,7 @@ impl<'a> Batch<'a> {
             Err(error) => Err(match &batch.under_way()[..] {
                 [] => error,
                 left => {
-                    let left = in_words(left.iter().copied());
+                    let left = format_names(left.iter().copied());
                     let left = format!("allocated, or still being deployed: {left}");
                     let hint = error.hint().map(|hint| format!("{hint}; {left}"));
                     error.with_hint(hint.unwrap_or(left))
@@ -543,7 +543,7 @@ impl<'a> Batch<'a> {
             .system_id(system_id)
             .agent_name(&self.agent_name);
         for is_last in [false, true] {
-            match self.machines.take(&wanted).await {
+            match self.machines.allocate_unchecked(&wanted).await {
                 Ok(machine) => return Ok(Some(machine)),
                 Err(error) if error.kind() == ErrorKind::NoMatchingMachine => return Ok(None),
                 Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
@@ -737,7 +737,7 @@ impl<'a> Batch<'a> {
             Cause::TimedOut => {
                 diagnosis.reason = format!(
                     "not Deployed within {}; the last status is {}",
-                    lasting(self.limit()),
+                    format_duration(self.limit()),
                     machine.status_name
                 );
             }
@@ -797,14 +797,17 @@ impl<'a> Batch<'a> {
         }
         if !self.skipped.is_empty() {
             let reasons: Vec<_> = self.skipped.iter().map(reason).collect();
-            let reasons = in_words(reasons.iter().map(String::as_str));
+            let reasons = format_names(reasons.iter().map(String::as_str));
             let message = format!("{there}no other free machine can be deployed: {reasons}");
             return Error::new(self.kind_of_skipped(), message);
         }
         let waited = self.options.free_timeout.or(self.wait.timeout);
         let message =
             match waited.filter(|_| self.searching.is_some() && self.is_hopeless != Some(true)) {
-                Some(waited) => format!("{there}no machine became free within {}", lasting(waited)),
+                Some(waited) => format!(
+                    "{there}no machine became free within {}",
+                    format_duration(waited)
+                ),
                 None => format!("{there}no free machine meets all conditions"),
             };
         let error = Error::new(ErrorKind::NoMatchingMachine, message);

@@ -7,7 +7,7 @@ use futures_util::future::try_join_all;
 use http::Method;
 use sdk_transport::{
     Error, ErrorKind, List, Secret, WaitOptions,
-    definition::{Give, IntoMany, calls},
+    definition::{IntoMany, ToArg, calls},
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -113,7 +113,7 @@ impl Machines {
     /// if a constraint refers to something that does not exist. [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if the
     /// response was lost.
     pub async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
-        let error = match Box::pin(self.take_unreserved(options)).await {
+        let error = match Box::pin(self.allocate_unreserved(options)).await {
             Ok(machine) => return Ok(machine),
             Err(error) => error,
         };
@@ -136,7 +136,7 @@ impl Machines {
     }
 
     #[post("machines/", op = "allocate", called = "allocate")]
-    async fn ask_for_one(&self, options: &AllocateOptions) -> Result<Machine, Error>;
+    async fn post_allocate(&self, options: &AllocateOptions) -> Result<Machine, Error>;
 
     /// Releases several machines in one request. Returns the system IDs of the released machines. With `wait`, returns
     /// after the release has finished.
@@ -287,9 +287,13 @@ impl Machines {
 }
 
 impl Machines {
-    /// Like [`Machines::allocate`] for a machine that was chosen already, without a word on why there is none.
-    pub(super) async fn take(&self, options: &AllocateOptions) -> Result<Machine, Error> {
-        self.ask_for_one(options).await
+    /// Like [`Machines::allocate`] for a machine that is already chosen. Ignores pool reservations, and does not
+    /// explain why no machine matches.
+    pub(super) async fn allocate_unchecked(
+        &self,
+        options: &AllocateOptions,
+    ) -> Result<Machine, Error> {
+        self.post_allocate(options).await
     }
 }
 

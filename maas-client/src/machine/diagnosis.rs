@@ -116,7 +116,7 @@ impl MachineHandle {
         let mut logs = latest.results.into_iter();
         let log = logs.find(|result| result.name.ends_with(INSTALLATION_LOG));
         let log = decoded(log.and_then(|log| log.output).as_deref());
-        Ok(self.client.cleaned(&log))
+        Ok(self.client.redact(&log))
     }
 }
 
@@ -129,7 +129,7 @@ impl MachineHandle {
         let output = ScriptResultFilter::new().include_output(true);
         let (events, results) = (events.query(&latest).await, results.list(&output).await);
         // Installers and BMCs print what they were given.
-        let clean = |text: &str| self.client.cleaned(text);
+        let clean = |text: &str| self.client.redact(text);
         let mut events = events.unwrap_or_default().events;
         for event in &mut events {
             event.description = clean(&event.description);

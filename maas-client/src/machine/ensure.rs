@@ -163,7 +163,7 @@ fn may_be_done(error: &Error) -> bool {
 }
 
 /// `node05 (Deployed), node17 (New)`
-fn in_words(machines: &[Machine]) -> String {
+fn format_machines(machines: &[Machine]) -> String {
     let machines = machines
         .iter()
         .map(|it| format!("{} ({})", it.hostname, it.status_name));
@@ -210,7 +210,7 @@ impl EnsureMachine {
         if self.hostname.is_none() || self.has_name_of(&found) || !is_in_use(&found) {
             return Ok(found);
         }
-        let names = in_words(std::slice::from_ref(&found));
+        let names = format_machines(std::slice::from_ref(&found));
         Err(Error::invalid_input(format!(
             "{names} is in use under another `hostname`, and has this power controller or serial number"
         ))
@@ -478,7 +478,7 @@ impl Machines {
                 |it: &Machine| it.status == NodeStatus::New && Some(&it.hostname) == lock.as_ref();
             found.retain(|it| !is_lock(it));
         }
-        let names = in_words(&found);
+        let names = format_machines(&found);
         if is_certain
             && found.len() == 1
             && let Some(only) = found.pop()
@@ -542,7 +542,7 @@ impl Machines {
         if present.likeness(&controller) != Likeness::Other {
             return Ok(true);
         }
-        let names = in_words(std::slice::from_ref(found));
+        let names = format_machines(std::slice::from_ref(found));
         Err(Error::invalid_input(format!(
             "`serial` is that of {names}, which has another power controller"
         ))

@@ -26,7 +26,7 @@ impl MachineHandle {
         if let Err(error) = self
             .client
             .machines()
-            .take(&self.allocation(&options))
+            .allocate_unchecked(&self.allocation(&options))
             .await
         {
             return Err(self.list_disks_again(&kept, error).await);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use sdk_transport::{
     Error,
-    definition::{Answer, Answered, Described, Give, Type, model, readable, taken},
+    definition::{Answer, Answered, Described, ToArg, Type, model, readable, taken},
     redact::MASK,
 };
 use serde::{Deserialize, Deserializer, Serialize};
@@ -437,7 +437,7 @@ impl Described for PowerParameters {
     const TYPE: Type = Type::Secrets;
 }
 
-impl Give for PowerParameters {
+impl ToArg for PowerParameters {
     fn give(&self) -> Option<Value> {
         Some(self.0.clone().into())
     }

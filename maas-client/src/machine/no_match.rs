@@ -55,7 +55,7 @@ fn each_alone(conditions: &Value) -> BTreeMap<String, MachineFilter> {
 }
 
 /// `node01, node02, node03 and 4 others`
-pub(super) fn in_words<'a>(names: impl Iterator<Item = &'a str>) -> String {
+pub(super) fn format_names<'a>(names: impl Iterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.collect();
     let shown = names[..names.len().min(NAMED)].join(", ");
     match names.len().saturating_sub(NAMED) {
@@ -72,7 +72,7 @@ fn common<'a>(mut conditions: impl Iterator<Item = &'a BTreeSet<String>>) -> BTr
 
 /// Which condition is too strict, by the Ready machines that each lets through alone.
 fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
-    let named = |machines: &BTreeSet<String>| in_words(machines.iter().map(String::as_str));
+    let named = |machines: &BTreeSet<String>| format_names(machines.iter().map(String::as_str));
     let by_now = common(alone.values());
     if !by_now.is_empty() {
         return format!("free by now: {}", named(&by_now));
@@ -136,7 +136,7 @@ impl Machines {
             .map(|it| format!("{} ({})", it.hostname, it.status_name))
             .collect();
         (!others.is_empty()).then(|| {
-            let others = in_words(others.iter().map(String::as_str));
+            let others = format_names(others.iter().map(String::as_str));
             format!(
                 "`agent_name` `{agent_name}` is that of {others}: if an earlier run of this program has taken them, wait for them with `wait_deployed`, or `release` them"
             )
@@ -168,7 +168,7 @@ impl Machines {
                     .iter()
                     .map(|machine| format!("{} is {}", machine.hostname, machine.status_name))
                     .collect();
-                return Ok(Some(in_words(states.iter().map(String::as_str))));
+                return Ok(Some(format_names(states.iter().map(String::as_str))));
             }
         }
         if alone.is_empty() {

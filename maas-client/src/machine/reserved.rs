@@ -93,12 +93,12 @@ impl Machines {
     ///
     /// MAAS chooses, and knows nothing of pools, so its answer is looked at. That costs nothing where there are no pools. Excluding
     /// their tags from the start would: MAAS refuses a tag that does not exist, so they would have to be listed each time.
-    pub(super) async fn take_unreserved(
+    pub(super) async fn allocate_unreserved(
         &self,
         options: &AllocateOptions,
     ) -> Result<Machine, Error> {
         if options.system_id.is_some() || options.hostname.is_some() {
-            return self.take(options).await;
+            return self.allocate_unchecked(options).await;
         }
         let named = texts(options.tags.as_ref());
         let mut known = self.client.reserving().tags().clone();
@@ -109,7 +109,7 @@ impl Machines {
                 let not_tags = wanted.not_tags.get_or_insert_default();
                 not_tags.extend(known.iter().cloned());
             }
-            let machine = match self.take(&wanted).await {
+            let machine = match self.allocate_unchecked(&wanted).await {
                 Ok(machine) => machine,
                 // A pool that is gone has taken its tag with it.
                 Err(error) if !known.is_empty() && error.fields().contains_key("not_tags") => {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use sdk_transport::{
-    definition::{Described, Give, Problem, Type, taken},
+    definition::{Described, Problem, ToArg, Type, taken},
     redact::MASK,
     warning::warn,
 };
@@ -104,7 +104,7 @@ impl Described for UserData {
     const TYPE: Type = Type::Bytes;
 }
 
-impl Give for UserData {
+impl ToArg for UserData {
     fn give(&self) -> Option<Value> {
         Some(match std::str::from_utf8(&self.0) {
             Ok(text) => text.into(),

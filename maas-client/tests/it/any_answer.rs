@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use maas_client::{
     Client, RetryPolicy,
-    definition::{Definition, Given, Type, invoke, operations},
+    definition::{CallArgs, Definition, Type, invoke, operations},
 };
 use sdk_transport::{BodyStream, Transport, TransportError};
 use serde_json::{Map, Value, json};
@@ -76,5 +76,5 @@ pub(crate) fn receive(call: usize, status: u16, body: Vec<u8>) {
         .enable_time()
         .build()
         .unwrap();
-    let _ = runtime.block_on(invoke(maas, &name, Given::from(arguments)));
+    let _ = runtime.block_on(invoke(maas, &name, CallArgs::from(arguments)));
 }

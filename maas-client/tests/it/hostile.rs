@@ -7,7 +7,7 @@ use std::sync::Arc;
 use maas_client::{
     AllocateOptions, Client, DiskConstraint, InterfaceConstraint, MachineFilter, RecordedTransport,
     RetryPolicy,
-    definition::{Given, invoke},
+    definition::{CallArgs, invoke},
 };
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -23,11 +23,11 @@ fn client(transport: RecordedTransport) -> Client {
         .unwrap()
 }
 
-fn given(arguments: Value) -> Given {
+fn given(arguments: Value) -> CallArgs {
     let Value::Object(arguments) = arguments else {
         panic!("an object is expected");
     };
-    Given::from(arguments)
+    CallArgs::from(arguments)
 }
 
 /// What a caller without Rust's types may get wrong: the call, the arguments, the place that the error names.

@@ -5,7 +5,7 @@
 use maas_client::{
     BlockDevice, BootSource, BootSourceSelection, Client, Controller, Device, Error, ErrorKind,
     Fabric, Machine, Outcome, Reference, ResourcePool, Subnet, Vlan, Zone,
-    definition::{Given, KIND, Recorded, invoke, key_of},
+    definition::{CallArgs, KIND, Recorded, invoke, key_of},
 };
 use serde_json::{Value, json};
 
@@ -25,7 +25,7 @@ async fn call(name: &str, given: Value) -> Error {
     let Value::Object(given) = given else {
         unreachable!()
     };
-    invoke(client, name, Given::from(given))
+    invoke(client, name, CallArgs::from(given))
         .await
         .err()
         .unwrap()

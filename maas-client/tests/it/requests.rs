@@ -10,7 +10,7 @@ use maas_client::{
     NodeStatus, Patch, PowerOffOptions, PowerOnOptions, PowerParameters, PowerState, RdnsMode,
     RecordedTransport, ReleaseOptions, ResponseLog, ScriptFilter, UpdateResourcePool, UpdateSubnet,
     UpdateZone, WaitOptions,
-    definition::{Field, Given, Type, operations},
+    definition::{CallArgs, Field, Type, operations},
 };
 
 use serde_json::{Map, Value, json};
@@ -297,7 +297,7 @@ fn every_argument_is_sent() {
             .map(|field| (field.name.to_owned(), sample(&field.kind)))
             .collect();
         let request = call
-            .request(operation, Given::from(given))
+            .request(operation, CallArgs::from(given))
             .unwrap()
             .unwrap();
         let files = request.files.unwrap_or_default();
@@ -348,7 +348,7 @@ fn an_empty_text_is_refused_in_every_list_of_conditions() {
                 for empty in [json!([""]), json!(["a", " "]), json!("a,"), json!("")] {
                     let mut given = in_path.clone();
                     given.insert(field.name.to_owned(), empty);
-                    let refused = call.request(operation, Given::from(given)).err();
+                    let refused = call.request(operation, CallArgs::from(given)).err();
                     let error = refused.unwrap_or_else(|| panic!("{}: {}", call.name, field.name));
                     let named = error.message().starts_with(&format!("`{}` ", field.name));
                     assert!(named && error.message().contains("empty"), "{error}");

@@ -12,7 +12,7 @@ use maas_client::{
     MachineUpdate, Method, NodeStatus, PowerOffOptions, PowerOnOptions, PowerParameters,
     ReleaseOptions, ResponseLog, RetryPolicy, Secret, UpdateResourcePool, UpdateSubnet, UpdateZone,
     WaitOptions,
-    definition::{Given, invoke, operations},
+    definition::{CallArgs, invoke, operations},
 };
 
 #[allow(dead_code, reason = "of this file only the samples are used here")]
@@ -161,7 +161,7 @@ async fn no_call_and_no_failure_shows_a_secret() {
         let others = operations(maas_client::CALLS).skip(turn).step_by(count);
         for (call, _) in others.filter(|(call, _)| !tried.contains(call.name)) {
             let (name, arguments) = any_answer::sampled(call);
-            if let Err(error) = invoke(maas.clone(), &name, Given::from(arguments)).await {
+            if let Err(error) = invoke(maas.clone(), &name, CallArgs::from(arguments)).await {
                 search_error(&error, &format!("{name} after {shape:?}"));
             }
         }
@@ -244,7 +244,7 @@ async fn what_is_secret_prints_as_stars() {
     search_debug(&deploy(), "DeployOptions");
     search_debug(&power_on(), "PowerOnOptions");
     search_debug(&update(), "MachineUpdate");
-    let mut given = Given::new();
+    let mut given = CallArgs::new();
     given.put("options", &deploy());
     search_debug(&given, "what was given");
     let fields = Fields::new().with("power_pass", password());

@@ -14,7 +14,7 @@ pub type Progress = Arc<dyn Fn(&WaitProgress) + Send + Sync>;
 
 /// The arguments of one call, keyed by name, including the fields of its options.
 #[derive(Clone, Default)]
-pub struct Given {
+pub struct CallArgs {
     values: Map<String, Value>,
     /// The callback to run after each poll, if the call waits.
     pub progress: Option<Progress>,
@@ -25,13 +25,13 @@ pub struct Given {
 }
 
 /// Without the values: any of them may be a secret.
-impl fmt::Debug for Given {
+impl fmt::Debug for CallArgs {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_set().entries(self.values.keys()).finish()
     }
 }
 
-impl From<Map<String, Value>> for Given {
+impl From<Map<String, Value>> for CallArgs {
     fn from(values: Map<String, Value>) -> Self {
         Self {
             values,
@@ -40,19 +40,19 @@ impl From<Map<String, Value>> for Given {
     }
 }
 
-impl Given {
+impl CallArgs {
     /// Creates an empty set of arguments.
     pub fn new() -> Self {
         Self::default()
     }
 
     /// Adds an argument. An options struct adds each of its fields.
-    pub fn put<T: Give + ?Sized>(&mut self, name: &str, value: &T) {
+    pub fn put<T: ToArg + ?Sized>(&mut self, name: &str, value: &T) {
         value.give_as(name, self);
     }
 
     /// Adds one field of an options struct. Nested options are stored as a single value.
-    pub fn put_field<T: Give>(&mut self, name: &str, value: &T) {
+    pub fn put_field<T: ToArg>(&mut self, name: &str, value: &T) {
         if let Some(value) = value.give() {
             self.values.insert(name.to_owned(), value);
         }
@@ -95,12 +95,12 @@ impl Given {
 }
 
 /// A Rust value that can be passed as a call argument. This is the only conversion that exposes secrets in plain text.
-pub trait Give {
+pub trait ToArg {
     /// Converts the value to JSON, or returns `None` if the value is unset.
     fn give(&self) -> Option<Value>;
 
     /// Adds the value to the arguments under this name.
-    fn give_as(&self, name: &str, given: &mut Given) {
+    fn give_as(&self, name: &str, given: &mut CallArgs) {
         if let Some(value) = self.give() {
             given.values.insert(name.to_owned(), value);
         }
@@ -109,7 +109,7 @@ pub trait Give {
 
 macro_rules! given_as_is {
     ($($rust:ty),*) => {
-        $(impl Give for $rust {
+        $(impl ToArg for $rust {
             fn give(&self) -> Option<Value> {
                 Some(Value::from(self.clone()))
             }
@@ -119,20 +119,20 @@ macro_rules! given_as_is {
 
 given_as_is!(bool, u16, i32, i64, u32, u64, f64, String, Value, Map<String, Value>);
 
-impl Give for str {
+impl ToArg for str {
     fn give(&self) -> Option<Value> {
         Some(self.into())
     }
 }
 
-impl Give for Secret {
+impl ToArg for Secret {
     fn give(&self) -> Option<Value> {
         Some(self.expose().into())
     }
 }
 
 /// Converts the bytes to a JSON string if they are text, or to `{"base64": "…"}` if they are binary.
-impl Give for bytes::Bytes {
+impl ToArg for bytes::Bytes {
     fn give(&self) -> Option<Value> {
         Some(match std::str::from_utf8(self) {
             Ok(text) => text.into(),
@@ -141,19 +141,19 @@ impl Give for bytes::Bytes {
     }
 }
 
-impl Give for super::Key {
+impl ToArg for super::Key {
     fn give(&self) -> Option<Value> {
         Some(self.as_str().into())
     }
 }
 
-impl Give for Duration {
+impl ToArg for Duration {
     fn give(&self) -> Option<Value> {
         Some(self.as_secs_f64().into())
     }
 }
 
-impl Taken for Duration {
+impl FromArg for Duration {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         let seconds: f64 = serde_json::from_value(value)?;
         Self::try_from_secs_f64(seconds)
@@ -161,29 +161,29 @@ impl Taken for Duration {
     }
 }
 
-impl Give for Timestamp {
+impl ToArg for Timestamp {
     fn give(&self) -> Option<Value> {
         Some(self.to_string().into())
     }
 }
 
-impl<T: Give + ?Sized> Give for &T {
+impl<T: ToArg + ?Sized> ToArg for &T {
     fn give(&self) -> Option<Value> {
         (*self).give()
     }
 
-    fn give_as(&self, name: &str, given: &mut Given) {
+    fn give_as(&self, name: &str, given: &mut CallArgs) {
         (*self).give_as(name, given);
     }
 }
 
-impl<T: Give> Give for Option<T> {
+impl<T: ToArg> ToArg for Option<T> {
     fn give(&self) -> Option<Value> {
         self.as_ref().and_then(T::give)
     }
 }
 
-impl<T: Give> Give for Patch<T> {
+impl<T: ToArg> ToArg for Patch<T> {
     fn give(&self) -> Option<Value> {
         match self {
             Self::Keep => None,
@@ -193,19 +193,19 @@ impl<T: Give> Give for Patch<T> {
     }
 }
 
-impl<T: Give> Give for [T] {
+impl<T: ToArg> ToArg for [T] {
     fn give(&self) -> Option<Value> {
         Some(self.iter().filter_map(T::give).collect())
     }
 }
 
-impl<T: Give> Give for Vec<T> {
+impl<T: ToArg> ToArg for Vec<T> {
     fn give(&self) -> Option<Value> {
         self.as_slice().give()
     }
 }
 
-impl<T: Give> Give for BTreeMap<String, T> {
+impl<T: ToArg> ToArg for BTreeMap<String, T> {
     fn give(&self) -> Option<Value> {
         let pairs = self
             .iter()
@@ -215,7 +215,7 @@ impl<T: Give> Give for BTreeMap<String, T> {
 }
 
 /// A Rust value that can be parsed from the untyped arguments of a hand-written call.
-pub trait Taken: Sized {
+pub trait FromArg: Sized {
     /// Parses the value from JSON.
     ///
     /// # Errors
@@ -226,7 +226,7 @@ pub trait Taken: Sized {
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the argument's name, if the argument is invalid.
-    fn take(given: &mut Given, name: &str) -> Result<Self, Error> {
+    fn take(given: &mut CallArgs, name: &str) -> Result<Self, Error> {
         let value = given.remove(name).unwrap_or_default();
         Self::taken(value).map_err(|error| Error::invalid_input(format!("`{name}`: {error}")))
     }
@@ -237,17 +237,17 @@ pub trait Taken: Sized {
 /// # Errors
 /// Fails if the value is not valid for the field.
 #[doc(hidden)]
-pub fn take_field<T: Taken>(field: &mut T, value: Value) -> Result<bool, serde_json::Error> {
+pub fn take_field<T: FromArg>(field: &mut T, value: Value) -> Result<bool, serde_json::Error> {
     *field = T::taken(value)?;
     Ok(true)
 }
 
-/// Implements `Taken` for types that implement `Deserialize`, so that hand-written calls can accept them.
+/// Implements `FromArg` for types that implement `Deserialize`, so that hand-written calls can accept them.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! taken {
     ($($rust:ty),*) => {
-        $(impl $crate::definition::Taken for $rust {
+        $(impl $crate::definition::FromArg for $rust {
             #[inline]
             fn taken(value: $crate::definition::Value) -> Result<Self, $crate::definition::JsonError> {
                 $crate::definition::Deserialize::deserialize(value)
@@ -258,7 +258,7 @@ macro_rules! taken {
 
 taken!(bool, u16, i32, i64, u32, u64, f64, String, Value, Map<String, Value>, Secret, Timestamp, super::Key);
 
-/// Implements `Taken` for options structs, whose fields are passed alongside the call's other arguments.
+/// Implements `FromArg` for options structs, whose fields are passed alongside the call's other arguments.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! taken_options {
@@ -268,7 +268,7 @@ macro_rules! taken_options {
                 $crate::definition::Type::Record(<Self as $crate::definition::Recorded>::record);
         }
 
-        impl $crate::definition::Taken for $rust {
+        impl $crate::definition::FromArg for $rust {
             #[inline]
             fn taken(
                 value: $crate::definition::Value,
@@ -277,7 +277,10 @@ macro_rules! taken_options {
             }
 
             #[inline]
-            fn take(given: &mut $crate::definition::Given, _: &str) -> Result<Self, $crate::Error> {
+            fn take(
+                given: &mut $crate::definition::CallArgs,
+                _: &str,
+            ) -> Result<Self, $crate::Error> {
                 $crate::definition::take_options(given)
             }
         }
@@ -286,7 +289,7 @@ macro_rules! taken_options {
 
 /// Builds an options struct from the arguments that match its fields.
 #[doc(hidden)]
-pub fn take_options<T: super::Options>(given: &mut Given) -> Result<T, Error> {
+pub fn take_options<T: super::Options>(given: &mut CallArgs) -> Result<T, Error> {
     let mut options = T::default();
     take_fields(given, T::record(), &mut |name, value| {
         options.set(name, value)
@@ -294,7 +297,7 @@ pub fn take_options<T: super::Options>(given: &mut Given) -> Result<T, Error> {
     Ok(options)
 }
 
-fn take_fields(given: &mut Given, record: &Record, set: Set<'_>) -> Result<(), Error> {
+fn take_fields(given: &mut CallArgs, record: &Record, set: Set<'_>) -> Result<(), Error> {
     let names = record.fields.iter().map(|field| field.name);
     for name in names.chain(["extra"]) {
         if let Some(value) = given.remove(name) {
@@ -304,7 +307,7 @@ fn take_fields(given: &mut Given, record: &Record, set: Set<'_>) -> Result<(), E
     Ok(())
 }
 
-impl<T: Taken> Taken for Option<T> {
+impl<T: FromArg> FromArg for Option<T> {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         if value.is_null() {
             Ok(None)
@@ -314,14 +317,14 @@ impl<T: Taken> Taken for Option<T> {
     }
 }
 
-impl<T: Taken> Taken for Patch<T> {
+impl<T: FromArg> FromArg for Patch<T> {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         Ok(Option::taken(value)?.map_or(Self::Clear, Self::Set))
     }
 }
 
 /// A list may be given as its only element.
-impl<T: Taken> Taken for Vec<T> {
+impl<T: FromArg> FromArg for Vec<T> {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         match value {
             Value::Null => Ok(Self::new()),
@@ -331,7 +334,7 @@ impl<T: Taken> Taken for Vec<T> {
     }
 }
 
-impl<T: Taken> Taken for BTreeMap<String, T> {
+impl<T: FromArg> FromArg for BTreeMap<String, T> {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         let pairs: Option<Map<String, Value>> = serde::Deserialize::deserialize(value)?;
         pairs
@@ -343,21 +346,21 @@ impl<T: Taken> Taken for BTreeMap<String, T> {
 }
 
 /// Times are seconds.
-impl Taken for WaitOptions {
+impl FromArg for WaitOptions {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         let fields: Map<String, Value> = serde::Deserialize::deserialize(value)?;
         Self::take(&mut fields.into(), "").map_err(serde::de::Error::custom)
     }
 
-    fn take(given: &mut Given, _: &str) -> Result<Self, Error> {
+    fn take(given: &mut CallArgs, _: &str) -> Result<Self, Error> {
         let mut options = Self::new();
-        options.timeout = Taken::take(given, "timeout")?;
+        options.timeout = FromArg::take(given, "timeout")?;
         let delays = [
             ("min_delay", &mut options.min_delay),
             ("max_delay", &mut options.max_delay),
         ];
         for (name, delay) in delays {
-            if let Some(given) = <Option<Duration> as Taken>::take(given, name)? {
+            if let Some(given) = <Option<Duration> as FromArg>::take(given, name)? {
                 *delay = given;
             }
         }

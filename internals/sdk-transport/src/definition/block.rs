@@ -4,8 +4,8 @@ use std::{future::Future, pin::Pin};
 
 use super::{
     answer::Answer,
-    arguments::Given,
-    resolve::{LookUp, Remembered, resolve},
+    arguments::CallArgs,
+    resolve::{LookUp, NameCache, resolve},
     schema::{Field, Record, Type},
 };
 use crate::{Error, ErrorKind};
@@ -37,7 +37,7 @@ pub struct Entry<C: 'static> {
 }
 
 /// A function that runs a hand-written call with untyped arguments.
-pub type ByHand<C> = fn(C, Given) -> Pin<Box<dyn Future<Output = Result<Answer, Error>> + Send>>;
+pub type ByHand<C> = fn(C, CallArgs) -> Pin<Box<dyn Future<Output = Result<Answer, Error>> + Send>>;
 
 /// Metadata for one API call: its name, arguments, result type and HTTP request.
 pub struct Definition {
@@ -168,7 +168,7 @@ pub trait Api: Clone + Send + Sync + 'static {
     fn send(
         &self,
         call: &'static Definition,
-        given: Given,
+        given: CallArgs,
     ) -> impl Future<Output = Result<Answer, Error>> + Send;
 
     /// Returns whether the text has the format of the given key, such as a `system_id`. Other text is treated as a
@@ -191,8 +191,8 @@ pub trait Api: Clone + Send + Sync + 'static {
     }
 
     /// Returns the handle's cache of resolved names.
-    fn remembered(&self) -> &Remembered {
-        const { &Remembered::nothing() }
+    fn remembered(&self) -> &NameCache {
+        const { &NameCache::nothing() }
     }
 
     /// Looks up objects by name. Returns `None` to fall back to listing all objects of the type.
@@ -250,7 +250,7 @@ pub fn find<A: Api>(name: &str) -> Result<(&'static [Field], &'static Entry<A>),
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if the arguments are invalid, or any error from the call.
-pub async fn invoke<A: Api>(client: A, name: &str, mut given: Given) -> Result<Answer, Error> {
+pub async fn invoke<A: Api>(client: A, name: &str, mut given: CallArgs) -> Result<Answer, Error> {
     let (keys, entry) = find::<A>(name)?;
     let definition = &entry.definition;
     match entry.by_hand {

@@ -21,7 +21,7 @@ mod slot;
 pub use call_definitions::{calls, model, open_enum, options};
 
 pub use answer::{Answer, Answered};
-pub use arguments::{Give, Given, IntoMany, Progress, Taken};
+pub use arguments::{CallArgs, FromArg, IntoMany, Progress, ToArg};
 #[doc(hidden)]
 pub use arguments::{take_field, take_options};
 pub use block::{
@@ -39,13 +39,20 @@ pub use normalize::{defaults, normal, normal_element, part};
 pub use reference::{KIND, key_of, kinds, unmarked};
 pub use request::{Request, put};
 pub use resolve::{
-    Asked, LookUp, Named, Remembered, Unknown, ambiguous, name_of, resolve, some_of,
+    LookUp, NameCache, NameResolver, Named, Unknown, ambiguous, name_of, resolve, some_of,
 };
 pub use schema::{
     Choice, Choices, Described, Field, Finish, Input, Key, Problem, Record, RecordOf, Recorded,
     Type, Written,
 };
 pub use slot::{Elements, Fields, FromValue, Integer, Optional, Pairs, Readable, Slot};
+
+// Former names, which existing programs use.
+#[doc(hidden)]
+pub use self::{
+    CallArgs as Given, FromArg as Taken, NameCache as Remembered, NameResolver as Asked,
+    ToArg as Give,
+};
 
 #[doc(hidden)]
 pub use crate::{answered, readable, taken, taken_options};

@@ -163,7 +163,7 @@ impl<'a> Normal<'a> {
             Type::Text => Err(E::invalid_type(Unexpected::Other("number"), &"text")),
             _ => Err(E::custom(format!(
                 "{value} is a number: {} is expected",
-                self.kind.in_words()
+                self.kind.describe()
             ))),
         }
     }
@@ -206,7 +206,7 @@ impl<'de> Visitor<'de> for Normal<'_> {
     type Value = bool;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.kind.in_words())
+        f.write_str(self.kind.describe())
     }
 
     fn visit_unit<E>(self) -> Result<bool, E> {

@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::{
     block::{Api, find_block},
-    request::{Place, in_words, text},
+    request::{Place, describe_value, text},
     schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind};
@@ -219,8 +219,11 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
         _ => false,
     };
     if !is_one {
-        let expected = field.kind.in_words();
-        return Err(place.refuse(format!("is {}: {expected} is expected", in_words(&key))));
+        let expected = field.kind.describe();
+        return Err(place.refuse(format!(
+            "is {}: {expected} is expected",
+            describe_value(&key)
+        )));
     }
     Ok(match field.kind {
         Type::Key => text(&key).into(),

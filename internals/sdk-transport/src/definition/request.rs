@@ -8,7 +8,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Map, Value};
 
 use super::{
-    arguments::Given,
+    arguments::CallArgs,
     block::{BytesAs, Definition, Operation},
     reference::{KIND, keys, kind_of, refer, unmarked},
     schema::{Choices, Field, Input, Record, Type},
@@ -66,12 +66,12 @@ impl Place<'_> {
     }
 
     fn expected(&self, what: &str, value: &Value) -> Error {
-        self.refuse(format!("is {}: {what} is expected", in_words(value)))
+        self.refuse(format!("is {}: {what} is expected", describe_value(value)))
     }
 }
 
 /// What a value is, for people.
-pub(super) fn in_words(value: &Value) -> Cow<'_, str> {
+pub(super) fn describe_value(value: &Value) -> Cow<'_, str> {
     let what = match value {
         Value::Null => "null",
         Value::Bool(_) => "true or false",
@@ -94,7 +94,11 @@ impl Definition {
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the name of the unknown, missing or malformed argument.
-    pub fn request(&self, operation: &Operation, given: Given) -> Result<Option<Request>, Error> {
+    pub fn request(
+        &self,
+        operation: &Operation,
+        given: CallArgs,
+    ) -> Result<Option<Request>, Error> {
         let mut writer = Writer::new(operation);
         self.write(operation, given, &mut writer)
             .map_err(|error| error.with_operation(self.name))?;
@@ -116,7 +120,12 @@ impl Definition {
         )
     }
 
-    fn write(&self, operation: &Operation, given: Given, writer: &mut Writer) -> Result<(), Error> {
+    fn write(
+        &self,
+        operation: &Operation,
+        given: CallArgs,
+        writer: &mut Writer,
+    ) -> Result<(), Error> {
         writer.request.query.clone_from(&given.query);
         let mut given = given.into_values();
         let path = self.fill(operation.path, &mut given)?;
@@ -174,7 +183,7 @@ impl Definition {
     ///
     /// # Errors
     /// As [`Definition::request`].
-    pub(crate) fn refer(&self, given: &mut Given) -> Result<(), Error> {
+    pub(crate) fn refer(&self, given: &mut CallArgs) -> Result<(), Error> {
         refer(self.fields(), given.values_mut(), &Place::Root)
     }
 
@@ -185,7 +194,7 @@ impl Definition {
     pub(crate) fn check<'a>(
         &self,
         keys: impl Iterator<Item = &'a Field>,
-        given: &Given,
+        given: &CallArgs,
     ) -> Result<(), Error> {
         let mut given = given.values().clone();
         for key in keys {
@@ -614,7 +623,7 @@ fn encode(
         }
         (_, refused) => refused,
     };
-    Err(place.expected(kind.in_words(), &refused))
+    Err(place.expected(kind.describe(), &refused))
 }
 
 fn encode_record(

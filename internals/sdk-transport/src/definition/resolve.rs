@@ -20,7 +20,7 @@ use serde_json::{Map, Value};
 
 use super::{
     answer::Answer,
-    arguments::Given,
+    arguments::CallArgs,
     block::{Api, Definition, find_block, invoke},
     reference::keys,
     request::{Place, text},
@@ -47,9 +47,9 @@ type Keys = BTreeMap<(String, String), Value>;
 /// A handle's cache of resolved names. The handle keeps referring to the same object, even if another object takes the
 /// name later.
 #[derive(Clone, Debug, Default)]
-pub struct Remembered(Option<Arc<Mutex<Keys>>>);
+pub struct NameCache(Option<Arc<Mutex<Keys>>>);
 
-impl Remembered {
+impl NameCache {
     /// The memory of what has no handles.
     pub(super) const fn nothing() -> Self {
         Self(None)
@@ -125,7 +125,7 @@ enum When<'a> {
 pub async fn resolve<A: Api>(
     client: &A,
     definition: &'static Definition,
-    given: &mut Given,
+    given: &mut CallArgs,
 ) -> Result<Vec<Unknown>, Error> {
     refuse_numbers(client, definition, given).await?;
     let unknown = replace(client, definition, given, When::First).await?;
@@ -141,7 +141,7 @@ pub async fn resolve<A: Api>(
 async fn refuse_numbers<A: Api>(
     client: &A,
     definition: &'static Definition,
-    given: &Given,
+    given: &CallArgs,
 ) -> Result<(), Error> {
     let mut found = None;
     for field in definition.fields() {
@@ -179,7 +179,7 @@ async fn refuse_numbers<A: Api>(
 async fn replace<A: Api>(
     client: &A,
     definition: &'static Definition,
-    given: &mut Given,
+    given: &mut CallArgs,
     when: When<'_>,
 ) -> Result<Vec<Unknown>, Error> {
     let keys = keys_of::<A>(definition);
@@ -248,15 +248,15 @@ fn refuse_other<A: Api>(
 }
 
 /// A call whose arguments are resolved as names if the server does not find them as keys.
-pub struct Asked {
+pub struct NameResolver {
     definition: &'static Definition,
-    given: Option<Given>,
+    given: Option<CallArgs>,
     /// The same once more, if there may be names in it.
-    again: Option<Given>,
+    again: Option<CallArgs>,
     unknown: Vec<Unknown>,
 }
 
-impl Asked {
+impl NameResolver {
     /// Prepares a call, and resolves the names that must be resolved before it is sent.
     ///
     /// # Errors
@@ -264,7 +264,7 @@ impl Asked {
     pub async fn new<A: Api>(
         client: &A,
         definition: &'static Definition,
-        mut given: Given,
+        mut given: CallArgs,
     ) -> Result<Self, Error> {
         let unknown = resolve(client, definition, &mut given).await?;
         let mut again = None;
@@ -290,7 +290,7 @@ impl Asked {
     }
 
     /// Takes the arguments for the next request.
-    pub fn take(&mut self) -> Given {
+    pub fn take(&mut self) -> CallArgs {
         self.given.take().unwrap_or_default()
     }
 
@@ -324,7 +324,7 @@ impl Asked {
     }
 
     /// What was found is the object that the handle is about, also when it is gone.
-    fn remember<A: Api>(&self, client: &A, given: &Given) {
+    fn remember<A: Api>(&self, client: &A, given: &CallArgs) {
         for field in keys_of::<A>(self.definition) {
             if let (Some(record), Some(key)) = (field.of.first(), given.text(field.name)) {
                 client.remembered().remember(record().name, key, key.into());
@@ -650,7 +650,7 @@ fn listed<'a, A: Api>(
         let Some(List { call, keys, part }) = list else {
             return Ok(objects);
         };
-        let mut asked = Given::from(keys);
+        let mut asked = CallArgs::from(keys);
         loop {
             let answer = invoke(client.clone(), &call, asked.clone()).await?;
             let Answer::Elements { items, next, .. } = answer else {

@@ -97,7 +97,7 @@ impl Type {
     }
 
     /// What is expected, for people.
-    pub(crate) fn in_words(&self) -> &'static str {
+    pub(crate) fn describe(&self) -> &'static str {
         match self.required().0 {
             Self::Nothing => "nothing",
             Self::Boolean => "true or false",

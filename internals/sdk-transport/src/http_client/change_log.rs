@@ -89,15 +89,18 @@ impl ChangeLog {
             (done, []) if is_itself(done) => {
                 format!("interrupted after it was carried out{about}: only its answer is lost")
             }
-            (done, []) => format!("interrupted; carried out by then: {}", in_words(done)),
+            (done, []) => format!(
+                "interrupted; carried out by then: {}",
+                format_operations(done)
+            ),
             ([], sent) => format!(
                 "interrupted; sent by then, and perhaps carried out: {}",
-                in_words(sent)
+                format_operations(sent)
             ),
             (done, sent) => format!(
                 "interrupted; carried out by then: {}; sent, and perhaps carried out: {}",
-                in_words(done),
-                in_words(sent)
+                format_operations(done),
+                format_operations(sent)
             ),
         };
         let kind = if unanswered.is_empty() {
@@ -150,7 +153,7 @@ impl HttpClient {
 }
 
 /// `machine.allocate, machine.update (12 times)`
-fn in_words(operations: &[String]) -> String {
+fn format_operations(operations: &[String]) -> String {
     let mut counted: Vec<(&str, usize)> = Vec::new();
     for operation in operations {
         match counted.iter_mut().find(|(name, _)| name == operation) {

@@ -12,11 +12,13 @@ use tokio::{
 };
 use tracing::{Instrument, field::Empty};
 
-use super::{Call, HttpClient, Limits, Patience, change_log::Change, classify::outcome_unknown};
+use super::{Call, HttpClient, Limits, Timeouts, change_log::Change, classify::outcome_unknown};
 use crate::error::MAX_ERROR_BODY;
 use crate::file::size_text;
 use crate::list_size::{ListSize, check_response, exceeded};
-use crate::{BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::in_words};
+use crate::{
+    BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::format_duration,
+};
 
 /// The longest time for the body of an error, whose status says most already.
 const ERROR_BODY: Duration = Duration::from_secs(10);
@@ -55,12 +57,12 @@ pub(super) trait Receiver: Send {
 }
 
 /// Keeps the body as a whole.
-pub(super) struct Whole {
+pub(super) struct BufferedBody {
     pub(super) body: BytesMut,
     limits: Limits,
 }
 
-impl Whole {
+impl BufferedBody {
     pub(super) fn new(limits: Limits) -> Self {
         Self {
             body: BytesMut::new(),
@@ -69,7 +71,7 @@ impl Whole {
     }
 }
 
-impl Receiver for Whole {
+impl Receiver for BufferedBody {
     fn begin(&mut self) {
         self.body.clear();
     }
@@ -88,7 +90,7 @@ impl Receiver for Whole {
 }
 
 /// What is reported of a list while it arrives.
-pub(super) enum Heard<'a> {
+pub(super) enum ListEvent<'a> {
     /// A list begins: what an earlier attempt brought is void.
     Beginning,
     /// The element with this index, as JSON text.
@@ -96,7 +98,7 @@ pub(super) enum Heard<'a> {
 }
 
 /// Hears a list. An error means that this element cannot be read.
-pub(super) type Listener<'a> = dyn FnMut(Heard<'_>) -> Result<(), Error> + Send + 'a;
+pub(super) type Listener<'a> = dyn FnMut(ListEvent<'_>) -> Result<(), Error> + Send + 'a;
 
 /// Cuts a JSON array into its elements.
 pub(super) struct Elements<'a> {
@@ -132,7 +134,7 @@ impl Receiver for Elements<'_> {
         self.received = 0;
         self.index = 0;
         self.unreadable
-            .extend((self.listener)(Heard::Beginning).err());
+            .extend((self.listener)(ListEvent::Beginning).err());
     }
 
     fn take(&mut self, piece: &[u8]) -> Result<(), Error> {
@@ -145,7 +147,7 @@ impl Receiver for Elements<'_> {
         }
         for element in self.splitter.push(piece)? {
             self.size.add_element(&element, self.limits)?;
-            match (self.listener)(Heard::Element(self.index, &element)) {
+            match (self.listener)(ListEvent::Element(self.index, &element)) {
                 Err(error) if error.kind() == ErrorKind::TooLarge => return Err(error),
                 read => self.unreadable.extend(read.err()),
             }
@@ -166,11 +168,11 @@ impl HttpClient {
     pub(super) fn run<'a>(
         &'a self,
         call: &'a Call,
-        patience: Patience,
+        timeouts: Timeouts,
         receiver: &'a mut dyn Receiver,
     ) -> Pin<Box<dyn Future<Output = Result<Response<()>, Error>> + Send + 'a>> {
         Box::pin(async move {
-            if patience.silence.is_zero() {
+            if timeouts.silence.is_zero() {
                 return Err(Error::invalid_input("the timeout must be more than 0")
                     .with_operation(call.operation.clone()));
             }
@@ -179,7 +181,7 @@ impl HttpClient {
             let started = Instant::now();
             let mut change = Change::new(self, call);
             let result = self
-                .attempts(call, patience, receiver, &mut change)
+                .attempts(call, timeouts, receiver, &mut change)
                 .instrument(span.clone())
                 .await;
             change.end(&result);
@@ -198,7 +200,7 @@ impl HttpClient {
     async fn attempts(
         &self,
         call: &Call,
-        patience: Patience,
+        timeouts: Timeouts,
         receiver: &mut dyn Receiver,
         change: &mut Change<'_>,
     ) -> Result<Response<()>, Error> {
@@ -207,7 +209,7 @@ impl HttpClient {
         let started = clock.now();
         let mut mended = false;
         for attempt in 1.. {
-            let attempted = self.attempt(call, attempt, patience, receiver, change);
+            let attempted = self.attempt(call, attempt, timeouts, receiver, change);
             let failed = match attempted.await {
                 Ok(head) => return Ok(head),
                 Err(failed) => failed,
@@ -252,7 +254,7 @@ impl HttpClient {
         &self,
         call: &Call,
         attempt: u32,
-        patience: Patience,
+        timeouts: Timeouts,
         receiver: &mut dyn Receiver,
         change: &mut Change<'_>,
     ) -> Result<Response<()>, Attempt> {
@@ -264,7 +266,7 @@ impl HttpClient {
         for (name, value) in &shared.options.headers {
             headers.insert(name, value.clone());
         }
-        let _permit = self.permit(patience.silence).await?;
+        let _permit = self.permit(timeouts.silence).await?;
         let started = Instant::now();
         let clock = &shared.options.clock;
         let sent = clock.now();
@@ -278,7 +280,7 @@ impl HttpClient {
             let sent = shared.transport.send(request);
             sent.await.map_err(|error| self.broken(error))
         };
-        let response = patience.heard(answer).await?;
+        let response = timeouts.event(answer).await?;
         let status = response.status();
         shared
             .server_time
@@ -290,12 +292,12 @@ impl HttpClient {
         }
         let (head, body) = response.into_parts();
         if !status.is_success() {
-            let mut whole = Whole::new(Limits {
+            let mut whole = BufferedBody::new(Limits {
                 max_body: shared.options.limits.max_body.min(MAX_ERROR_BODY),
                 ..Limits::default()
             });
-            let read = self.receive(call, status, body, patience, &mut whole);
-            let complete = timeout(patience.silence.min(ERROR_BODY), read).await;
+            let read = self.receive(call, status, body, timeouts, &mut whole);
+            let complete = timeout(timeouts.silence.min(ERROR_BODY), read).await;
             // An error's body that breaks off, or never ends, still has its status.
             let body = if matches!(complete, Ok(Ok(()))) {
                 whole.body.freeze()
@@ -305,10 +307,10 @@ impl HttpClient {
             return Err(self.unsuccessful(call, &Response::from_parts(head, body)));
         }
         receiver.begin();
-        let left = patience.in_all.saturating_sub(started.elapsed());
-        timeout(left, self.receive(call, status, body, patience, receiver))
+        let left = timeouts.total.saturating_sub(started.elapsed());
+        timeout(left, self.receive(call, status, body, timeouts, receiver))
             .await
-            .unwrap_or_else(|_| Err(patience.used_up()))?;
+            .unwrap_or_else(|_| Err(timeouts.used_up()))?;
         Ok(Response::from_parts(head, ()))
     }
 
@@ -331,7 +333,7 @@ impl HttpClient {
                         ErrorKind::Timeout,
                         format!(
                             "nothing was sent: as many calls are under way as `max_in_flight` allows ({calls}), and none has ended within {}",
-                            in_words(standstill)
+                            format_duration(standstill)
                         ),
                     );
                     return Err(Attempt::last(error.with_retryable(true).with_hint(
@@ -368,11 +370,11 @@ impl HttpClient {
         call: &Call,
         status: StatusCode,
         mut body: BodyStream,
-        patience: Patience,
+        timeouts: Timeouts,
         receiver: &mut dyn Receiver,
     ) -> Result<(), Attempt> {
         let unreadable = |error| Attempt::last(self.about(call, &error, status));
-        while let Some(piece) = patience.heard(async { Ok(body.next().await) }).await? {
+        while let Some(piece) = timeouts.event(async { Ok(body.next().await) }).await? {
             let piece = piece.map_err(|error| self.body_broken(error))?;
             receiver.take(&piece).map_err(unreadable)?;
         }
@@ -380,15 +382,15 @@ impl HttpClient {
     }
 }
 
-impl Patience {
+impl Timeouts {
     /// What the server says next, unless it is silent for too long.
-    async fn heard<T>(self, next: impl Future<Output = Result<T, Attempt>>) -> Result<T, Attempt> {
+    async fn event<T>(self, next: impl Future<Output = Result<T, Attempt>>) -> Result<T, Attempt> {
         match timeout(self.silence, next).await {
-            Ok(heard) => heard,
-            Err(_) if self.silence == self.in_all => Err(self.used_up()),
+            Ok(event) => event,
+            Err(_) if self.silence == self.total => Err(self.used_up()),
             Err(_) => Err(timed_out(format!(
                 "the server sent nothing for {}",
-                in_words(self.silence)
+                format_duration(self.silence)
             ))),
         }
     }
@@ -396,7 +398,7 @@ impl Patience {
     fn used_up(self) -> Attempt {
         timed_out(format!(
             "no complete answer within {}",
-            in_words(self.in_all)
+            format_duration(self.total)
         ))
     }
 }

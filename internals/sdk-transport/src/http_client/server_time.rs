@@ -49,7 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_clock_that_surely_differs_is_put_right() {
+    fn clock_is_corrected_only_if_the_skew_is_certain() {
         let time = ServerTime::default();
         let sent: Timestamp = "2026-03-01T10:00:00.9Z".parse().unwrap();
         let received: Timestamp = "2026-03-01T10:00:02.1Z".parse().unwrap();

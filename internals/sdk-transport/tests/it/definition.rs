@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use sdk_transport::{
     Error, Patch, Secret,
     definition::{
-        BytesAs, Definition, Field, Given, Model, Operation, Problem, Recorded, Right, Type, model,
-        normal, open_enum, options, part,
+        BytesAs, CallArgs, Definition, Field, Model, Operation, Problem, Recorded, Right, Type,
+        model, normal, open_enum, options, part,
     },
 };
 use serde_json::{Map, Value, json};
@@ -212,7 +212,7 @@ fn what_does_not_fit_is_named_in_plain_words() {
 }
 
 fn create(options: &Create, shelf: &str) -> Result<sdk_transport::definition::Request, Error> {
-    let mut given = Given::new();
+    let mut given = CallArgs::new();
     given.put("options", options);
     given.put("shelf", shelf);
     CREATE

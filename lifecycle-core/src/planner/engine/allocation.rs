@@ -123,7 +123,7 @@ fn start<'f, 'a>(
         let is_new = matches!(states.of(c), State::Pending | State::Installing);
         is_new && !c.is_palette && !c.is_started()
     };
-    let most = to_usize(fleet.seen.policy.max_concurrent_provisions);
+    let most = to_usize(fleet.index.policy.max_concurrent_provisions);
     let mut demands = Vec::new();
     // A gateway that is installed has no place among the clusters.
     let mut position = 0;
@@ -170,14 +170,14 @@ fn start<'f, 'a>(
         }
         // Pools of size 0 alone: there is nothing to wait for.
         if cluster.pools.iter().all(|p| p.size == 0) {
-            out.record(cluster.id, RecordField::ProvisionedMs, fleet.seen.now);
+            out.record(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
             continue;
         }
         provisioning += 1;
         for at in Context::all(fleet, cluster) {
             let first = if at.pool.is_cp { 1 } else { at.pool.size };
             let demand = |_| at.by(Rule::ShareMachines).demand(class::GROWTH);
-            demands.extend(Demand::many(&fleet.seen, first, demand));
+            demands.extend(Demand::many(&fleet.index, first, demand));
             if at.pool.is_cp {
                 break;
             }

@@ -201,7 +201,7 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
         return Next;
     }
     for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
-        let now = at.fleet.seen.now;
+        let now = at.fleet.index.now;
         let until = node.drain_ms.unwrap_or(now).saturating_add(PATIENCE_MS);
         // Past the endpoint it may have left etcd already; where there is none to leave, as soon as it is drained.
         let may_have_left = match node.observed.and_then(|n| n.endpoint_attached) {
@@ -283,8 +283,8 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
     if !etcd.is_stacked() {
         return Next;
     }
-    let now = at.fleet.seen.now;
-    let remembered = at.fleet.seen.memory.clusters.get(at.cluster.id);
+    let now = at.fleet.index.now;
+    let remembered = at.fleet.index.memory.clusters.get(at.cluster.id);
     let mut since: BTreeMap<String, i64> = BTreeMap::new();
     let mut flow = Next;
     for &member in &etcd.members {
@@ -311,9 +311,9 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
                 continue;
             }
             let known = remembered.and_then(|m| m.ghosts.get(&member.member_id));
-            let seen = known.copied().unwrap_or(now);
-            since.insert(member.member_id.clone(), seen);
-            let due = seen.saturating_add(PATIENCE_MS);
+            let first_ms = known.copied().unwrap_or(now);
+            since.insert(member.member_id.clone(), first_ms);
+            let due = first_ms.saturating_add(PATIENCE_MS);
             if now < due {
                 out.wake(due);
                 continue;
@@ -405,7 +405,7 @@ fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
         return Next;
     };
     let facts = facts! {"node": node.id, "phase": node.phase.name(), "outdated": at.pool.outdated};
-    let doing = node.phase.in_words();
+    let doing = node.phase.describe();
     let text = format!("one control-plane operation at a time: {{node}} is {doing}");
     out.waits(at.whole(), &text, facts, node);
     Stop
@@ -413,7 +413,7 @@ fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
 
 /// CP-9: drains an unhealthy node if etcd keeps quorum without it.
 fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
-    if !at.fleet.seen.policy.remediation {
+    if !at.fleet.index.policy.remediation {
         return Next;
     }
     let is_bad = |node: &NodeView<'_>| {

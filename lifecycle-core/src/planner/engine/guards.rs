@@ -14,12 +14,16 @@ use crate::planner::{Context, Draft, Reason, Rule, actions};
 
 /// Rule 3.5.2a: returns whether the observation is too old. If so, the only allowed action is `CancelDrain`.
 pub(crate) fn is_stale(fleet: &Fleet<'_>) -> bool {
-    fleet.seen.age_ms() > ms_of(fleet.seen.policy.observation_max_age_s)
+    fleet.index.age_ms() > ms_of(fleet.index.policy.observation_max_age_s)
 }
 
 /// Reports an observation that is dated in the future. It is treated as current.
 pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
-    let by = fleet.seen.observed.as_of_ms.saturating_sub(fleet.seen.now);
+    let by = fleet
+        .index
+        .observed
+        .as_of_ms
+        .saturating_sub(fleet.index.now);
     if by > 0 {
         let (code, args) = (DiagnosticCode::ObservationFromFuture, facts! {"by_ms": by});
         out.diagnostics.push(Diagnostic::new(code, args));
@@ -27,12 +31,12 @@ pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
 }
 
 pub(crate) fn say_stale(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    let age_s = seconds_up(fleet.seen.age_ms());
-    let facts = facts! {"age_s": age_s, "limit_s": fleet.seen.policy.observation_max_age_s};
+    let age_s = seconds_up(fleet.index.age_ms());
+    let facts = facts! {"age_s": age_s, "limit_s": fleet.index.policy.observation_max_age_s};
     out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
     let text = "the observation is {age_s} s old (limit {limit_s} s): nothing is done until there is a newer one";
     let about = (cluster.id, Rule::WaitForNewObservation);
-    out.waits(about, text, facts, fleet.seen.next_poll_ms());
+    out.waits(about, text, facts, fleet.index.next_poll_ms());
     out.poll();
 }
 
@@ -51,7 +55,7 @@ pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: 
 
 /// Rule 3.5.2c: explains which sources are too incomplete to act on.
 pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    let at = fleet.seen.next_poll_ms();
+    let at = fleet.index.next_poll_ms();
     let about = (cluster.id, Rule::DoubtIncompleteObservation);
     for doubt in cluster.doubts.iter().filter(|d| d.source != Source::Etcd) {
         let facts = facts! {"source": doubt.source.text(), "known": doubt.known.unwrap_or(0), "missing": doubt.missing};
@@ -94,13 +98,13 @@ fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
 pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) -> bool {
     let (n, u, zone_down) = mass(cluster);
     let failing = (u >= 3 && u.saturating_mul(3) > n) || zone_down;
-    let as_of_ms = fleet.seen.observed.as_of_ms;
+    let as_of_ms = fleet.index.observed.as_of_ms;
     let remembered = out.memory.clusters.get_mut(cluster.id);
     let old = remembered.and_then(|m| m.mass_failure.take());
     let is_resumed = |since_ms| cluster.spec.resumed_ms.is_some_and(|r| r >= since_ms);
     let next = match (failing, old) {
         (true, old) => Some(MassFailure {
-            since_ms: old.map_or(fleet.seen.now, |m| m.since_ms),
+            since_ms: old.map_or(fleet.index.now, |m| m.since_ms),
             clear: 0,
             as_of_ms,
         }),

@@ -4,7 +4,7 @@ use crate::prelude::*;
 use crate::{Machine, Millis, ms_of};
 
 use crate::fleet::etcd::View;
-use crate::fleet::index::kept_out_until;
+use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::class;
 use crate::planner::{Context, Demand, Draft, Reason, Rule, actions, creation, suspension};
@@ -69,7 +69,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
         let k = self.candidate(d.class, wanted);
         // Taking a machine back costs the node that was made on it: one that comes back within that time is waited for, a later one is not.
-        let creation_s = self.fleet.seen.policy.timings.creation_p50_s();
+        let creation_s = self.fleet.index.policy.timings.creation_p50_s();
         let by = k.and_then(|(_, k)| {
             let back = self.back_ms(k.at.pool, k.node, k.node.machine?, out);
             Some(back.saturating_add(ms_of(creation_s)))
@@ -105,12 +105,12 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         m: &Machine,
         out: &Draft<'_>,
     ) -> Millis {
-        let seen = &self.fleet.seen;
-        let mut at = returning::eta(seen, m, pool.spec.erase);
+        let index = &self.fleet.index;
+        let mut at = returning::eta(index, m, pool.spec.erase);
         if node.phase.is_staying() && node.is_joined() {
-            at = at.saturating_add(ms_of(seen.policy.timings.drain.p50_s));
+            at = at.saturating_add(ms_of(index.policy.timings.drain.p50_s));
         }
-        let quarantine = kept_out_until(&out.memory, m, seen.now);
+        let quarantine = unavailable_until(&out.memory, m, index.now);
         at.max(quarantine.unwrap_or(at))
     }
 

@@ -52,7 +52,7 @@ pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
 fn is_held_up(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let state = node.observed.map(|n| n.drain.state);
     let deadline_ms = ms_of(at.pool.spec.drain_deadline_s);
-    let is_late = |t: i64| at.fleet.seen.now >= t.saturating_add(deadline_ms);
+    let is_late = |t: i64| at.fleet.index.now >= t.saturating_add(deadline_ms);
     at.pool.spec.on_drain_deadline == OnDrainDeadline::Wait
         && (state == Some(DrainState::Blocked) || node.drain_ms.is_some_and(is_late))
 }
@@ -82,13 +82,13 @@ fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
 }
 
 fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
-    let seen = &at.fleet.seen;
+    let index = &at.fleet.index;
     let its = node.observed.and_then(|n| n.system_id.as_deref());
     let machine = node.system_id().or(its).unwrap_or("its machine");
     let is_suspect = node.phase == Phase::Suspect;
     let unready = node.unready();
-    let grace_ends = node.patience_ends(seen);
-    let grace_ends = grace_ends.filter(|at| is_suspect && seen.now < *at);
+    let grace_ends = node.patience_ends(index);
+    let grace_ends = grace_ends.filter(|at| is_suspect && index.now < *at);
     let text = match node.phase {
         Phase::Planned => "{machine} is being allocated for {node}",
         Phase::Allocated => "{machine} is allocated and about to be deployed",
@@ -115,7 +115,7 @@ fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     if let Some(why) = unready.or(node.failed()) {
         facts.insert("why", why.into());
     }
-    let hands_off = if seen.policy.remediation || unready.is_some() {
+    let hands_off = if index.policy.remediation || unready.is_some() {
         let left_alone = node.left_alone;
         left_alone.map(|it| (format!("it is {}", it.why), it.back))
     } else {
@@ -198,7 +198,7 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
         let text = "{left} of {nodes:machine|machines} still to be released";
         out.waits(at.whole(), text, facts, UnblockKind::Machine);
         for (node, m) in nodes.iter().filter_map(|node| Some((node, node.machine?))) {
-            if m.status.is_returning() || fleet.seen.is_releasing(m) {
+            if m.status.is_returning() || fleet.index.is_releasing(m) {
                 say_node(&at, node, out);
                 continue;
             }
@@ -358,7 +358,7 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
             at.whole(),
             text,
             facts,
-            at.fleet.seen.next_poll_ms(),
+            at.fleet.index.next_poll_ms(),
         );
     }
     if cluster.etcd.view == View::Uninitialised && !pool.is_cp {
@@ -384,7 +384,7 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
         .or_else(|| first(&|node| !node.phase.is_live() && !node.is_over()));
     if let Some(node) = busy {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
-        let text = format!("{{node}} is {}", node.phase.in_words());
+        let text = format!("{{node}} is {}", node.phase.describe());
         return explain(at.names(), waits, at.whole(), &text, facts, node);
     }
     let left_alone = first(&|node| !node.up_to_date && node.left_alone.is_some());

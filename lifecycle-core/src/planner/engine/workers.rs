@@ -83,7 +83,7 @@ impl Context<'_, '_> {
 
     /// Counts unhealthy nodes that cannot be removed yet. They count as missing, so that replacements are created.
     fn lost(&self, out: &Draft<'_>) -> u32 {
-        let seen = &self.fleet.seen;
+        let index = &self.fleet.index;
         // What somebody has his hand on is not replaced.
         let is_lost = |node: &NodeView<'_>| {
             node.unhealthy && node.phase.is_live() && node.left_alone.is_none()
@@ -92,7 +92,7 @@ impl Context<'_, '_> {
             // No machine is power-cycled meanwhile: who had the time to recover is lost. One that is off is switched on.
             let is_on = |node: &NodeView<'_>| node.machine.is_some_and(|m| m.power != Power::Off);
             let had_time =
-                |node: &NodeView<'_>| node.patience_ends(seen).is_some_and(|t| seen.now >= t);
+                |node: &NodeView<'_>| node.patience_ends(index).is_some_and(|t| index.now >= t);
             let in_vain = |node: &NodeView<'_>| {
                 node.phase == Phase::Suspect
                     && node.left_alone.is_none()
@@ -235,7 +235,7 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
 /// W-b: drains one unhealthy node at a time, unless more than `max_unhealthy` are unhealthy.
 fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>) -> u32 {
     let pool = at.pool;
-    if at.cluster.spec.paused || !at.fleet.seen.policy.remediation {
+    if at.cluster.spec.paused || !at.fleet.index.policy.remediation {
         return drains;
     }
     let Some(first) = pool.first_victim(|node| node.unhealthy) else {
@@ -280,7 +280,7 @@ fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     if need == 0 {
         at.wait_for_return(out);
     }
-    out.demand(Demand::many(&at.fleet.seen, need, |i| {
+    out.demand(Demand::many(&at.fleet.index, need, |i| {
         let live = live.saturating_add(i);
         at.demand(class::of_refill(at.cluster, pool, live))
     }));
@@ -309,7 +309,7 @@ fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<
 
 /// W-d: returns whether the pool may update now. The control plane goes first, then the worker pools in order.
 fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
-    let (pool, seen) = (at.pool, &at.fleet.seen);
+    let (pool, index) = (at.pool, &at.fleet.index);
     if pool.target.is_none() {
         return false;
     }
@@ -334,7 +334,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let last_joined = pool.nodes.iter().filter_map(|node| node.joined_ms).max();
     let interval_s = pool.spec.node_repave_interval_s;
     let until = last_joined.map_or(i64::MIN, |t| t.saturating_add(ms_of(interval_s)));
-    if interval_s > 0 && seen.now < until {
+    if interval_s > 0 && index.now < until {
         out.wake(until);
         let text = "the pause between two replaced nodes is not over";
         return at.wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
@@ -349,7 +349,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     turns.sort_by_key(|p| at.cluster.spec.place_in_order(&p.pool.spec.id));
     let first = turns
         .iter()
-        .take(to_usize(seen.policy.max_pools_rolling.max(1)));
+        .take(to_usize(index.policy.max_pools_rolling.max(1)));
     let first: Vec<&str> = first.map(|p| p.pool.spec.id.as_str()).collect();
     let may_roll = pool.staying > pool.size || first.contains(&pool.spec.id.as_str());
     if !may_roll && !only_waits(at, out) {
@@ -392,7 +392,7 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         .min(left(pool.parallel(), pool.creating))
         .min(left(wanted, at_target));
     let surge = |_| at.demand(class::WORKER_SURGE);
-    out.demand(Demand::many(&at.fleet.seen, room, surge));
+    out.demand(Demand::many(&at.fleet.index, room, surge));
     let held_back = room == 0
         && pool.surge > 0
         && pool.live < pool.most()

@@ -38,7 +38,7 @@ impl Simulation {
             if let Some(n) = self.node(cluster, id) {
                 n.drain.started_ms = Some(started_ms);
             }
-            self.drains((cluster, id), started_ms);
+            self.schedule_drain_end((cluster, id), started_ms);
         }
         let machine = n.system_id.as_deref().and_then(|s| self.machine(s));
         let status = machine.map(|m| m.status);
@@ -67,7 +67,7 @@ impl Simulation {
             self.after_of(settle, (cluster, id), promoted);
         } else {
             let left = if is_deploying { deploy } else { 0 };
-            self.joins((cluster, id), mode, left.saturating_add(join));
+            self.schedule_join((cluster, id), mode, left.saturating_add(join));
         }
     }
 }

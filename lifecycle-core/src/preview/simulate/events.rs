@@ -7,13 +7,13 @@ use crate::{
 use super::{Effect, Simulation, is_on};
 
 impl Simulation {
-    pub(super) fn happen(&mut self, effect: Effect) {
+    pub(super) fn apply_effect(&mut self, effect: Effect) {
         let now = self.world.now_ms;
         match effect {
             Effect::Ends(action) => {
                 let pending = &mut self.world.observed.pending;
                 pending.retain(|p| p.action.id != action.id);
-                if !self.etcd_refuses(&action) {
+                if !self.etcd_rejects(&action) {
                     self.apply(&action);
                 }
             }
@@ -28,19 +28,19 @@ impl Simulation {
                 cluster,
                 node,
                 mode,
-            } => self.reports(&cluster, &node, mode),
+            } => self.register_node(&cluster, &node, mode),
             Effect::Ready { cluster, node } | Effect::Promoted { cluster, node }
                 if self.broken.contains(&(cluster.clone(), node.clone())) => {}
             Effect::Ready { cluster, node } => {
                 let waits = self.waiting.contains(&(cluster.clone(), node.clone()));
-                if let Some(n) = self.alive(&cluster, &node).filter(|_| !waits) {
+                if let Some(n) = self.running_node(&cluster, &node).filter(|_| !waits) {
                     n.ready = Tri::True;
                     n.ready_since_ms = Some(now);
                 }
             }
             Effect::Promoted { cluster, node } => {
                 // etcd promotes no learner that is not in step with its leader, and nobody without a majority.
-                if self.alive(&cluster, &node).is_some() && self.has_majority(&cluster) {
+                if self.running_node(&cluster, &node).is_some() && self.has_majority(&cluster) {
                     for m in self.members(&cluster).iter_mut().filter(is_on(&node)) {
                         m.learner &= !m.healthy.is_true();
                     }
@@ -71,9 +71,9 @@ impl Simulation {
                 let owner = m.owner.take();
                 if let Some(o) = owner {
                     if self.world.policy.lease_held_while_returning {
-                        self.address(&o.cluster, o.pool.as_deref().unwrap_or(""), true);
+                        self.adjust_free_ips(&o.cluster, o.pool.as_deref().unwrap_or(""), true);
                     }
-                    self.forget(&o.cluster);
+                    self.remove_gone_nodes(&o.cluster);
                 }
             }
             Effect::PoweredOn { cluster, node } => {
@@ -89,7 +89,7 @@ impl Simulation {
 
     /// Returns whether etcd's `--strict-reconfig-check` would reject a member removal, because quorum is or would be
     /// lost. The state may have changed since the action started.
-    fn etcd_refuses(&mut self, action: &Action) -> bool {
+    fn etcd_rejects(&mut self, action: &Action) -> bool {
         let Verb::RemoveEtcdMember { member_id, .. } = &action.verb else {
             return false;
         };
@@ -102,19 +102,19 @@ impl Simulation {
     }
 
     /// Returns the node if its machine is still Deployed.
-    pub(super) fn alive(&mut self, cluster: &str, node: &str) -> Option<&mut Node> {
+    pub(super) fn running_node(&mut self, cluster: &str, node: &str) -> Option<&mut Node> {
         let status = self.machine_of(cluster, node)?.status;
         let node = self.node(cluster, node);
         node.filter(|_| status == MachineStatus::Deployed)
     }
 
-    pub(super) fn reports(&mut self, cluster: &str, node: &str, mode: DeployMode) {
+    pub(super) fn register_node(&mut self, cluster: &str, node: &str, mode: DeployMode) {
         let joins = mode == DeployMode::JoinControlPlane;
-        if joins && self.alive(cluster, node).is_some() && !self.has_majority(cluster) {
+        if joins && self.running_node(cluster, node).is_some() && !self.has_majority(cluster) {
             self.waiting.insert((cluster.to_owned(), node.to_owned()));
             return;
         }
-        let Some(n) = self.alive(cluster, node) else {
+        let Some(n) = self.running_node(cluster, node) else {
             return;
         };
         n.object = true;

@@ -18,8 +18,8 @@ impl Simulation {
         }
         let t = self.world.policy.timings.clone();
         match &action.verb {
-            Verb::Allocate { .. } => self.pend(action, self.step(t.allocate)),
-            Verb::RemoveEtcdMember { .. } => self.pend(action, self.step(t.remove)),
+            Verb::Allocate { .. } => self.schedule_action(action, self.step(t.allocate)),
+            Verb::RemoveEtcdMember { .. } => self.schedule_action(action, self.step(t.remove)),
             Verb::Deploy {
                 node,
                 system_id,
@@ -36,7 +36,7 @@ impl Simulation {
         }
     }
 
-    fn pend(&mut self, action: &Action, ms: Millis) {
+    fn schedule_action(&mut self, action: &Action, ms: Millis) {
         self.world.observed.pending.push(PendingAction {
             action: action.clone(),
             issued_ms: self.world.now_ms,
@@ -78,12 +78,12 @@ impl Simulation {
         let t = &self.world.policy.timings;
         let (deployed, join) = (self.step(t.deploy), self.step(t.join));
         self.after(deployed, Effect::Deployed(system_id.to_owned()));
-        self.joins((cluster, node), mode, deployed.saturating_add(join));
+        self.schedule_join((cluster, node), mode, deployed.saturating_add(join));
     }
 
     /// Schedules a node's registration, readiness and learner promotion. The node is Ready for the last `settle_s` of
     /// the settle step.
-    pub(super) fn joins(&mut self, node: (&str, &str), mode: DeployMode, reports: Millis) {
+    pub(super) fn schedule_join(&mut self, node: (&str, &str), mode: DeployMode, reports: Millis) {
         let settle = self.step(self.world.policy.timings.settle);
         let ready = settle.saturating_sub(ms_of(self.world.policy.settle_s));
         self.after_of(reports, node, |cluster, node| Effect::Reports {
@@ -111,11 +111,11 @@ impl Simulation {
                 ..Drain::default()
             };
         }
-        self.drains((cluster, node), started_ms);
+        self.schedule_drain_end((cluster, node), started_ms);
     }
 
     /// Schedules the end of a drain that began at `started_ms`.
-    pub(super) fn drains(&mut self, node: (&str, &str), started_ms: Millis) {
+    pub(super) fn schedule_drain_end(&mut self, node: (&str, &str), started_ms: Millis) {
         let ms = self.step(self.world.policy.timings.drain);
         self.after_of(ms, node, |cluster, node| Effect::DrainDone {
             cluster,
@@ -139,7 +139,7 @@ impl Simulation {
             n.ready_since_ms = Some(now);
         }
         if !self.world.policy.lease_held_while_returning {
-            self.address(cluster, action.pool().unwrap_or(""), true);
+            self.adjust_free_ips(cluster, action.pool().unwrap_or(""), true);
         }
         let t = &self.world.policy.timings;
         let (release, wipe) = (self.step(t.release), self.step(t.erase(erase, total)));
@@ -157,7 +157,7 @@ impl Simulation {
     }
 
     /// Takes an address from the pool's subnet, or returns one if `back` is true.
-    pub(super) fn address(&mut self, cluster: &str, pool: &str, back: bool) {
+    pub(super) fn adjust_free_ips(&mut self, cluster: &str, pool: &str, back: bool) {
         let Some(cluster) = self.cluster(cluster) else {
             return;
         };
@@ -173,7 +173,7 @@ impl Simulation {
         }
     }
 
-    fn allocated(&mut self, action: &Action, node: &str, system_id: &str, zone: &str) {
+    fn apply_allocation(&mut self, action: &Action, node: &str, system_id: &str, zone: &str) {
         let (cluster, now) = (names(action).0, self.world.now_ms);
         let pool = action.pool().unwrap_or("");
         // A name may come again once nothing shows it; what was to happen to its last bearer does not happen to the new one.
@@ -189,11 +189,11 @@ impl Simulation {
                 node: Some(node.to_owned()),
             });
         }
-        self.address(cluster, pool, false);
+        self.adjust_free_ips(cluster, pool, false);
         let mut nodes = self.world.observed.nodes.iter();
         let is_first = !nodes.any(|n| n.cluster == cluster && n.pool == pool);
         if is_first && self.endpoint_pool(cluster).as_deref() == Some(pool) {
-            self.address(cluster, pool, false);
+            self.adjust_free_ips(cluster, pool, false);
         }
         let mut n = Node::new(cluster, pool, node);
         n.system_id = Some(system_id.to_owned());
@@ -217,12 +217,12 @@ impl Simulation {
                 node,
                 system_id,
                 zone,
-            } => self.allocated(action, node, system_id, zone),
+            } => self.apply_allocation(action, node, system_id, zone),
             Verb::Record {
                 node: Some(node),
                 value,
                 ..
-            } => self.change(cluster, node, |n| n.joined_ms = Some(*value)),
+            } => self.update_node(cluster, node, |n| n.joined_ms = Some(*value)),
             Verb::Record { field, value, .. } => {
                 let obs = self.record(cluster);
                 match field {
@@ -240,9 +240,9 @@ impl Simulation {
             }
             Verb::AttachEndpoint { node } | Verb::DetachEndpoint { node } => {
                 let attached = matches!(action.verb, Verb::AttachEndpoint { .. });
-                self.change(cluster, node, |n| n.endpoint_attached = Some(attached));
+                self.update_node(cluster, node, |n| n.endpoint_attached = Some(attached));
             }
-            Verb::CancelDrain { node } => self.change(cluster, node, |n| {
+            Verb::CancelDrain { node } => self.update_node(cluster, node, |n| {
                 n.cordoned = false;
                 n.drain = Drain::default();
             }),
@@ -257,19 +257,19 @@ impl Simulation {
                 view.members.retain(|m| m.member_id != *member_id);
             }
             Verb::DeleteNodeObject { node } => {
-                self.change(cluster, node, |n| n.object = false);
-                self.forget(cluster);
+                self.update_node(cluster, node, |n| n.object = false);
+                self.remove_gone_nodes(cluster);
             }
             Verb::ApplyInPlace {
                 node,
                 inplace_revision: revision,
-            } => self.change(cluster, node, |n| {
+            } => self.update_node(cluster, node, |n| {
                 n.inplace_revision = Some(revision.clone());
             }),
             Verb::FinishDeleted { orphans, .. } => {
                 let held = self.world.observed.etcd.contains_key(cluster);
                 if let Some(pool) = self.endpoint_pool(cluster).filter(|_| held) {
-                    self.address(cluster, &pool, true);
+                    self.adjust_free_ips(cluster, &pool, true);
                 }
                 let obs = self.record(cluster);
                 obs.state = Some("deleted".to_owned());
@@ -281,14 +281,14 @@ impl Simulation {
         }
     }
 
-    fn change(&mut self, cluster: &str, node: &str, change: impl FnOnce(&mut Node)) {
+    fn update_node(&mut self, cluster: &str, node: &str, change: impl FnOnce(&mut Node)) {
         if let Some(node) = self.node(cluster, node) {
             change(node);
         }
     }
 
     /// Removes nodes that have neither a Node object nor a machine.
-    pub(super) fn forget(&mut self, cluster: &str) {
+    pub(super) fn remove_gone_nodes(&mut self, cluster: &str) {
         let mut nodes = core::mem::take(&mut self.world.observed.nodes);
         let o = &self.world.observed;
         let has_machine = |n: &Node| {

@@ -81,7 +81,7 @@ impl Simulation {
         let pending = core::mem::take(&mut self.world.observed.pending);
         for (i, p) in pending.into_iter().enumerate() {
             if carried_out(i) {
-                self.happen(Effect::Ends(Box::new(p.action)));
+                self.apply_effect(Effect::Ends(Box::new(p.action)));
             }
         }
     }
@@ -108,7 +108,7 @@ impl Simulation {
 
     pub(super) fn revive(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        if let Some(n) = self.alive(cluster, node) {
+        if let Some(n) = self.running_node(cluster, node) {
             n.ready = Tri::True;
             n.ready_since_ms = Some(now);
         }
@@ -125,7 +125,7 @@ impl Simulation {
         let (go_on, wait): (BTreeSet<_>, BTreeSet<_>) = waiting.into_iter().partition(of_it);
         self.waiting = wait;
         for (cluster, node) in &go_on {
-            self.joins((cluster, node), DeployMode::JoinControlPlane, 0);
+            self.schedule_join((cluster, node), DeployMode::JoinControlPlane, 0);
         }
         let settle = self.step(self.world.policy.timings.settle);
         let learns = |m: &&mut EtcdMember| m.learner && m.healthy.is_true();

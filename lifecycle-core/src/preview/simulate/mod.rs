@@ -201,7 +201,7 @@ impl Simulation {
         self.world.now_ms = self.world.now_ms.max(to);
         while let Some(entry) = self.effects.first_entry().filter(|e| e.key().0 <= to) {
             let effect = entry.remove();
-            self.happen(effect);
+            self.apply_effect(effect);
         }
         let now = self.world.now_ms;
         self.world.observed.as_of_ms = now;

@@ -32,7 +32,7 @@ pub(in crate::description) enum Act {
 
 impl Storage {
     /// Makes the call. What it makes is known by its name from then on.
-    pub(in crate::description) async fn carry_out(
+    pub(in crate::description) async fn execute(
         &mut self,
         client: &Client,
         system_id: &str,

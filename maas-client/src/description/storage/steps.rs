@@ -203,7 +203,7 @@ fn uses(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, Use<'_>>, Error> {
             (below.as_str(), used)
         });
         for (carrier, used) in filesystem.chain(below) {
-            let in_words = |used: &Use<'_>| match used {
+            let describe_use = |used: &Use<'_>| match used {
                 Use::Filesystem => "a filesystem".to_owned(),
                 Use::Partitions => "partitions".to_owned(),
                 Use::PartOf(name) => format!("a part of `{name}`"),
@@ -211,8 +211,8 @@ fn uses(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, Use<'_>>, Error> {
             if let Some(other) = uses.get(carrier).filter(|other| **other != used) {
                 return Err(Error::invalid_input(format!(
                     "`{carrier}` is described with {} and with {}: it can have only one",
-                    in_words(other),
-                    in_words(&used)
+                    describe_use(other),
+                    describe_use(&used)
                 )));
             }
             uses.insert(carrier, used);
