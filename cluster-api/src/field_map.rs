@@ -10,7 +10,7 @@ use crate::pools::VIRTUAL;
 type Row = (&'static str, &'static str);
 
 /// Fields of a pool's `machines`, with paths relative to `spec.template.spec` of the MaasMachineTemplate.
-pub(crate) const OF_MACHINES: &[Row] = &[
+pub(crate) const MACHINE_FIELDS: &[Row] = &[
     ("resource_pool", "resourcePool"),
     ("min_cpu", "minCPU"),
     ("min_memory_mib", "minMemory"),
@@ -18,31 +18,31 @@ pub(crate) const OF_MACHINES: &[Row] = &[
 ];
 
 /// Fields of a pool, with paths relative to `spec.template.spec` of the MaasMachineTemplate.
-pub(crate) const OF_POOLS: &[Row] = &[("in_memory", "deployInMemory")];
+pub(crate) const POOL_FIELDS: &[Row] = &[("in_memory", "deployInMemory")];
 
 /// Fields of a worker pool, with paths from the root of its MachineDeployments.
-pub(crate) const OF_WORKERS: &[Row] = &[(
+pub(crate) const WORKER_FIELDS: &[Row] = &[(
     "node_repave_interval_s",
     "spec/template/spec/minReadySeconds",
 )];
 
 /// Copies fields from a document section to an object. Defaults are omitted in both.
-pub(crate) fn write(part: &impl Serialize, rows: &[Row], object: &mut Value) {
-    let part = json!(part);
-    for (field, place) in rows {
-        if let Some(value) = part.get(field).filter(|value| **value != "") {
-            let names = place.split('/');
-            *names.fold(&mut *object, |above, name| &mut above[name]) = value.clone();
+pub(crate) fn write(section: &impl Serialize, rows: &[Row], object: &mut Value) {
+    let section = json!(section);
+    for (field, path) in rows {
+        if let Some(value) = section.get(field).filter(|value| **value != "") {
+            let names = path.split('/');
+            *names.fold(&mut *object, |parent, name| &mut parent[name]) = value.clone();
         }
     }
 }
 
 /// Copies fields from an object to a document section.
-pub(crate) fn read(object: &Value, rows: &[Row], part: &mut Value) {
-    for (field, place) in rows {
-        let value = object.pointer(&format!("/{place}"));
+pub(crate) fn read(object: &Value, rows: &[Row], section: &mut Value) {
+    for (field, path) in rows {
+        let value = object.pointer(&format!("/{path}"));
         if let Some(value) = value.filter(|value| !value.is_null()) {
-            part[field] = value.clone();
+            section[field] = value.clone();
         }
     }
 }
@@ -50,13 +50,16 @@ pub(crate) fn read(object: &Value, rows: &[Row], part: &mut Value) {
 /// Returns the name of the pool field in a document that corresponds to a manifest path, such as `min_cpu` for
 /// `minCPU`.
 ///
-/// `place` is relative to a MachineDeployment, or to the machine spec in a MaasMachineTemplate. A path to a nested
+/// `path` is relative to a MachineDeployment, or to the machine spec in a MaasMachineTemplate. A path to a nested
 /// value returns the enclosing field.
 #[must_use]
-pub fn name_in_document(place: &str) -> Option<&'static str> {
-    let rows = OF_MACHINES.iter().chain(OF_POOLS).chain(OF_WORKERS);
+pub fn name_in_document(path: &str) -> Option<&'static str> {
+    let rows = MACHINE_FIELDS
+        .iter()
+        .chain(POOL_FIELDS)
+        .chain(WORKER_FIELDS);
     let mut rows = rows.chain(&[("on_vm_hosts", VIRTUAL)]);
-    let row = rows.find(|(_, own)| format!("{place}/").starts_with(&format!("{own}/")));
+    let row = rows.find(|(_, own)| format!("{path}/").starts_with(&format!("{own}/")));
     row.map(|(field, _)| *field)
 }
 
@@ -65,13 +68,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_place_may_lie_within_what_others_write() {
+    fn nested_field_is_written_without_overwriting_its_siblings() {
         let rows = [("timeout_s", "deletion/timeout")];
-        let (mut object, mut part) = (json!({"deletion": {"drain": 1}}), json!({}));
+        let (mut object, mut section) = (json!({"deletion": {"drain": 1}}), json!({}));
         write(&json!({"timeout_s": 5}), &rows, &mut object);
         assert_eq!(object, json!({"deletion": {"drain": 1, "timeout": 5}}));
-        read(&object, &rows, &mut part);
-        assert_eq!(part, json!({"timeout_s": 5}));
+        read(&object, &rows, &mut section);
+        assert_eq!(section, json!({"timeout_s": 5}));
         assert_eq!(name_in_document("tags/0"), Some("tags"));
         assert_eq!(name_in_document("tagsOfOthers"), None);
     }

@@ -146,7 +146,7 @@ pub(crate) fn workers(
             annotations.insert(MAX_SIZE.to_owned(), json!(most.to_string()));
             group["metadata"]["annotations"] = annotations.into();
         }
-        field_map::write(pool, field_map::OF_WORKERS, &mut group);
+        field_map::write(pool, field_map::WORKER_FIELDS, &mut group);
         group
     };
     // Between equal bounds an autoscaler has nothing to choose.
@@ -215,8 +215,8 @@ fn machine_template(
 ) -> Value {
     let image = document.image.as_ref();
     let mut machine = fields([("image", image.map(|image| json!(image)))]);
-    field_map::write(machines, field_map::OF_MACHINES, &mut machine);
-    field_map::write(described, field_map::OF_POOLS, &mut machine);
+    field_map::write(machines, field_map::MACHINE_FIELDS, &mut machine);
+    field_map::write(described, field_map::POOL_FIELDS, &mut machine);
     if on_vm_hosts {
         let disk = machines.of_nodes(on_vm_hosts).min_disk_gb;
         // The API server would add `autoStart`, and nobody may change a template.

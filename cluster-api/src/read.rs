@@ -378,7 +378,7 @@ impl<'v> Read<'v> {
             ),
             ("taints", registration.get("taints").cloned()),
         ]);
-        field_map::read(first.deployment, field_map::OF_WORKERS, &mut fields);
+        field_map::read(first.deployment, field_map::WORKER_FIELDS, &mut fields);
         of_template(first.machines, &mut fields);
         rollout(
             &mut fields,
@@ -571,7 +571,7 @@ fn argument<'v>(arguments: &'v Value, name: &str) -> Option<&'v str> {
 /// Copies pool-level settings from a MaasMachineTemplate to the pool.
 fn of_template(template: &Value, pool: &mut Value) {
     if let Some(machine) = template.pointer("/spec/template/spec") {
-        field_map::read(machine, field_map::OF_POOLS, pool);
+        field_map::read(machine, field_map::POOL_FIELDS, pool);
         if machine.pointer("/lxd/enabled") == Some(&Value::Bool(true)) {
             // The provider takes the larger one.
             let sizes = ["/minDiskSize", "/lxd/vmConfig/diskSize"];
@@ -591,7 +591,7 @@ fn machine_fields(template: &Value, zones: Option<Value>) -> Value {
         ("availability_zones", zones),
     ]);
     if let Some(machine) = template.pointer("/spec/template/spec") {
-        field_map::read(machine, field_map::OF_MACHINES, &mut fields);
+        field_map::read(machine, field_map::MACHINE_FIELDS, &mut fields);
     }
     fields
 }

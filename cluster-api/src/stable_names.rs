@@ -27,23 +27,28 @@ pub(crate) fn template(
     options: &Options,
 ) -> (String, Value) {
     let objects = all(&options.earlier);
-    let used = used_by(&objects, kind, cluster, pool);
-    // One that machines are made from now comes before those of earlier changes.
+    let used = templates_in_use(&objects, kind, cluster, pool);
+    // Prefer a template that is in use to the templates of earlier changes.
     let others = objects.iter().copied().filter(|it| kind_of(it) == kind);
     for template in used.iter().copied().chain(others) {
-        let spelled = spelled_as(&spec, template.pointer("/spec").unwrap_or(&Value::Null));
-        let name = template_name(cluster, pool, &spelled);
+        let merged = keep_existing_form(&spec, template.pointer("/spec").unwrap_or(&Value::Null));
+        let name = template_name(cluster, pool, &merged);
         let is_used = used.iter().any(|it| name_of(it) == name_of(template));
-        let means_the_same = || says_the_same(&spelled, &template["spec"]);
-        if name == name_of(template) || (is_used && means_the_same()) {
-            return (name_of(template).to_owned(), spelled);
+        let matches_template = || is_equivalent(&merged, &template["spec"]);
+        if name == name_of(template) || (is_used && matches_template()) {
+            return (name_of(template).to_owned(), merged);
         }
     }
     (template_name(cluster, pool, &spec), spec)
 }
 
 /// Returns the templates of this kind that a pool currently refers to.
-fn used_by<'v>(objects: &[&'v Value], kind: &str, cluster: &str, pool: &str) -> Vec<&'v Value> {
+fn templates_in_use<'v>(
+    objects: &[&'v Value],
+    kind: &str,
+    cluster: &str,
+    pool: &str,
+) -> Vec<&'v Value> {
     let label = format!("/metadata/labels/{}", POOL_LABEL.replace('/', "~1"));
     let is_of_pool = |object: &&&Value| match kind_of(object) {
         "KubeadmControlPlane" => pool == crate::pools::CONTROL_PLANE_POOL,
@@ -67,21 +72,23 @@ pub(crate) fn object(mut object: Value, options: &Options) -> Value {
     let objects = all(&options.earlier);
     let earlier = find(&objects, kind_of(&object), name_of(&object));
     if let Some(earlier) = earlier.and_then(|it| it.get("spec")) {
-        object["spec"] = spelled_as(&object["spec"], earlier);
+        object["spec"] = keep_existing_form(&object["spec"], earlier);
     }
     object
 }
 
 /// Returns `wanted`, with equivalent lists taken from `earlier`.
-fn spelled_as(wanted: &Value, earlier: &Value) -> Value {
+fn keep_existing_form(wanted: &Value, earlier: &Value) -> Value {
     match (wanted, earlier) {
         (Value::Object(fields), Value::Object(others)) => {
             let fields = fields.iter().map(|(name, value)| {
-                let spelled = others.get(name).map(|other| match (value, other) {
-                    (Value::Array(items), Value::Array(others)) => list(name, items, others),
-                    _ => spelled_as(value, other),
+                let merged = others.get(name).map(|other| match (value, other) {
+                    (Value::Array(items), Value::Array(others)) => {
+                        keep_existing_list(name, items, others)
+                    }
+                    _ => keep_existing_form(value, other),
                 });
-                (name.clone(), spelled.unwrap_or_else(|| value.clone()))
+                (name.clone(), merged.unwrap_or_else(|| value.clone()))
             });
             Value::Object(fields.collect())
         }
@@ -89,36 +96,43 @@ fn spelled_as(wanted: &Value, earlier: &Value) -> Value {
     }
 }
 
-fn list(name: &str, items: &[Value], others: &[Value]) -> Value {
-    let meanings = |items: &[Value]| -> BTreeSet<String> {
-        items.iter().map(|item| meaning(name, item)).collect()
+fn keep_existing_list(name: &str, items: &[Value], others: &[Value]) -> Value {
+    let comparison_keys = |items: &[Value]| -> BTreeSet<String> {
+        items
+            .iter()
+            .map(|item| comparison_key(name, item))
+            .collect()
     };
     match name {
         "sshAuthorizedKeys" | "servers" | "failureDomains"
-            if meanings(items) == meanings(others) =>
+            if comparison_keys(items) == comparison_keys(others) =>
         {
             Value::from(others)
         }
-        "taints" if items.len() == others.len() && meanings(items) == meanings(others) => {
-            let place = |item: &Value| {
+        "taints"
+            if items.len() == others.len() && comparison_keys(items) == comparison_keys(others) =>
+        {
+            let position = |item: &Value| {
                 let mut others = others.iter();
-                others.position(|other| meaning(name, other) == meaning(name, item))
+                others.position(|other| comparison_key(name, other) == comparison_key(name, item))
             };
             let mut items = items.to_vec();
-            items.sort_by_key(place);
+            items.sort_by_key(position);
             Value::from(items)
         }
-        // One after the other, as the users of a machine.
+        // Other lists, such as a machine's users, are compared item by item.
         _ if items.len() == others.len() => {
             let pairs = items.iter().zip(others);
-            pairs.map(|(item, other)| spelled_as(item, other)).collect()
+            pairs
+                .map(|(item, other)| keep_existing_form(item, other))
+                .collect()
         }
         _ => Value::from(items),
     }
 }
 
 /// Returns a key by which equivalent list items compare equal.
-fn meaning(list: &str, item: &Value) -> String {
+fn comparison_key(list: &str, item: &Value) -> String {
     match list {
         "sshAuthorizedKeys" => ssh_key(item.as_str().unwrap_or_default()),
         "taints" => {
@@ -130,8 +144,8 @@ fn meaning(list: &str, item: &Value) -> String {
 }
 
 /// Returns whether a template equals `wanted`, apart from defaults that the API server adds.
-fn says_the_same(wanted: &Value, template: &Value) -> bool {
-    let says_nothing = |value: &Value| match value {
+fn is_equivalent(wanted: &Value, template: &Value) -> bool {
+    let is_default = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
         Value::String(text) => text.is_empty() || text == "cloud-config",
         _ => false,
@@ -141,10 +155,10 @@ fn says_the_same(wanted: &Value, template: &Value) -> bool {
             let mut added = others
                 .iter()
                 .filter(|(name, _)| !fields.contains_key(*name));
-            added.all(|(_, value)| says_nothing(value))
+            added.all(|(_, value)| is_default(value))
                 && fields.iter().all(|(name, value)| {
                     let other = others.get(name).unwrap_or(&Value::Null);
-                    says_the_same(value, other)
+                    is_equivalent(value, other)
                 })
         }
         _ => wanted == template,

@@ -11,35 +11,35 @@ use crate::kubeadm::is_refused_by_kubelet;
 use crate::{Options, kubeadm};
 
 /// Maximum length of a kubeadm argument value in the CRDs.
-const LONGEST_ARGUMENT: usize = 1024;
+const MAX_ARGUMENT_LENGTH: usize = 1024;
 
-fn left_out(path: impl Into<String>, message: impl Into<String>, hint: &str) -> Finding {
+fn ignored_field(path: impl Into<String>, message: impl Into<String>, hint: &str) -> Finding {
     Finding::new(Code::LeftOut, path, message).hint(hint)
 }
 
 /// Runs all checks, and returns the findings in document order.
 pub(crate) fn check(document: &ClusterDocument, options: &Options) -> Vec<Finding> {
-    // A document that Palette carries out as well is held against the rules that count here.
+    // Validate against Cluster API's rules, even if the document is also used with Palette.
     let mut own = document.clone();
     own.managed_by = ManagedBy::ClusterApi;
     let mut findings = own.check();
     findings.retain(|finding| finding.severity == Severity::Error);
-    names(document, options, &mut findings);
-    what_palette_has(document, &mut findings);
-    software(document, &mut findings);
-    network(document, &mut findings);
-    pools(document, &mut findings);
-    features(document, &mut findings);
+    check_names(document, options, &mut findings);
+    check_palette_fields(document, &mut findings);
+    check_software(document, &mut findings);
+    check_network(document, &mut findings);
+    check_pools(document, &mut findings);
+    check_features(document, &mut findings);
     findings
 }
 
 /// Returns whether a name neither starts nor ends with a dash. Document validation has already checked its characters
 /// and length.
-fn begins_and_ends_well(name: &str) -> bool {
+fn has_no_outer_dash(name: &str) -> bool {
     !name.starts_with('-') && !name.ends_with('-')
 }
 
-fn names(document: &ClusterDocument, options: &Options, findings: &mut Vec<Finding>) {
+fn check_names(document: &ClusterDocument, options: &Options, findings: &mut Vec<Finding>) {
     let control_plane = (
         "/control_plane/name".to_owned(),
         &document.control_plane.name,
@@ -48,7 +48,7 @@ fn names(document: &ClusterDocument, options: &Options, findings: &mut Vec<Findi
     let workers = workers.map(|(index, pool)| (format!("/workers/{index}/name"), &pool.name));
     let named = [("/name".to_owned(), &document.name), control_plane];
     for (path, name) in named.into_iter().chain(workers) {
-        if !begins_and_ends_well(name) {
+        if !has_no_outer_dash(name) {
             let message = format!("Kubernetes takes no name like {name}");
             let hint = "begin and end it with a letter or a digit";
             findings.push(Finding::new(Code::Invalid, path, message).hint(hint));
@@ -60,7 +60,7 @@ fn names(document: &ClusterDocument, options: &Options, findings: &mut Vec<Findi
         findings.push(Finding::new(Code::Required, "/domain", message).hint(hint));
     }
     if let Some(namespace) = &options.namespace
-        && !(lifecycle_core::is_id(namespace) && begins_and_ends_well(namespace))
+        && !(lifecycle_core::is_id(namespace) && has_no_outer_dash(namespace))
     {
         let message = format!("{namespace:?} cannot be a namespace");
         let hint = "use 1 to 63 lower-case letters, digits and dashes";
@@ -68,30 +68,30 @@ fn names(document: &ClusterDocument, options: &Options, findings: &mut Vec<Findi
     }
 }
 
-fn what_palette_has(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     if document.cluster_profile.is_some() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/cluster_profile",
             "cluster_profile is left out: nothing that its packs install comes to the cluster",
             "name an image with Kubernetes in `image`, and manifests of network plugin and storage in `addons`",
         ));
     }
     if document.cloud_account.is_some() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/cloud_account",
             "cloud_account is left out: the provider has one MAAS for all clusters",
             "its address and key are in the Secret capmaas-manager-bootstrap-credentials of the management cluster",
         ));
     }
     if document.max_lost.is_some() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/max_lost",
             "max_lost is left out: whoever applies the manifests replaces as many machines as they say",
             "`palette-maas apply` keeps to it",
         ));
     }
     if !document.update_order.is_empty() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/update_order",
             "update_order is left out: all worker pools get a new version at the same time, after the control plane",
             "for an order, set `skip_update` of the pools that are to wait",
@@ -101,7 +101,7 @@ fn what_palette_has(document: &ClusterDocument, findings: &mut Vec<Finding>) {
 
 /// Checks the image and Kubernetes version. With wrong values, machines never become nodes, or the provider allocates
 /// and releases them endlessly.
-fn software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+fn check_software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let image = document.image.as_deref().unwrap_or_default();
     if image.is_empty() {
         let message = "image is required: Cluster API has no profile that says it";
@@ -116,7 +116,7 @@ fn software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         return;
     };
     if is_plain_ubuntu(image) {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/image",
             format!("{image} has no Kubernetes: machines are deployed with it, but never become nodes"),
             "name an image that contains containerd, kubelet and kubeadm, such as custom/u-2204-0-k-1335-0",
@@ -135,24 +135,24 @@ fn software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
-fn network(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+fn check_network(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let network = &document.network;
     if network.vip.is_some() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/network/vip",
             "network.vip is left out: the API server is reached by a DNS name with the addresses of all control-plane nodes",
             "what reaches it has to ask MAAS's DNS",
         ));
     }
     if network.machine_subnet.is_some() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/network/machine_subnet",
             "network.machine_subnet is left out: a node has the first address that its machine has in MAAS",
             "where machines are in several subnets, mark fitting ones with a tag in MAAS, and name it in `tags`",
         ));
     }
     if network.pod_cidr.is_none() {
-        findings.push(left_out(
+        findings.push(ignored_field(
             "/network/pod_cidr",
             "without network.pod_cidr nodes get no part of a range for their pods: Calico and Cilium do without, Flannel does not",
             "write the range that the network plugin uses, such as `pod_cidr: 10.244.0.0/16`",
@@ -172,7 +172,7 @@ struct Pool<'a> {
     on_vm_hosts: bool,
 }
 
-fn pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let pool = &document.control_plane;
     let control_plane = Pool {
         path: "/control_plane".to_owned(),
@@ -196,11 +196,11 @@ fn pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         on_vm_hosts: pool.on_vm_hosts,
     });
     for pool in core::iter::once(control_plane).chain(workers) {
-        machines(&pool, findings);
-        spare(&pool, findings);
-        labels(&pool, findings);
+        check_machines(&pool, findings);
+        check_spare(&pool, findings);
+        check_labels(&pool, findings);
         if pool.erase != Erase::None {
-            findings.push(left_out(
+            findings.push(ignored_field(
                 format!("{}/erase", pool.path),
                 format!(
                     "erase of {} is left out: MAAS erases disks only if its own settings say so",
@@ -213,14 +213,14 @@ fn pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     for (index, pool) in document.workers.iter().enumerate() {
         let path = format!("/workers/{index}");
         if !pool.remove_first.is_empty() {
-            findings.push(left_out(
+            findings.push(ignored_field(
                 format!("{path}/remove_first"),
                 format!("remove_first of {} is left out: Cluster API chooses the machines that go", pool.name),
                 "give their Machines the annotation cluster.x-k8s.io/delete-machine before the pool gets smaller",
             ));
         }
         if pool.bounds().is_some_and(|(least, _)| least != pool.size) {
-            findings.push(left_out(
+            findings.push(ignored_field(
                 format!("{path}/size"),
                 format!(
                     "size of {} is left out: an autoscaled pool begins with min_size",
@@ -232,11 +232,11 @@ fn pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
-fn machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
+fn check_machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     let Pool { name, machines, .. } = pool;
     let path = format!("{}/machines", pool.path);
     const MARK: &str = "mark fitting machines with a tag in MAAS, and name it in `tags`";
-    // Of VM hosts it compares all tags by itself.
+    // For VM hosts, the provider compares all tags itself.
     if machines.tags.len() > 1 && !pool.on_vm_hosts {
         let message = format!(
             "{name} asks for {} tags: the provider would ask MAAS for the last one only",
@@ -255,7 +255,7 @@ fn machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
             );
         }
     }
-    // Whoever names a tag has marked the machines that fit, and a virtual one is made to fit.
+    // A tag implies that the user has marked suitable machines, and a VM is composed to the right size.
     if !machines.tags.is_empty() || pool.on_vm_hosts {
         return;
     }
@@ -268,16 +268,16 @@ fn machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
         let message = format!(
             "min_disk_gb of {name} is left out: machines with smaller disks are taken, too"
         );
-        findings.push(left_out(format!("{path}/min_disk_gb"), message, MARK));
+        findings.push(ignored_field(format!("{path}/min_disk_gb"), message, MARK));
     }
     if machines.spread_by.is_some() {
         let message = format!("spread_by of {name} is left out: nodes are spread over zones only");
         let hint = "make a zone in MAAS of each of these places";
-        findings.push(left_out(format!("{path}/spread_by"), message, hint));
+        findings.push(ignored_field(format!("{path}/spread_by"), message, hint));
     }
 }
 
-fn spare(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
+fn check_spare(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     let needs_spare = match pool.strategy {
         Strategy::ExpandFirst => true,
         Strategy::ContractFirst => false,
@@ -296,7 +296,7 @@ fn spare(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-fn labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
+fn check_labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     let path = format!("{}/labels", pool.path);
     for key in pool.labels.keys().filter(|key| is_refused_by_kubelet(key)) {
         let message =
@@ -308,9 +308,9 @@ fn labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     }
     let own = pool.labels.iter().filter(|(key, _)| !is_synchronised(key));
     let length: usize = own.map(|(key, value)| key.len() + value.len() + 2).sum();
-    if length > LONGEST_ARGUMENT {
+    if length > MAX_ARGUMENT_LENGTH {
         let message = format!(
-            "the labels of {} have {length} letters: the kubelet's argument {} takes {LONGEST_ARGUMENT}",
+            "the labels of {} have {length} letters: the kubelet's argument {} takes {MAX_ARGUMENT_LENGTH}",
             pool.name,
             kubeadm::NODE_LABELS
         );
@@ -319,7 +319,7 @@ fn labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-fn features(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+fn check_features(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let features = &document.features;
     let named = [
         (
@@ -343,6 +343,6 @@ fn features(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     ];
     for (name, _, missing, hint) in named.into_iter().filter(|(_, is_given, ..)| *is_given) {
         let message = format!("features.{name} is left out: {missing}");
-        findings.push(left_out(format!("/features/{name}"), message, hint));
+        findings.push(ignored_field(format!("/features/{name}"), message, hint));
     }
 }

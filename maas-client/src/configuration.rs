@@ -5,7 +5,7 @@ use sdk_transport::{
     definition::{Value, calls},
 };
 
-use crate::form::with_blanks;
+use crate::form::join_with_spaces;
 
 /// Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
 /// `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)
@@ -32,5 +32,9 @@ impl Configuration {
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if the setting does not exist or the value is invalid.
     #[post("maas/", op = "set_config", administrator, idempotent)]
-    pub async fn set(&self, name: &str, #[written(with_blanks)] value: Value) -> Result<(), Error>;
+    pub async fn set(
+        &self,
+        name: &str,
+        #[written(join_with_spaces)] value: Value,
+    ) -> Result<(), Error>;
 }

@@ -38,8 +38,8 @@ impl Fields {
         self.0.push((name.into(), value.into()));
     }
 
-    /// The fields of a form: a list repeats its name, an object goes as JSON text, `null` clears.
-    pub(crate) fn of_values(values: &Map<String, Value>) -> Self {
+    /// Converts JSON values to form fields. A list repeats its name, an object becomes JSON text, and `null` clears.
+    pub(crate) fn from_values(values: &Map<String, Value>) -> Self {
         let text = |value: &Value| match value {
             Value::String(text) => text.clone(),
             Value::Null => String::new(),
@@ -59,7 +59,7 @@ impl Fields {
         fields
     }
 
-    /// These fields and others.
+    /// Appends other fields.
     pub(crate) fn and(mut self, others: Self) -> Self {
         self.0.extend(others.0);
         self
@@ -186,13 +186,13 @@ impl ToArg for CommaList {
 
 taken!(CommaList);
 
-/// The text of a list where MAAS reads several values out of one field, with blanks between them. Anything else stays as it is.
-pub(crate) fn with_blanks(given: &Value) -> Result<String, String> {
+/// Joins a list with spaces, for fields from which MAAS reads several values. Other values are unchanged.
+pub(crate) fn join_with_spaces(given: &Value) -> Result<String, String> {
     Ok(match given {
         Value::Array(values) => {
             let texts = values
                 .iter()
-                .map(with_blanks)
+                .map(join_with_spaces)
                 .collect::<Result<Vec<_>, _>>()?;
             texts.join(" ")
         }
@@ -202,12 +202,12 @@ pub(crate) fn with_blanks(given: &Value) -> Result<String, String> {
     })
 }
 
-/// Addresses with blanks between them: MAAS takes two with a comma for one.
+/// Joins addresses with spaces. MAAS would treat a comma-separated list as one address.
 pub(crate) fn addresses(given: &Value) -> Result<String, String> {
-    Ok(with_blanks(given)?.replace(',', " "))
+    Ok(join_with_spaces(given)?.replace(',', " "))
 }
 
-/// Reads a list that may be given as its only element.
+/// Deserializes a list, or a single value as a list of one.
 pub(crate) fn one_or_many<'de, D, T>(deserializer: D) -> Result<Vec<T>, D::Error>
 where
     D: Deserializer<'de>,

@@ -27,7 +27,7 @@ pub(crate) fn call(
     let method = Method::from_bytes(operation.method.as_bytes()).unwrap_or_default();
     let op = operation.op.map(|op| ("op".to_owned(), op.to_owned()));
     let query: Fields = op.into_iter().chain(request.query).collect();
-    let form = request.body.map(|body| Fields::of_values(&body));
+    let form = request.body.map(|body| Fields::from_values(&body));
     let body = match (form, request.files) {
         (_, Some(files)) if operation.bytes == BytesAs::Body => {
             let bytes = files.into_iter().map(|(_, bytes)| bytes).next();

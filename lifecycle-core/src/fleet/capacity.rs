@@ -1,4 +1,5 @@
-//! Rule 3.5.1: which machines and addresses are available to a pool now, and when more will be.
+//! Pool limits and node placement (rule 3.5.1): which machines and addresses are available to a pool now, and when more
+//! will be.
 use crate::prelude::*;
 use crate::{Constraint, Machine, MachineStatus, Memory, Millis, Planner, PoolSpec};
 

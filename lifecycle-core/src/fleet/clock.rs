@@ -1,4 +1,4 @@
-//! Rule 3.7: a monotonic clock for the 15-minute wait before a force delete.
+//! Force delete (rule 3.7): a monotonic clock for the 15-minute wait before a force delete.
 use crate::prelude::*;
 use crate::{Diagnostic, DiagnosticCode, FORCE_DELETE_AFTER_MS, Memory, Millis, Role, World};
 

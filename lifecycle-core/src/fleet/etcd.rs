@@ -1,4 +1,4 @@
-//! Rule 3.5.0: the observed state of etcd, and when a member can be removed safely.
+//! etcd safety (rule 3.5.0): the observed state of etcd, and when a member can be removed safely.
 use crate::prelude::*;
 use crate::{ClusterObs, Etcd, EtcdMember, EtcdView, ms_of};
 

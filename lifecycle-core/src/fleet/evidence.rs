@@ -1,5 +1,5 @@
-//! Rule 3.5.2c: detects incomplete observations. A source is not trusted if it is unread, is empty, or lacks at least
-//! half of what other sources report.
+//! Incomplete observations (rule 3.5.2c): detects incomplete observations. A source is not trusted if it is unread, is
+//! empty, or lacks at least half of what other sources report.
 use crate::prelude::*;
 use crate::{ClusterSpec, Machine, MachineStatus, Node, Power};
 

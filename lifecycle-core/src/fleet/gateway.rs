@@ -1,4 +1,4 @@
-//! Rule 3.4 for gateways: when a gateway delays the creation and deletion of its clusters.
+//! Lifecycle states for gateways (rule 3.4): when a gateway delays the creation and deletion of its clusters.
 use crate::State;
 use crate::prelude::*;
 

@@ -17,8 +17,8 @@ pub(crate) fn is_free_status(s: MachineStatus) -> bool {
 
 /// Returns the end of the machine's quarantine or exclusion, if one is active.
 pub(crate) fn unavailable_until(memory: &Memory, m: &Machine, now: Millis) -> Option<Millis> {
-    let known = memory.machines.get(&m.system_id);
-    let remembered = known.and_then(|known| known.quarantined_until_ms);
+    let entry = memory.machines.get(&m.system_id);
+    let remembered = entry.and_then(|entry| entry.quarantined_until_ms);
     let excluded = m.excluded.as_ref().map(|excluded| excluded.until_ms);
     remembered.max(excluded).filter(|until| now < *until)
 }
@@ -30,14 +30,14 @@ pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> 
         .excluded
         .as_ref()
         .filter(|excluded| now < excluded.until_ms);
-    let known = || memory.machines.get(&m.system_id)?.excluded.as_deref();
+    let entry = || memory.machines.get(&m.system_id)?.excluded.as_deref();
     excluded
         .map(|excluded| excluded.why.as_str())
-        .or_else(known)
+        .or_else(entry)
 }
 
 /// A machine with the [`beginning`] of its ID and its status.
-type Known<'a> = (u64, MachineStatus, &'a Machine);
+type SortEntry<'a> = (u64, MachineStatus, &'a Machine);
 
 /// The indexed input that every rule can read.
 pub(crate) struct WorldIndex<'a> {
@@ -51,7 +51,7 @@ pub(crate) struct WorldIndex<'a> {
     /// All machines, sorted by system ID.
     pub(crate) machines: Vec<&'a Machine>,
     machine_ids: Ids<'a>,
-    /// The same machines in input order, which is faster to iterate.
+    /// All machines in input order, which is faster to iterate.
     pub(crate) in_input_order: Vec<&'a Machine>,
     /// Ready machines, sorted by system ID.
     pub(crate) ready: Vec<&'a Machine>,
@@ -72,31 +72,31 @@ pub(crate) struct WorldIndex<'a> {
 
 impl<'a> WorldIndex<'a> {
     pub(crate) fn new(w: &'a World, planner: Planner) -> Self {
-        // Sorted with what is asked of them all: to look at each in the order of ids takes far longer.
-        let known = |m: &'a Machine| (beginning(&m.system_id), m.status, m);
-        let mut machines: Vec<Known<'_>> = w.observed.machines.iter().map(known).collect();
-        let by_id = |a: &Known<'_>, b: &Known<'_>| {
+        // The status is copied into each entry, because reading the machines themselves in ID order is much slower.
+        let entry = |m: &'a Machine| (beginning(&m.system_id), m.status, m);
+        let mut machines: Vec<SortEntry<'_>> = w.observed.machines.iter().map(entry).collect();
+        let by_id = |a: &SortEntry<'_>, b: &SortEntry<'_>| {
             (a.0.cmp(&b.0)).then_with(|| a.2.system_id.cmp(&b.2.system_id))
         };
-        // By numbers first: few are left that need more than that.
+        // Sort by the numeric ID prefix first. Few entries then need a string comparison.
         machines.sort_unstable_by_key(|(beginning, ..)| *beginning);
         in_order(&mut machines, by_id);
         machines.dedup_by(|b, a| by_id(a, b).is_eq());
         let machine_ids = machines.iter().map(|(b, _, m)| (*b, m.system_id.as_str()));
         let machine_ids = Ids::of_beginnings(machine_ids);
-        let of = |p: &dyn Fn(MachineStatus) -> bool| {
-            let some = machines.iter().filter(|(_, status, _)| p(*status));
-            some.map(|(_, _, m)| *m).collect()
+        let with_status = |p: &dyn Fn(MachineStatus) -> bool| {
+            let matching = machines.iter().filter(|(_, status, _)| p(*status));
+            matching.map(|(_, _, m)| *m).collect()
         };
-        let ready = of(&|s| s == MachineStatus::Ready);
-        let returning = of(&MachineStatus::is_returning);
+        let ready = with_status(&|s| s == MachineStatus::Ready);
+        let returning = with_status(&MachineStatus::is_returning);
         let machines: Vec<&Machine> = machines.into_iter().map(|(_, _, m)| m).collect();
         let in_input_order: Vec<&Machine> = if machines.len() == w.observed.machines.len() {
             w.observed.machines.iter().collect()
         } else {
             machines.clone()
         };
-        let mut frame = Self {
+        let mut index = Self {
             ready,
             returning,
             in_input_order,
@@ -120,28 +120,28 @@ impl<'a> WorldIndex<'a> {
                 .filter_map(|(k, m)| k.split_once('/').map(|k| (k, m)))
                 .collect(),
         };
-        in_order(&mut frame.pending, |a, b| {
+        in_order(&mut index.pending, |a, b| {
             (&a.action.id, a.issued_ms).cmp(&(&b.action.id, b.issued_ms))
         });
         for s in &w.observed.subnets {
-            let known = frame.subnets.entry(&s.id).or_insert(s);
-            if s.free_ips < known.free_ips {
-                *known = s;
+            let entry = index.subnets.entry(&s.id).or_insert(s);
+            if s.free_ips < entry.free_ips {
+                *entry = s;
             }
         }
-        for p in &frame.pending {
-            frame.pending_ids.insert(&p.action.id);
+        for p in &index.pending {
+            index.pending_ids.insert(&p.action.id);
             match &p.action.verb {
                 Verb::Release { system_id, .. } => {
-                    frame.releasing.insert(system_id, p.issued_ms);
+                    index.releasing.insert(system_id, p.issued_ms);
                 }
                 Verb::Allocate { system_id, .. } => {
-                    frame.allocating.insert(system_id);
+                    index.allocating.insert(system_id);
                 }
                 _ => {}
             }
         }
-        frame
+        index
     }
 
     /// Returns the age of the observation.
@@ -191,13 +191,14 @@ pub(crate) fn duplicate_machines(index: &WorldIndex<'_>, world: &World) -> Vec<D
         .map(|m| m.system_id.as_str())
         .collect();
     ids.sort_unstable();
-    let mut told: Vec<&str> = ids
+    let mut duplicates: Vec<&str> = ids
         .windows(2)
         .filter(|p| p[0] == p[1])
         .map(|p| p[0])
         .collect();
-    told.dedup();
-    told.into_iter()
+    duplicates.dedup();
+    duplicates
+        .into_iter()
         .map(|id| Diagnostic {
             code: DiagnosticCode::DuplicateId,
             args: facts! {"kind": "machine", "id": id},

@@ -1,4 +1,5 @@
-//! Rule 3.4 for Palette-managed clusters and gateways: derives their states from what Palette reports.
+//! Lifecycle states for Palette-managed clusters and gateways (rule 3.4): derives their states from what Palette
+//! reports.
 use crate::{ClusterObs, PcgObs, PoolSpec, State};
 
 use crate::fleet::pool::Target;

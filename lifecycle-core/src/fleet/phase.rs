@@ -1,4 +1,5 @@
-//! Rule 3.4 for nodes: derives the phase from the observation in every decision. Phases are never stored.
+//! Lifecycle states for nodes (rule 3.4): derives the phase from the observation in every decision. Phases are never
+//! stored.
 use crate::{
     ClusterSpec, DrainBy, DrainState, Etcd, MachineStatus, Maintenance, Millis, OnDrainDeadline,
     Planner, PoolSpec, ms_of,

@@ -1,4 +1,4 @@
-//! Rule 3.5.1: the rules' view of a pool, with its counts and limits.
+//! Pool limits and node placement (rule 3.5.1): the rules' view of a pool, with its counts and limits.
 use crate::fleet::etcd::NodeContext;
 use crate::fleet::node::{count, pick};
 use crate::fleet::returning::total_gb;

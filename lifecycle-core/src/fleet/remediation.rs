@@ -1,4 +1,4 @@
-//! Rule 3.5.2: before a node is replaced, its machine is powered on or power-cycled.
+//! Node repair (rule 3.5.2): before a node is replaced, its machine is powered on or power-cycled.
 use crate::{Etcd, MachineStatus, Millis, NodeMemory, Power, ms_of};
 
 use crate::fleet::etcd::{NodeContext, View, is_other_active};

@@ -1,4 +1,5 @@
-//! Rule 3.4 for releases: when a machine is expected to be free, and when its release counts as stuck.
+//! Lifecycle states for releases (rule 3.4): when a machine is expected to be free, and when its release counts as
+//! stuck.
 use crate::{Erase, Machine, MachineStatus, Millis, ms_of, p50_s};
 
 use crate::fleet::WorldIndex;

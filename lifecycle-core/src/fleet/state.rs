@@ -1,4 +1,4 @@
-//! Rule 3.4: derives the states of clusters and gateways. The first state that matches applies.
+//! Lifecycle states (rule 3.4): derives the states of clusters and gateways. The first state that matches applies.
 use crate::State;
 use crate::prelude::*;
 

@@ -1,4 +1,5 @@
-//! Rule 3.5.5: tracks the machines, addresses and deployment slots that remain during one decision.
+//! Machine allocation (rule 3.5.5): tracks the machines, addresses and deployment slots that remain during one
+//! decision.
 //!
 //! A lookup is linear in the number of zones, because each list remembers how much of it is used up.
 use crate::prelude::*;

@@ -1,5 +1,5 @@
-//! Rule 3.4 for deletion and abort: releases all machines, the etcd leader's last. Availability and quorum checks do
-//! not apply.
+//! Lifecycle states for deletion and abort (rule 3.4): releases all machines, the etcd leader's last. Availability and
+//! quorum checks do not apply.
 use crate::prelude::*;
 use crate::{Code, ConditionCode, Machine, MachineStatus, Millis, State, UnblockKind, clock_text};
 

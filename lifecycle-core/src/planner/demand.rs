@@ -1,4 +1,4 @@
-//! Rule 3.5.5: the pools' requests for machines.
+//! Machine allocation (rule 3.5.5): the pools' requests for machines.
 use crate::Millis;
 use crate::prelude::*;
 

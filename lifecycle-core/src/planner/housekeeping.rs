@@ -1,4 +1,4 @@
-//! Rule 3.5.3: routine per-node actions that run before the pool rules, and never stop them.
+//! Housekeeping (rule 3.5.3): routine per-node actions that run before the pool rules, and never stop them.
 use crate::prelude::*;
 use crate::{
     Action, ConditionCode, DeployMode, Erase, Etcd, Machine, MachineStatus, Node, Planner, Power,

@@ -1,4 +1,4 @@
-//! Rule 3.5.6: quarantine of failed machines, and exclusions set by the caller.
+//! Quarantine (rule 3.5.6): bans on allocating failed machines, and exclusions set by the caller.
 use crate::prelude::*;
 use crate::{Action, Machine, Memory, Millis, Verb, ms_of};
 

@@ -1,4 +1,4 @@
-//! Rule 3.4 for node removal: the drain, its cancellation, and one removal step per decision.
+//! Lifecycle states for node removal (rule 3.4): the drain, its cancellation, and one removal step per decision.
 use crate::prelude::*;
 use crate::{Action, ConditionCode, UnblockKind, Verb, ms_of};
 

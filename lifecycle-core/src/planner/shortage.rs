@@ -1,4 +1,4 @@
-//! Rule 3.5.5: explanations for unserved demands, with the missing resource and its expected time.
+//! Machine allocation (rule 3.5.5): explanations for unserved demands, with the missing resource and its expected time.
 use crate::prelude::*;
 use crate::{Args, Code, ConditionCode, Millis, OnNoSpare, PoolSpec, UnblockKind};
 

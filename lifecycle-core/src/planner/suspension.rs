@@ -1,4 +1,4 @@
-//! Rule 3.5.6: suspends a rollout whose nodes fail or that makes no progress, and resumes it.
+//! Suspended rollouts (rule 3.5.6): suspends a rollout whose nodes fail or that makes no progress, and resumes it.
 use core::cmp::Reverse;
 
 use crate::prelude::*;

@@ -49,7 +49,7 @@ pub fn user_data(text: &str) -> String {
 #[must_use]
 pub fn pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
-    meaning(text, false, value).unwrap_or_else(|| as_written(text))
+    canonical_yaml(text, false, value).unwrap_or_else(|| normalize_unparsed(text))
 }
 
 /// Normalizes pack values like [`pack_values`], but omits the kubeadm settings that apply only to the control plane.
@@ -57,35 +57,39 @@ pub fn pack_values(text: &str) -> String {
 #[must_use]
 pub fn worker_pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
-    meaning(text, true, value).unwrap_or_else(|| as_written(text))
+    canonical_yaml(text, true, value).unwrap_or_else(|| normalize_unparsed(text))
 }
 
 /// Normalizes pack values for revision hashes. Revisions are stored, so the output must never change: different
 /// notations of a number or of null remain different values.
 pub(super) fn stored_pack_values(text: &str) -> String {
-    // They have an editor's mark as a part of the text, and the parser would leave it out.
+    // Stored revisions include the byte order mark, which the parser would drop.
     let marked = text.strip_prefix(BYTE_ORDER_MARK);
     let marked = marked.map(|rest| format!("\u{e000}{rest}"));
     let read = marked.as_deref().unwrap_or(text);
-    let meaning = meaning(read, false, stored_value);
-    meaning.map_or_else(
-        || as_written(text),
-        |meaning| match marked {
-            Some(_) => meaning.replace("\\u{e000}", "\\u{feff}"),
-            None => meaning,
+    let canonical_yaml = canonical_yaml(read, false, stored_value);
+    canonical_yaml.map_or_else(
+        || normalize_unparsed(text),
+        |canonical_yaml| match marked {
+            Some(_) => canonical_yaml.replace("\\u{e000}", "\\u{feff}"),
+            None => canonical_yaml,
         },
     )
 }
 
-fn as_written(text: &str) -> String {
+fn normalize_unparsed(text: &str) -> String {
     text.lines().collect::<Vec<_>>().join("\n")
 }
 
 /// Keys of `kubeadmconfig` that apply only to control-plane nodes.
-const OF_CONTROL_PLANE: [&str; 3] = ["\"apiServer\"", "\"controllerManager\"", "\"scheduler\""];
+const CONTROL_PLANE_KEYS: [&str; 3] = ["\"apiServer\"", "\"controllerManager\"", "\"scheduler\""];
 
 /// Converts YAML to a canonical string. Returns `None` if the YAML is invalid or nested too deeply.
-fn meaning(text: &str, of_workers: bool, value_of: fn(&str) -> Option<String>) -> Option<String> {
+fn canonical_yaml(
+    text: &str,
+    for_workers: bool,
+    value_of: fn(&str) -> Option<String>,
+) -> Option<String> {
     const KUBEADM: &str = "\"kubeadmconfig\"";
     let mut open = vec![Vec::new()];
     for event in Parser::new_from_str(text) {
@@ -99,10 +103,10 @@ fn meaning(text: &str, of_workers: bool, value_of: fn(&str) -> Option<String>) -
             Event::MappingEnd => {
                 let parts: Vec<String> = open.pop()?;
                 let key = open.last()?.last();
-                let is_kubeadm = of_workers && key.is_some_and(|key| key == KUBEADM);
+                let is_kubeadm = for_workers && key.is_some_and(|key| key == KUBEADM);
                 let is_left_out = |field: &&[String]| match field {
-                    [name, _] if is_kubeadm => OF_CONTROL_PLANE.contains(&name.as_str()),
-                    [name, value] => of_workers && name == KUBEADM && value == "{}",
+                    [name, _] if is_kubeadm => CONTROL_PLANE_KEYS.contains(&name.as_str()),
+                    [name, value] => for_workers && name == KUBEADM && value == "{}",
                     _ => false,
                 };
                 let fields = parts.chunks(2).filter(|field| !is_left_out(field));
@@ -113,7 +117,7 @@ fn meaning(text: &str, of_workers: bool, value_of: fn(&str) -> Option<String>) -
             Event::Scalar(text, style, anchor, tag) => {
                 let is_plain = style == ScalarStyle::Plain;
                 let is_absent = text.is_empty() && is_plain && anchor == 0 && tag.is_none();
-                // Revisions have this sign where nothing stands.
+                // Stored revisions use `~` for a missing value.
                 let text = if is_absent { "~" } else { &*text };
                 let value = value_of(text).filter(|_| is_plain);
                 value.unwrap_or_else(|| format!("{text:?}"))
@@ -146,7 +150,7 @@ fn value(word: &str) -> Option<String> {
     let whole = match (digits.strip_prefix("0x"), digits.strip_prefix("0o")) {
         (Some(digits), _) => number(digits, 16),
         (_, Some(digits)) => number(digits, 8),
-        // Some read a leading zero as the sign of an octal number.
+        // Some YAML parsers read a number with a leading zero as octal.
         _ if digits.len() > 1 && digits.starts_with('0') => None,
         _ => number(digits, 10),
     };

@@ -1,5 +1,5 @@
-//! 3.6 Invariants, judged on a world, the decision taken in it and the world that follows. Nothing of the engine is asked: `terms` counts
-//! again what the text defines.
+//! Invariants, checked on a world, its decision and the world that follows. The checks count with `terms` instead of
+//! using the engine.
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{

@@ -1,4 +1,5 @@
-//! 3.6 Liveness: where a search ends. An end is as desired, or says truly why not; without a fault nothing comes twice.
+//! Liveness: every end state of a search is the desired state, or explains correctly why it is not. Without a fault, no
+//! state repeats.
 use lifecycle_core::{
     ClusterSpec, Condition, ConditionCode, Decision, MachineStatus, Millis, Request, Role, State,
     Verb, Verdict, World, admit,

@@ -1,4 +1,4 @@
-//! 3.6 of one cluster that is not being deleted: etcd, drains, ceilings, versions.
+//! Invariants of one cluster that is not being deleted: etcd, drains, ceilings and versions.
 use lifecycle_core::{
     Action, ClusterSpec, ConditionCode, Decision, DeployMode, DrainBy, Etcd, Machine,
     MachineStatus, Maintenance, PoolSpec, Power, Strategy, Verb, World,

@@ -1,4 +1,4 @@
-//! The terms of 3.4 and 3.5 counted again from a world alone, as the text has them. The engine is not asked.
+//! Lifecycle states and pool counts, derived from a world without using the engine.
 use std::borrow::Cow;
 
 use lifecycle_core::{

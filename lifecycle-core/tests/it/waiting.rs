@@ -1,4 +1,4 @@
-//! 3.5.7 Waiting: states in which the searches found a silent wait.
+//! Explanations: states in which the searches once found an unexplained wait.
 #![allow(clippy::unwrap_used)]
 
 use crate::common::{T0, add_running, machine_for, world};

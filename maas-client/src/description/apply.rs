@@ -100,7 +100,7 @@ impl MachineHandle {
             }
             let mut next = Snapshot::read(&self.client, &self.system_id, description).await?;
             seen.compare(next.machine());
-            next.remember(snapshot);
+            next.inherit_deletions(snapshot);
             snapshot = next;
         }
     }
@@ -116,7 +116,7 @@ impl MachineHandle {
         for step in steps {
             match self.get().await {
                 Ok(now) if seen.compare(&now) => return Ended::Overtaken,
-                Ok(now) => snapshot.follow(&now),
+                Ok(now) => snapshot.refresh_interfaces(&now),
                 Err(error) => return Ended::Failed(error, None),
             }
             match snapshot.execute(&self.client, &step).await {

@@ -144,9 +144,9 @@ impl Snapshot {
     }
 
     /// Takes over what a newer answer says of interfaces, which MAAS changes along with others.
-    pub(super) fn follow(&mut self, machine: &Machine) {
+    pub(super) fn refresh_interfaces(&mut self, machine: &Machine) {
         if let Some(network) = &mut self.network {
-            network.follow(machine);
+            network.refresh_interfaces(machine);
         }
     }
 
@@ -157,15 +157,15 @@ impl Snapshot {
         };
         for step in steps {
             if let Act::Device(name, storage::Act::Delete) = &step.act {
-                storage.let_go(name);
+                storage.mark_for_deletion(name);
             }
         }
     }
 
     /// Remembers the same as an earlier one.
-    pub(super) fn remember(&mut self, earlier: Self) {
+    pub(super) fn inherit_deletions(&mut self, earlier: Self) {
         if let (Some(storage), Some(earlier)) = (&mut self.storage, earlier.storage) {
-            storage.remember(earlier);
+            storage.inherit_deletions(earlier);
         }
     }
 
@@ -183,11 +183,13 @@ impl Snapshot {
             Act::Device(_, storage::Act::BootFrom) => vec![Thing::BootDisk],
             Act::Device(name, _) => {
                 let storage = self.storage.as_ref();
-                storage.map(|it| it.things_below(name)).unwrap_or_default()
+                storage.map(|it| it.device_stack(name)).unwrap_or_default()
             }
             Act::Interface(name, _) => {
                 let network = self.network.as_ref();
-                network.map(|it| it.things_near(name)).unwrap_or_default()
+                network
+                    .map(|it| it.affected_interfaces(name))
+                    .unwrap_or_default()
             }
         }
     }

@@ -709,7 +709,7 @@ impl MachineHandle {
     pub async fn call(&self, operation: &str, fields: &Map<String, Value>) -> Result<Value, Error> {
         let path = format!("machines/{}/", self.system_id);
         let op = Fields::new().with("op", operation);
-        let fields = Fields::of_values(fields);
+        let fields = Fields::from_values(fields);
         let written = self
             .client
             .call(Method::POST, &path, &op, Some(Body::Form(fields.clone())))

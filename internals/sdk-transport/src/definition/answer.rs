@@ -9,7 +9,7 @@ use serde_json::{
     ser::{CompactFormatter, Formatter, Serializer},
 };
 
-use super::normalize::whole;
+use super::normalize::to_integer;
 use crate::{Error, ErrorKind, List, Page, Secret};
 
 /// The result of a call as JSON text, for the language bindings.
@@ -63,8 +63,8 @@ struct WholeNumbers;
 
 impl Formatter for WholeNumbers {
     fn write_f64<W: io::Write + ?Sized>(&mut self, to: &mut W, value: f64) -> io::Result<()> {
-        match whole(value) {
-            Some(whole) => CompactFormatter.write_i64(to, whole),
+        match to_integer(value) {
+            Some(to_integer) => CompactFormatter.write_i64(to, to_integer),
             None => CompactFormatter.write_f64(to, value),
         }
     }

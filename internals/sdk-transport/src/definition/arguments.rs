@@ -24,7 +24,7 @@ pub struct CallArgs {
     pub query: Vec<(String, String)>,
 }
 
-/// Without the values: any of them may be a secret.
+/// Shows only the names, because any value may be a secret.
 impl fmt::Debug for CallArgs {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_set().entries(self.values.keys()).finish()
@@ -100,14 +100,14 @@ pub trait ToArg {
     fn give(&self) -> Option<Value>;
 
     /// Adds the value to the arguments under this name.
-    fn give_as(&self, name: &str, given: &mut CallArgs) {
+    fn give_as(&self, name: &str, args: &mut CallArgs) {
         if let Some(value) = self.give() {
-            given.values.insert(name.to_owned(), value);
+            args.values.insert(name.to_owned(), value);
         }
     }
 }
 
-macro_rules! given_as_is {
+macro_rules! to_arg_unchanged {
     ($($rust:ty),*) => {
         $(impl ToArg for $rust {
             fn give(&self) -> Option<Value> {
@@ -117,7 +117,7 @@ macro_rules! given_as_is {
     };
 }
 
-given_as_is!(bool, u16, i32, i64, u32, u64, f64, String, Value, Map<String, Value>);
+to_arg_unchanged!(bool, u16, i32, i64, u32, u64, f64, String, Value, Map<String, Value>);
 
 impl ToArg for str {
     fn give(&self) -> Option<Value> {
@@ -172,8 +172,8 @@ impl<T: ToArg + ?Sized> ToArg for &T {
         (*self).give()
     }
 
-    fn give_as(&self, name: &str, given: &mut CallArgs) {
-        (*self).give_as(name, given);
+    fn give_as(&self, name: &str, args: &mut CallArgs) {
+        (*self).give_as(name, args);
     }
 }
 
@@ -226,8 +226,8 @@ pub trait FromArg: Sized {
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the argument's name, if the argument is invalid.
-    fn take(given: &mut CallArgs, name: &str) -> Result<Self, Error> {
-        let value = given.remove(name).unwrap_or_default();
+    fn take(args: &mut CallArgs, name: &str) -> Result<Self, Error> {
+        let value = args.remove(name).unwrap_or_default();
         Self::taken(value).map_err(|error| Error::invalid_input(format!("`{name}`: {error}")))
     }
 }
@@ -278,10 +278,10 @@ macro_rules! taken_options {
 
             #[inline]
             fn take(
-                given: &mut $crate::definition::CallArgs,
+                args: &mut $crate::definition::CallArgs,
                 _: &str,
             ) -> Result<Self, $crate::Error> {
-                $crate::definition::take_options(given)
+                $crate::definition::take_options(args)
             }
         }
     };
@@ -289,18 +289,18 @@ macro_rules! taken_options {
 
 /// Builds an options struct from the arguments that match its fields.
 #[doc(hidden)]
-pub fn take_options<T: super::Options>(given: &mut CallArgs) -> Result<T, Error> {
+pub fn take_options<T: super::Options>(args: &mut CallArgs) -> Result<T, Error> {
     let mut options = T::default();
-    take_fields(given, T::record(), &mut |name, value| {
+    take_fields(args, T::record(), &mut |name, value| {
         options.set(name, value)
     })?;
     Ok(options)
 }
 
-fn take_fields(given: &mut CallArgs, record: &Record, set: Set<'_>) -> Result<(), Error> {
+fn take_fields(args: &mut CallArgs, record: &Record, set: Set<'_>) -> Result<(), Error> {
     let names = record.fields.iter().map(|field| field.name);
     for name in names.chain(["extra"]) {
-        if let Some(value) = given.remove(name) {
+        if let Some(value) = args.remove(name) {
             set(name, value).map_err(|error| Error::invalid_input(format!("`{name}`: {error}")))?;
         }
     }
@@ -323,7 +323,7 @@ impl<T: FromArg> FromArg for Patch<T> {
     }
 }
 
-/// A list may be given as its only element.
+/// Accepts a single value in place of a list.
 impl<T: FromArg> FromArg for Vec<T> {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         match value {
@@ -345,26 +345,26 @@ impl<T: FromArg> FromArg for BTreeMap<String, T> {
     }
 }
 
-/// Times are seconds.
+/// Durations are in seconds.
 impl FromArg for WaitOptions {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         let fields: Map<String, Value> = serde::Deserialize::deserialize(value)?;
         Self::take(&mut fields.into(), "").map_err(serde::de::Error::custom)
     }
 
-    fn take(given: &mut CallArgs, _: &str) -> Result<Self, Error> {
+    fn take(args: &mut CallArgs, _: &str) -> Result<Self, Error> {
         let mut options = Self::new();
-        options.timeout = FromArg::take(given, "timeout")?;
+        options.timeout = FromArg::take(args, "timeout")?;
         let delays = [
             ("min_delay", &mut options.min_delay),
             ("max_delay", &mut options.max_delay),
         ];
         for (name, delay) in delays {
-            if let Some(given) = <Option<Duration> as FromArg>::take(given, name)? {
-                *delay = given;
+            if let Some(value) = <Option<Duration> as FromArg>::take(args, name)? {
+                *delay = value;
             }
         }
-        options.on_progress = given.progress.take();
+        options.on_progress = args.progress.take();
         Ok(options)
     }
 }
@@ -393,7 +393,7 @@ impl<T, const N: usize> IntoMany<T> for [T; N] {
     }
 }
 
-macro_rules! texts {
+macro_rules! strings {
     ($([$($generic:tt)*] $from:ty, $this:ident => $many:expr;)*) => {
         $(impl<$($generic)*> IntoMany<String> for $from {
             fn into_many(self) -> Vec<String> {
@@ -404,14 +404,14 @@ macro_rules! texts {
     };
 }
 
-texts! {
+strings! {
     [] &str, text => vec![text.to_owned()];
     [] &String, text => vec![text.clone()];
-    [] &[String], texts => texts.to_vec();
-    [] &Vec<String>, texts => texts.clone();
-    [] Vec<&str>, texts => texts.into_iter().map(str::to_owned).collect();
-    [] &[&str], texts => texts.iter().map(|&text| text.to_owned()).collect();
-    [const N: usize] [&str; N], texts => texts.map(str::to_owned).into();
-    [const N: usize] &[&str; N], texts => texts.map(str::to_owned).into();
-    [const N: usize] &[String; N], texts => texts.to_vec();
+    [] &[String], strings => strings.to_vec();
+    [] &Vec<String>, strings => strings.clone();
+    [] Vec<&str>, strings => strings.into_iter().map(str::to_owned).collect();
+    [] &[&str], strings => strings.iter().map(|&text| text.to_owned()).collect();
+    [const N: usize] [&str; N], strings => strings.map(str::to_owned).into();
+    [const N: usize] &[&str; N], strings => strings.map(str::to_owned).into();
+    [const N: usize] &[String; N], strings => strings.to_vec();
 }

@@ -65,22 +65,22 @@ impl<'de> DeserializeSeed<'de> for Slot<'_> {
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
         match self {
             Self::Time(_) | Self::Required(_) => Present(self).deserialize(from).map(drop),
-            Self::Optional(inner) => from.deserialize_option(Maybe::Optional(inner)),
-            slot => from.deserialize_option(Maybe::Empty(slot)),
+            Self::Optional(inner) => from.deserialize_option(Nullable::Optional(inner)),
+            slot => from.deserialize_option(Nullable::Empty(slot)),
         }
     }
 }
 
-/// What may be `null`.
-enum Maybe<'a> {
-    /// It stays empty then.
+/// A destination for a value that may be `null`.
+enum Nullable<'a> {
+    /// `null` leaves the slot empty.
     Empty(Slot<'a>),
     Optional(&'a mut dyn Optional),
-    /// It is left out then.
+    /// `null` adds no element to the list.
     Element(&'a mut dyn Elements),
 }
 
-impl<'de> DeserializeSeed<'de> for Maybe<'_> {
+impl<'de> DeserializeSeed<'de> for Nullable<'_> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
@@ -88,7 +88,7 @@ impl<'de> DeserializeSeed<'de> for Maybe<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Maybe<'_> {
+impl<'de> Visitor<'de> for Nullable<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -111,11 +111,11 @@ impl<'de> Visitor<'de> for Maybe<'_> {
             Self::Empty(slot) => Present(slot).deserialize(from).map(drop),
             Self::Element(list) => Present(list.add()).deserialize(from).map(drop),
             Self::Optional(optional) => {
-                let is_there = match optional.add() {
+                let is_present = match optional.add() {
                     Slot::Time(time) => optional_time(time, &String::deserialize(from)?)?,
                     slot => Present(slot).deserialize(from)?,
                 };
-                if !is_there {
+                if !is_present {
                     optional.clear();
                 }
                 Ok(())
@@ -124,7 +124,7 @@ impl<'de> Visitor<'de> for Maybe<'_> {
     }
 }
 
-/// A slot for which something other than `null` comes. Reading says whether that was more than `""` for a number.
+/// A slot whose value is not `null`. Deserializing returns `false` if a number was the empty string.
 struct Present<'a>(Slot<'a>);
 
 impl<'de> DeserializeSeed<'de> for Present<'_> {
@@ -144,7 +144,7 @@ impl<'de> DeserializeSeed<'de> for Present<'_> {
                 Some(value) => *number = value,
                 None => return Ok(false),
             },
-            Slot::Time(time) => *time = moment(&String::deserialize(from)?)?,
+            Slot::Time(time) => *time = parse_timestamp(&String::deserialize(from)?)?,
             Slot::Json(value) => *value = Value::deserialize(from)?,
             Slot::Object(object) => *object = Deserialize::deserialize(from)?,
             Slot::Model(record, fields) if record.text.is_some() => {
@@ -153,7 +153,7 @@ impl<'de> DeserializeSeed<'de> for Present<'_> {
             Slot::Model(record, fields) => from.deserialize_map(Model(record, fields))?,
             Slot::List(list) => from.deserialize_seq(List(list))?,
             Slot::Map(pairs) => from.deserialize_any(Map(pairs))?,
-            Slot::Optional(inner) => Maybe::Optional(inner).deserialize(from)?,
+            Slot::Optional(inner) => Nullable::Optional(inner).deserialize(from)?,
             Slot::Other(other) | Slot::Required(other) => {
                 let value = Value::deserialize(from)?;
                 other.set(value).map_err(de::Error::custom)?;
@@ -163,14 +163,14 @@ impl<'de> DeserializeSeed<'de> for Present<'_> {
     }
 }
 
-fn moment<E: de::Error>(text: &str) -> Result<Timestamp, E> {
+fn parse_timestamp<E: de::Error>(text: &str) -> Result<Timestamp, E> {
     lenient::time(text).ok_or_else(|| E::invalid_value(Unexpected::Str(text), &"a time"))
 }
 
 fn optional_time<E: de::Error>(time: &mut Timestamp, text: &str) -> Result<bool, E> {
     let is_set = !text.is_empty() && !text.starts_with(UNSET_TIME);
     if is_set {
-        *time = moment(text)?;
+        *time = parse_timestamp(text)?;
     }
     Ok(is_set)
 }
@@ -214,7 +214,7 @@ impl<'de> Visitor<'de> for List<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
-        while list.next_element_seed(Maybe::Element(self.0))?.is_some() {}
+        while list.next_element_seed(Nullable::Element(self.0))?.is_some() {}
         self.0.end();
         Ok(())
     }

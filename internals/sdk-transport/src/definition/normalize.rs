@@ -21,11 +21,11 @@ use super::{
 };
 use crate::{Error, lenient, redact::MASK};
 
-/// What Go writes for a time that was never set.
+/// Go's zero time, which stands for an unset timestamp.
 pub(crate) const UNSET_TIME: &str = "0001-01-01T00:00:00";
 
-/// The number, if it is whole: `700000.0` and `700000` are one number, and are written alike. 2^53 bounds what a float holds exactly.
-pub(super) fn whole(value: f64) -> Option<i64> {
+/// Converts a float without a fraction, so that `700000.0` is written as `700000`. Floats are exact only up to 2^53.
+pub(super) fn to_integer(value: f64) -> Option<i64> {
     (value.fract() == 0.0 && value.abs() < 9.0e15).then_some(value as i64)
 }
 
@@ -55,19 +55,19 @@ pub fn normal_element(
     index: usize,
     text: &[u8],
 ) -> Result<Box<str>, Error> {
-    // A copy has the right length: what a buffer leaves over when it shrinks would lie between thousands of elements.
+    // Copy to an exact-size allocation. Shrinking the buffer of thousands of elements would fragment the heap.
     write(kind, text, true)
         .map(|element| element.as_str().into())
         .map_err(|error| lenient::unreadable_element(path, index, text, error))
 }
 
-fn write(kind: &Type, text: &[u8], long_last: bool) -> Result<String, serde_json::Error> {
+fn write(kind: &Type, text: &[u8], object_lists_last: bool) -> Result<String, serde_json::Error> {
     let mut out = Vec::with_capacity(text.len());
     let mut deserializer = serde_json::Deserializer::from_str(lenient::text(text)?);
-    Normal {
+    Normalizer {
         kind,
         out: &mut out,
-        long_last,
+        object_lists_last,
     }
     .deserialize(&mut deserializer)?;
     deserializer.end()?;
@@ -86,7 +86,7 @@ pub fn part<'a>(text: &'a [u8], path: &str) -> Result<Option<&'a [u8]>, Error> {
         }
         let mut value: Option<&RawValue> = None;
         let mut deserializer = serde_json::Deserializer::from_slice(found);
-        let searched = deserializer.deserialize_map(Find {
+        let searched = deserializer.deserialize_map(FieldFinder {
             name,
             found: &mut value,
         });
@@ -99,13 +99,13 @@ pub fn part<'a>(text: &'a [u8], path: &str) -> Result<Option<&'a [u8]>, Error> {
     Ok(Some(found))
 }
 
-/// Looks for one name and leaves the rest of the object unread.
-struct Find<'a, 'de> {
+/// Finds one field, without parsing the rest of the object.
+struct FieldFinder<'a, 'de> {
     name: &'a str,
     found: &'a mut Option<&'de RawValue>,
 }
 
-impl<'de> Visitor<'de> for Find<'_, 'de> {
+impl<'de> Visitor<'de> for FieldFinder<'_, 'de> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -124,40 +124,40 @@ impl<'de> Visitor<'de> for Find<'_, 'de> {
     }
 }
 
-/// Writes one value.
-struct Normal<'a> {
+/// Writes one value in normalized form. Deserializing returns whether the value was present.
+struct Normalizer<'a> {
     kind: &'a Type,
     out: &'a mut Vec<u8>,
-    /// Whether lists of objects stand behind the other fields of this very object.
-    long_last: bool,
+    /// Whether to write lists of objects after the other fields. Does not apply to nested objects.
+    object_lists_last: bool,
 }
 
-impl<'a> Normal<'a> {
-    /// A part of the answer.
+impl<'a> Normalizer<'a> {
+    /// Creates a normalizer for a nested value.
     fn part(kind: &'a Type, out: &'a mut Vec<u8>) -> Self {
         Self {
             kind,
             out,
-            long_last: false,
+            object_lists_last: false,
         }
     }
 
-    fn put<T: serde::Serialize + ?Sized, E: de::Error>(self, value: &T) -> Result<bool, E> {
+    fn write_value<T: serde::Serialize + ?Sized, E: de::Error>(self, value: &T) -> Result<bool, E> {
         serde_json::to_writer(self.out, value).map_err(E::custom)?;
         Ok(true)
     }
 
-    /// The answer says whether something was there.
-    fn nothing<E>(self) -> Result<bool, E> {
+    /// Writes the default value, and returns `false` because the value was absent.
+    fn write_default<E>(self) -> Result<bool, E> {
         defaults(self.kind, self.out);
         Ok(false)
     }
 
-    fn whole<E: de::Error>(self, value: i128, negative: bool) -> Result<bool, E> {
+    fn write_integer<E: de::Error>(self, value: i128, negative: bool) -> Result<bool, E> {
         match self.kind.required().0 {
             Type::Count if negative => Err(E::custom(format!("{value} is out of range"))),
             Type::Integer | Type::Count | Type::Number | Type::Duration | Type::Json => {
-                self.put(&value)
+                self.write_value(&value)
             }
             Type::Choice(choices) => self.choice(choices(), value),
             Type::Text => Err(E::invalid_type(Unexpected::Other("number"), &"text")),
@@ -173,36 +173,36 @@ impl<'a> Normal<'a> {
             .ok()
             .and_then(|number| choices.numbered(number))
         {
-            Some(choice) => self.put(choice.label),
-            None => self.put(&number),
+            Some(choice) => self.write_value(choice.label),
+            None => self.write_value(&number),
         }
     }
 }
 
-impl<'de> DeserializeSeed<'de> for Normal<'_> {
+impl<'de> DeserializeSeed<'de> for Normalizer<'_> {
     type Value = bool;
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<bool, D::Error> {
-        // Which record it is stands somewhere within the object.
+        // The `type` field selects the record, and can be anywhere in the object.
         if let Type::OneOf(records) = self.kind.required().0 {
             let value = Value::deserialize(from)?;
             let tag = value["type"].as_str().unwrap_or_default();
             let found = records.iter().find(|(name, _)| *name == tag);
             return match found.or(records.last()) {
-                Some((_, record)) if !value.is_null() => Normal {
+                Some((_, record)) if !value.is_null() => Normalizer {
                     kind: &Type::Record(*record),
                     ..self
                 }
                 .deserialize(value)
                 .map_err(de::Error::custom),
-                _ => self.nothing(),
+                _ => self.write_default(),
             };
         }
         from.deserialize_any(self)
     }
 }
 
-impl<'de> Visitor<'de> for Normal<'_> {
+impl<'de> Visitor<'de> for Normalizer<'_> {
     type Value = bool;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -210,33 +210,33 @@ impl<'de> Visitor<'de> for Normal<'_> {
     }
 
     fn visit_unit<E>(self) -> Result<bool, E> {
-        self.nothing()
+        self.write_default()
     }
 
     fn visit_bool<E: de::Error>(self, value: bool) -> Result<bool, E> {
         match self.kind.required().0 {
-            Type::Boolean | Type::Json => self.put(&value),
+            Type::Boolean | Type::Json => self.write_value(&value),
             _ => Err(E::invalid_type(Unexpected::Bool(value), &self)),
         }
     }
 
     fn visit_i64<E: de::Error>(self, value: i64) -> Result<bool, E> {
-        self.whole(value.into(), value < 0)
+        self.write_integer(value.into(), value < 0)
     }
 
     fn visit_u64<E: de::Error>(self, value: u64) -> Result<bool, E> {
-        self.whole(value.into(), false)
+        self.write_integer(value.into(), false)
     }
 
     fn visit_f64<E: de::Error>(self, value: f64) -> Result<bool, E> {
-        match (self.kind.required().0, whole(value)) {
-            (_, Some(whole)) => self.whole(whole.into(), whole < 0),
-            (Type::Json | Type::Number | Type::Duration, None) => self.put(&value),
+        match (self.kind.required().0, to_integer(value)) {
+            (_, Some(whole)) => self.write_integer(whole.into(), whole < 0),
+            (Type::Json | Type::Number | Type::Duration, None) => self.write_value(&value),
             _ => Err(E::invalid_value(Unexpected::Float(value), &self)),
         }
     }
 
-    /// What stands in the answer as it is, without an escape, needs none here either.
+    /// A borrowed string had no escapes in the response, so it needs none in the output.
     fn visit_borrowed_str<E: de::Error>(self, text: &'de str) -> Result<bool, E> {
         match self.kind.required().0 {
             Type::Text | Type::Key | Type::Json | Type::Bytes | Type::CommaList => {
@@ -252,36 +252,36 @@ impl<'de> Visitor<'de> for Normal<'_> {
     fn visit_str<E: de::Error>(self, text: &str) -> Result<bool, E> {
         let (kind, optional) = self.kind.required();
         match kind {
-            Type::Secret if optional || !text.is_empty() => self.put(MASK),
+            Type::Secret if optional || !text.is_empty() => self.write_value(MASK),
             Type::Time if optional && (text.is_empty() || text.starts_with(UNSET_TIME)) => {
-                self.put(&())
+                self.write_value(&())
             }
             Type::Time => match lenient::time(text) {
-                Some(time) => self.put(&time),
+                Some(time) => self.write_value(&time),
                 None => Err(E::invalid_value(Unexpected::Str(text), &"a time")),
             },
             Type::Text | Type::Key | Type::Json | Type::Bytes | Type::Secret | Type::CommaList => {
-                self.put(text)
+                self.write_value(text)
             }
             Type::Choice(choices) => {
                 let choices = choices();
                 let numbered = choices.values.iter().any(|choice| choice.number.is_some());
                 let exact = choices.values.iter().find(|choice| choice.name == text);
                 match exact.or_else(|| choices.find(text).filter(|_| numbered)) {
-                    Some(choice) => self.put(choice.label),
+                    Some(choice) => self.write_value(choice.label),
                     None if numbered => {
                         Err(E::invalid_value(Unexpected::Str(text), &"a known name"))
                     }
-                    None => self.put(text),
+                    None => self.write_value(text),
                 }
             }
-            Type::Integer | Type::Count | Type::Number if text.is_empty() => self.nothing(),
+            Type::Integer | Type::Count | Type::Number if text.is_empty() => self.write_default(),
             Type::Number => match text.parse::<f64>() {
                 Ok(number) => self.visit_f64(number),
                 Err(_) => Err(E::invalid_value(Unexpected::Str(text), &self)),
             },
             Type::Integer | Type::Count => match text.parse::<i128>() {
-                Ok(number) => self.whole(number, number < 0),
+                Ok(number) => self.write_integer(number, number < 0),
                 Err(_) => Err(E::invalid_value(Unexpected::Str(text), &self)),
             },
             Type::Record(record) => match record().text {
@@ -310,7 +310,7 @@ impl<'de> Visitor<'de> for Normal<'_> {
             if before > start {
                 out.push(b',');
             }
-            let written = list.next_element_seed(Normal::part(element, out))?;
+            let written = list.next_element_seed(Normalizer::part(element, out))?;
             // `null` among typed elements is left out.
             if written != Some(true) && !(written.is_some() && matches!(element, Type::Json)) {
                 out.truncate(before);
@@ -336,57 +336,57 @@ impl<'de> Visitor<'de> for Normal<'_> {
         let out = self.out;
         out.push(b'{');
         let start = out.len();
-        let mut long = Vec::new();
-        let mut seen = 0_u128;
+        let mut object_lists = Vec::new();
+        let mut present = 0_u128;
         while let Some(Name(name)) = map.next_key()? {
             match place(&name) {
                 Some(index) => {
-                    seen |= 1 << index;
+                    present |= 1 << index;
                     let kind = &fields[index].kind;
-                    let (out, start) = match self.long_last && is_long(kind) {
-                        true => (&mut long, 0),
+                    let (out, start) = match self.object_lists_last && is_object_list(kind) {
+                        true => (&mut object_lists, 0),
                         false => (&mut *out, start),
                     };
-                    begin(out, start, fields[index].name);
-                    map.next_value_seed(Normal::part(kind, out))?;
+                    write_field_name(out, start, fields[index].name);
+                    map.next_value_seed(Normalizer::part(kind, out))?;
                 }
                 None => {
-                    separate(out, start);
+                    write_separator(out, start);
                     serde_json::to_writer(&mut *out, &name).map_err(de::Error::custom)?;
                     out.push(b':');
-                    map.next_value_seed(Normal::part(value, out))?;
+                    map.next_value_seed(Normalizer::part(value, out))?;
                 }
             }
         }
         for (index, field) in fields.iter().enumerate() {
-            if seen & (1 << index) == 0 {
-                begin(out, start, field.name);
+            if present & (1 << index) == 0 {
+                write_field_name(out, start, field.name);
                 defaults(&field.kind, out);
             }
         }
-        if !long.is_empty() {
-            separate(out, start);
-            out.append(&mut long);
+        if !object_lists.is_empty() {
+            write_separator(out, start);
+            out.append(&mut object_lists);
         }
         out.push(b'}');
         Ok(true)
     }
 }
 
-/// Whether so much may stand there that it is worth going round it.
-fn is_long(kind: &Type) -> bool {
+/// Returns whether the field is a list of objects, which can be large enough to be worth writing last.
+fn is_object_list(kind: &Type) -> bool {
     matches!(kind.required().0, Type::List(inner) if inner.is_object())
 }
 
-/// The next field of an object. Its name is an identifier, which needs no escaping.
-fn begin(out: &mut Vec<u8>, start: usize, name: &str) {
-    separate(out, start);
+/// Starts the next field of an object. The name is an identifier, so it needs no escaping.
+fn write_field_name(out: &mut Vec<u8>, start: usize, name: &str) {
+    write_separator(out, start);
     out.push(b'"');
     out.extend_from_slice(name.as_bytes());
     out.extend_from_slice(b"\":");
 }
 
-fn separate(out: &mut Vec<u8>, start: usize) {
+fn write_separator(out: &mut Vec<u8>, start: usize) {
     if out.len() > start {
         out.push(b',');
     }
@@ -409,7 +409,7 @@ pub fn defaults(kind: &Type, out: &mut Vec<u8>) {
             out.push(b'{');
             let start = out.len();
             for field in record().fields {
-                begin(out, start, field.name);
+                write_field_name(out, start, field.name);
                 defaults(&field.kind, out);
             }
             out.push(b'}');

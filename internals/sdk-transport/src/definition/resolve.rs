@@ -28,11 +28,11 @@ use super::{
 };
 use crate::{Error, ErrorKind, input};
 
-/// So long an error waits for the names that there are.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// Maximum time to spend listing existing names for an error hint.
+const SUGGESTION_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The fields by which people know an object.
-const NAMES: [&str; 6] = [
+/// Paths of the fields that hold an object's name.
+const NAME_FIELDS: [&str; 6] = [
     "/hostname",
     "/fqdn",
     "/name",
@@ -41,7 +41,7 @@ const NAMES: [&str; 6] = [
     "/cidr",
 ];
 
-/// Keys by the type and the name of their objects.
+/// Object keys, indexed by object type and name.
 type Keys = BTreeMap<(String, String), Value>;
 
 /// A handle's cache of resolved names. The handle keeps referring to the same object, even if another object takes the
@@ -50,7 +50,7 @@ type Keys = BTreeMap<(String, String), Value>;
 pub struct NameCache(Option<Arc<Mutex<Keys>>>);
 
 impl NameCache {
-    /// The memory of what has no handles.
+    /// Creates a disabled cache, for an API without handles.
     pub(super) const fn nothing() -> Self {
         Self(None)
     }
@@ -61,11 +61,11 @@ impl NameCache {
         Self(Some(Arc::default()))
     }
 
-    fn with<T>(&self, act: impl FnOnce(&mut Keys) -> T) -> Option<T> {
+    fn with<T>(&self, visit: impl FnOnce(&mut Keys) -> T) -> Option<T> {
         let keys = self.0.as_ref()?;
-        Some(act(&mut keys
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)))
+        Some(visit(
+            &mut keys.lock().unwrap_or_else(PoisonError::into_inner),
+        ))
     }
 
     /// Returns the key that this name first resolved to.
@@ -100,17 +100,17 @@ pub type LookUp<'a> = Pin<Box<dyn Future<Output = Result<Vec<Named>, Error>> + S
 pub struct Unknown {
     field: &'static Field,
     name: String,
-    /// The keys of the call, which say where such objects are.
+    /// The call's key arguments, which identify the parent to list objects from.
     keys: Map<String, Value>,
 }
 
 /// When a name is looked up.
 #[derive(Clone, Copy)]
-enum When<'a> {
-    /// Before the call: the server could not take it, or would pass over it.
-    First,
-    /// After the server has found nothing, with its answer.
-    Missing(&'a Error),
+enum Phase<'a> {
+    /// Before the request, because the server would reject or ignore the name.
+    BeforeRequest,
+    /// After the server has responded with this error because it found no such key.
+    AfterNotFound(&'a Error),
 }
 
 /// Replaces names with keys in the arguments that must be resolved before the request is sent.
@@ -125,10 +125,10 @@ enum When<'a> {
 pub async fn resolve<A: Api>(
     client: &A,
     definition: &'static Definition,
-    given: &mut CallArgs,
+    args: &mut CallArgs,
 ) -> Result<Vec<Unknown>, Error> {
-    refuse_numbers(client, definition, given).await?;
-    let unknown = replace(client, definition, given, When::First).await?;
+    reject_numeric_names(client, definition, args).await?;
+    let unknown = replace_names(client, definition, args, Phase::BeforeRequest).await?;
     let unsendable = unknown.iter().find(|unknown| is_number(unknown.field));
     if let Some(unsendable) = unsendable {
         let error = unsendable.error().with_operation(definition.name);
@@ -137,16 +137,16 @@ pub async fn resolve<A: Api>(
     Ok(unknown)
 }
 
-/// Refuses a number where a name is wanted, and says whose number it is.
-async fn refuse_numbers<A: Api>(
+/// Rejects a number in a field that takes a name. The hint names the object that has this ID.
+async fn reject_numeric_names<A: Api>(
     client: &A,
     definition: &'static Definition,
-    given: &CallArgs,
+    args: &CallArgs,
 ) -> Result<(), Error> {
     let mut found = None;
     for field in definition.fields() {
-        if let Some(mut value) = given.values().get(field.name).cloned() {
-            each(field, &mut value, &mut |field, value| {
+        if let Some(mut value) = args.values().get(field.name).cloned() {
+            visit_keys(field, &mut value, &mut |field, value| {
                 let takes_name = matches!(field.kind.element(), Type::Text);
                 if takes_name && value.is_i64() && is_key::<A>(field, &value.to_string()) {
                     found = found.take().or_else(|| Some((field, value.clone())));
@@ -160,14 +160,14 @@ async fn refuse_numbers<A: Api>(
     let Some(record) = field.of.first().map(|record| record()) else {
         return Ok(());
     };
-    // Without the list, the type alone is refused.
-    let objects = listed(client, record, given.values(), Pages::All)
+    // If listing fails, the type check still rejects the number, without a hint.
+    let objects = list_objects(client, record, args.values(), Pages::All)
         .await
         .unwrap_or_default();
     let same = objects
         .iter()
         .find(|object| object.get("id") == Some(&number));
-    let Some(name) = same.and_then(|object| names_of(object).next()) else {
+    let Some(name) = same.and_then(|object| object_names(object).next()) else {
         return Ok(());
     };
     let message = format!("`{}` is a number: text is expected", field.name);
@@ -176,22 +176,22 @@ async fn refuse_numbers<A: Api>(
         .with_hint(format!("{} {number} is called `{name}`", record.name)))
 }
 
-async fn replace<A: Api>(
+async fn replace_names<A: Api>(
     client: &A,
     definition: &'static Definition,
-    given: &mut CallArgs,
-    when: When<'_>,
+    args: &mut CallArgs,
+    phase: Phase<'_>,
 ) -> Result<Vec<Unknown>, Error> {
-    let keys = keys_of::<A>(definition);
+    let keys = handle_keys::<A>(definition);
     let mut unknown = Vec::new();
     for field in keys.iter().chain(definition.fields()) {
-        let Some(value) = given.values_mut().get_mut(field.name) else {
+        let Some(value) = args.values_mut().get_mut(field.name) else {
             continue;
         };
         let mut value = value.take();
         let mut wanted: Vec<(&'static Field, BTreeSet<String>)> = Vec::new();
-        each(field, &mut value, &mut |field, value| {
-            if let Some(name) = name(client, field, value, when) {
+        visit_keys(field, &mut value, &mut |field, value| {
+            if let Some(name) = name_to_resolve(client, field, value, phase) {
                 let mut same = wanted.iter_mut();
                 match same.find(|(other, _)| std::ptr::eq(*other, field)) {
                     Some((_, names)) => _ = names.insert(name),
@@ -199,38 +199,38 @@ async fn replace<A: Api>(
                 }
             }
         });
-        for (wanting, names) in wanted {
-            let found = match find(client, wanting, &names, given.values()).await {
+        for (name_field, names) in wanted {
+            let found = match find_keys(client, name_field, &names, args.values()).await {
                 Ok(found) => found,
-                // The server may know the text all the same.
-                Err(error) if !is_number(wanting) && error.kind() != ErrorKind::InvalidInput => {
+                // The server may still accept the string as a key.
+                Err(error) if !is_number(name_field) && error.kind() != ErrorKind::InvalidInput => {
                     BTreeMap::new()
                 }
                 Err(error) => return Err(error.with_operation(definition.name)),
             };
             for (name, key) in &found {
-                refuse_other::<A>(definition, wanting, name, key)?;
+                reject_ambiguous_delete::<A>(definition, name_field, name, key)?;
             }
-            each(field, &mut value, &mut |field, value| {
-                let key = typed(value).and_then(|name| found.get(&*name));
-                if let (true, Some(key)) = (std::ptr::eq(field, wanting), key) {
+            visit_keys(field, &mut value, &mut |field, value| {
+                let key = key_text(value).and_then(|name| found.get(&*name));
+                if let (true, Some(key)) = (std::ptr::eq(field, name_field), key) {
                     *value = key.clone();
                 }
             });
             let missing = names.into_iter().filter(|name| !found.contains_key(name));
             unknown.extend(missing.map(|name| Unknown {
-                field: wanting,
+                field: name_field,
                 name,
-                keys: whole(keys, given.values()),
+                keys: key_arguments(keys, args.values()),
             }));
         }
-        given.values_mut().insert(field.name.to_owned(), value);
+        args.values_mut().insert(field.name.to_owned(), value);
     }
     Ok(unknown)
 }
 
-/// Refuses to delete an object whose name could be the key of one that is gone: a deletion may be repeated.
-fn refuse_other<A: Api>(
+/// Rejects deletion by a name that looks like a key. A repeated deletion could otherwise remove a different object.
+fn reject_ambiguous_delete<A: Api>(
     definition: &Definition,
     field: &Field,
     name: &str,
@@ -250,9 +250,9 @@ fn refuse_other<A: Api>(
 /// A call whose arguments are resolved as names if the server does not find them as keys.
 pub struct NameResolver {
     definition: &'static Definition,
-    given: Option<CallArgs>,
-    /// The same once more, if there may be names in it.
-    again: Option<CallArgs>,
+    args: Option<CallArgs>,
+    /// A copy of the arguments for a second request, if they may contain names.
+    retry_args: Option<CallArgs>,
     unknown: Vec<Unknown>,
 }
 
@@ -264,34 +264,37 @@ impl NameResolver {
     pub async fn new<A: Api>(
         client: &A,
         definition: &'static Definition,
-        mut given: CallArgs,
+        mut args: CallArgs,
     ) -> Result<Self, Error> {
-        let unknown = resolve(client, definition, &mut given).await?;
-        let mut again = None;
-        for field in keys_of::<A>(definition).iter().chain(definition.fields()) {
-            if let Some(mut value) = given.values().get(field.name).cloned() {
-                each(field, &mut value, &mut |field, value| {
+        let unknown = resolve(client, definition, &mut args).await?;
+        let mut retry_args = None;
+        for field in handle_keys::<A>(definition)
+            .iter()
+            .chain(definition.fields())
+        {
+            if let Some(mut value) = args.values().get(field.name).cloned() {
+                visit_keys(field, &mut value, &mut |field, value| {
                     let may_be_name = value
                         .as_str()
                         .is_some_and(|text| !is_key::<A>(field, text) || A::reads_like_name(text))
                         || may_be_tag(field, value);
-                    if may_be_name && again.is_none() {
-                        again = Some(given.clone());
+                    if may_be_name && retry_args.is_none() {
+                        retry_args = Some(args.clone());
                     }
                 });
             }
         }
         Ok(Self {
             definition,
-            given: Some(given),
-            again,
+            args: Some(args),
+            retry_args,
             unknown,
         })
     }
 
     /// Takes the arguments for the next request.
     pub fn take(&mut self) -> CallArgs {
-        self.given.take().unwrap_or_default()
+        self.args.take().unwrap_or_default()
     }
 
     /// Resolves names after the server found nothing, and returns whether to send the call again with the keys.
@@ -304,29 +307,35 @@ impl NameResolver {
         client: &A,
         answer: &Result<T, Error>,
     ) -> Result<bool, Error> {
-        let Some(mut again) = self.again.take() else {
+        let Some(mut retry_args) = self.retry_args.take() else {
             return Ok(false);
         };
         let error = match answer {
             Ok(_) => {
-                self.remember(client, &again);
+                self.remember(client, &retry_args);
                 return Ok(false);
             }
-            Err(error) if error.status() == Some(404) || is_no_choice(error) => error,
+            Err(error) if error.status() == Some(404) || is_invalid_choice(error) => error,
             Err(_) => return Ok(false),
         };
-        let before = again.values().clone();
-        let unknown = replace(client, self.definition, &mut again, When::Missing(error)).await?;
+        let before = retry_args.values().clone();
+        let unknown = replace_names(
+            client,
+            self.definition,
+            &mut retry_args,
+            Phase::AfterNotFound(error),
+        )
+        .await?;
         self.unknown.extend(unknown);
-        let is_changed = *again.values() != before;
-        self.given = is_changed.then_some(again);
+        let is_changed = *retry_args.values() != before;
+        self.args = is_changed.then_some(retry_args);
         Ok(is_changed)
     }
 
-    /// What was found is the object that the handle is about, also when it is gone.
-    fn remember<A: Api>(&self, client: &A, given: &CallArgs) {
-        for field in keys_of::<A>(self.definition) {
-            if let (Some(record), Some(key)) = (field.of.first(), given.text(field.name)) {
+    /// Caches the keys that the server accepted, so that the handle refers to the same object even after its deletion.
+    fn remember<A: Api>(&self, client: &A, args: &CallArgs) {
+        for field in handle_keys::<A>(self.definition) {
+            if let (Some(record), Some(key)) = (field.of.first(), args.text(field.name)) {
                 client.remembered().remember(record().name, key, key.into());
             }
         }
@@ -335,19 +344,19 @@ impl NameResolver {
     /// Adds the existing names, most similar first, to an error about a name that matches no object.
     pub async fn explained<A: Api>(&self, client: &A, error: Error) -> Error {
         let fields = error.fields();
-        let is_meant = |unknown: &&Unknown| match is_no_choice(&error) {
+        let matches_error = |unknown: &&Unknown| match is_invalid_choice(&error) {
             true => fields.contains_key(unknown.field.wire),
             false => error.kind() == ErrorKind::NotFound,
         };
-        match self.unknown.iter().find(is_meant) {
+        match self.unknown.iter().find(matches_error) {
             Some(unknown) => unknown.explain(client, error).await,
             None => error,
         }
     }
 }
 
-/// Whether the server knows no object of this key among the values that it was sent.
-fn is_no_choice(error: &Error) -> bool {
+/// Returns whether the server rejected a form value because no object has that key.
+fn is_invalid_choice(error: &Error) -> bool {
     error.status() == Some(400) && error.message().contains("not one of the available choices")
 }
 
@@ -367,22 +376,24 @@ impl Unknown {
         let similar = |record: &&RecordOf| client.names_similar(record());
         for record in self.field.of.iter().filter(similar) {
             // A large region takes minutes to list its machines.
-            let listed = listed(client, record(), &self.keys, Pages::All);
-            let objects = tokio::time::timeout(PATIENCE, listed).await;
+            let list_objects = list_objects(client, record(), &self.keys, Pages::All);
+            let objects = tokio::time::timeout(SUGGESTION_TIMEOUT, list_objects).await;
             let objects = objects.ok().and_then(Result::ok).unwrap_or_default();
-            let first = objects.iter().filter_map(|object| names_of(object).next());
+            let first = objects
+                .iter()
+                .filter_map(|object| object_names(object).next());
             names.extend(first.map(str::to_owned));
         }
         let names = input::by_likeness(&self.name, names.iter().map(String::as_str));
         if names.is_empty() {
             return error;
         }
-        error.with_hint(format!("there are {}", quoted(&names)))
+        error.with_hint(format!("there are {}", format_names(&names)))
     }
 }
 
-/// The first ten in quotes.
-fn quoted(names: &[&str]) -> String {
+/// Formats the first ten names in backticks, and counts the rest.
+fn format_names(names: &[&str]) -> String {
     let mut text = String::new();
     for (index, name) in names.iter().take(10).enumerate() {
         let _ = write!(text, "{}`{name}`", if index == 0 { "" } else { ", " });
@@ -393,17 +404,17 @@ fn quoted(names: &[&str]) -> String {
     text
 }
 
-/// The arguments that are keys of the call.
-fn whole(keys: &[Field], given: &Map<String, Value>) -> Map<String, Value> {
+/// Returns the arguments that are keys of the call.
+fn key_arguments(keys: &[Field], args: &Map<String, Value>) -> Map<String, Value> {
     let keys = keys.iter().filter_map(|key| {
-        let value = given.get(key.name)?;
+        let value = args.get(key.name)?;
         Some((key.name.to_owned(), value.clone()))
     });
     keys.collect()
 }
 
-/// The keys of the object that the call is about, if it is one of a handle.
-fn keys_of<A: Api>(definition: &Definition) -> &'static [Field] {
+/// Returns the key fields of the handle that the call belongs to, if any.
+fn handle_keys<A: Api>(definition: &Definition) -> &'static [Field] {
     let path = definition
         .operation
         .as_ref()
@@ -411,7 +422,7 @@ fn keys_of<A: Api>(definition: &Definition) -> &'static [Field] {
     if path.is_some_and(|path| !path.contains('{')) {
         return &[];
     }
-    // A constant has no address of its own.
+    // Constants have no stable address, so definitions are compared by value.
     let is_same = |other: &Definition| {
         other.name == definition.name
             && other.function == definition.function
@@ -423,19 +434,25 @@ fn keys_of<A: Api>(definition: &Definition) -> &'static [Field] {
     named.map_or(&[], |block| block.keys)
 }
 
-/// Calls `act` with each single value in the place of a key, at any depth.
-fn each(field: &'static Field, value: &mut Value, act: &mut dyn FnMut(&'static Field, &mut Value)) {
+/// Calls `visit` for each scalar in a key field, at any depth.
+fn visit_keys(
+    field: &'static Field,
+    value: &mut Value,
+    visit: &mut dyn FnMut(&'static Field, &mut Value),
+) {
     let (kind, value) = (field.kind.required().0, value);
     match value {
-        Value::Array(values) => values.iter_mut().for_each(|value| each(field, value, act)),
-        value if !field.of.is_empty() => act(field, value),
+        Value::Array(values) => values
+            .iter_mut()
+            .for_each(|value| visit_keys(field, value, visit)),
+        value if !field.of.is_empty() => visit(field, value),
         Value::Object(object) => {
             if let Type::Record(record) = kind.element()
                 && record().input.is_some()
             {
                 for field in record().fields {
                     if let Some(value) = object.get_mut(field.name) {
-                        each(field, value, act);
+                        visit_keys(field, value, visit);
                     }
                 }
             }
@@ -444,7 +461,7 @@ fn each(field: &'static Field, value: &mut Value, act: &mut dyn FnMut(&'static F
     }
 }
 
-/// Whether the server takes nothing but a number.
+/// Returns whether the server accepts only a number for this field.
 fn is_number(field: &Field) -> bool {
     match field.kind.element() {
         Type::Integer | Type::Count => true,
@@ -456,16 +473,16 @@ fn is_number(field: &Field) -> bool {
     }
 }
 
-/// Whether a number, which is the key of nothing, can be the tag of a part.
+/// Returns whether a number that matches no key could be a tag, such as a VLAN's VID.
 fn may_be_tag(field: &Field, value: &Value) -> bool {
     let is_tagged = field.of.iter().any(|record| record().tag.is_some());
     is_tagged
         && matches!(field.kind.element(), Type::Integer | Type::Count)
-        && typed(value).is_some_and(|text| text.parse::<i64>().is_ok())
+        && key_text(value).is_some_and(|text| text.parse::<i64>().is_ok())
 }
 
-/// A key as it was typed.
-fn typed(value: &Value) -> Option<Cow<'_, str>> {
+/// Returns a string or numeric key as text.
+fn key_text(value: &Value) -> Option<Cow<'_, str>> {
     match value {
         Value::String(text) => Some(text.into()),
         Value::Number(number) => Some(number.to_string().into()),
@@ -473,7 +490,7 @@ fn typed(value: &Value) -> Option<Cow<'_, str>> {
     }
 }
 
-/// Whether this text can be the key that the field takes.
+/// Returns whether the text has the form of this field's key.
 fn is_key<A: Api>(field: &Field, text: &str) -> bool {
     match field.kind.element() {
         _ if is_number(field) => text.trim().parse::<i64>().is_ok(),
@@ -486,10 +503,15 @@ fn is_key<A: Api>(field: &Field, text: &str) -> bool {
     }
 }
 
-/// The name in the place of a key, if it is to be looked up now.
-fn name<A: Api>(client: &A, field: &Field, value: &Value, when: When<'_>) -> Option<String> {
-    if matches!(when, When::Missing(_)) && may_be_tag(field, value) {
-        return typed(value).map(Cow::into_owned);
+/// Returns the name in a key field, if it must be resolved in this phase.
+fn name_to_resolve<A: Api>(
+    client: &A,
+    field: &Field,
+    value: &Value,
+    phase: Phase<'_>,
+) -> Option<String> {
+    if matches!(phase, Phase::AfterNotFound(_)) && may_be_tag(field, value) {
+        return key_text(value).map(Cow::into_owned);
     }
     let text = value.as_str().filter(|text| !text.is_empty())?;
     let is_key = is_key::<A>(field, text);
@@ -498,22 +520,24 @@ fn name<A: Api>(client: &A, field: &Field, value: &Value, when: When<'_>) -> Opt
         let record = field.of.first()?;
         client.remembered().key(record().name, text)
     };
-    let is_wanted = match when {
-        When::First => {
+    let is_wanted = match phase {
+        Phase::BeforeRequest => {
             !is_key && (is_number(field) || is_list && A::PASSES_OVER_UNKNOWN)
                 || is_known().is_some()
         }
-        When::Missing(error) => !is_key || A::reads_like_name(text) && A::is_about_key(error),
+        Phase::AfterNotFound(error) => {
+            !is_key || A::reads_like_name(text) && A::is_about_key(error)
+        }
     };
     is_wanted.then(|| text.to_owned())
 }
 
-/// The keys that a field takes, by the names of their objects.
-async fn find<A: Api>(
+/// Resolves names to keys for a field. Names that match no object are omitted.
+async fn find_keys<A: Api>(
     client: &A,
     field: &'static Field,
     names: &BTreeSet<String>,
-    given: &Map<String, Value>,
+    args: &Map<String, Value>,
 ) -> Result<BTreeMap<String, Value>, Error> {
     let mut found = BTreeMap::new();
     for record in field.of.iter().map(|record| record()) {
@@ -532,14 +556,14 @@ async fn find<A: Api>(
         }
         let objects = match client.look_up(record, &missing) {
             Some(objects) => objects.await?,
-            None => among_all(client, field, record, &missing, given).await?,
+            None => find_in_list(client, field, record, &missing, args).await?,
         };
         for name in missing {
-            let called: Vec<_> = objects
+            let matches: Vec<_> = objects
                 .iter()
                 .filter(|object| object.name == name)
                 .collect();
-            match *called {
+            match *matches {
                 [] => {}
                 [one] => {
                     client
@@ -548,7 +572,7 @@ async fn find<A: Api>(
                     found.insert(name, one.key.clone());
                 }
                 _ => {
-                    let exact = called.iter().map(|object| &*object.exact);
+                    let exact = matches.iter().map(|object| &*object.exact);
                     return Err(ambiguous(record.name, &name, exact));
                 }
             }
@@ -561,22 +585,22 @@ async fn find<A: Api>(
 pub fn ambiguous<'a>(kind: &str, name: &str, exact: impl Iterator<Item = &'a str>) -> Error {
     let exact: Vec<&str> = exact.collect();
     Error::invalid_input(format!("more than one {kind} is called `{name}`"))
-        .with_hint(format!("give one of {}", quoted(&exact)))
+        .with_hint(format!("give one of {}", format_names(&exact)))
 }
 
-/// The objects of these names, found in the list of all.
-async fn among_all<A: Api>(
+/// Finds objects by name by listing all objects of the type.
+async fn find_in_list<A: Api>(
     client: &A,
     field: &'static Field,
     record: &'static Record,
     names: &[String],
-    given: &Map<String, Value>,
+    args: &Map<String, Value>,
 ) -> Result<Vec<Named>, Error> {
     let mut found = Vec::new();
-    for object in listed(client, record, given, Pages::All).await? {
-        let tags = tags_of(record, &object);
+    for object in list_objects(client, record, args, Pages::All).await? {
+        let tags = tag_names(record, &object);
         for name in names {
-            if names_of(&object).any(|other| other == name) || tags.contains(name) {
+            if object_names(&object).any(|other| other == name) || tags.contains(name) {
                 let place = Place::Name(&Place::Root, field.name);
                 let key = keys(field.of, &field.kind, object.clone(), &place)?;
                 found.push(Named {
@@ -590,7 +614,7 @@ async fn among_all<A: Api>(
     Ok(found)
 }
 
-/// Lists the objects that are valid for this record's key, limited to one request. `given` holds the keys of their
+/// Lists the objects that are valid for this record's key, limited to one request. `args` holds the keys of their
 /// parents.
 ///
 /// # Errors
@@ -598,61 +622,63 @@ async fn among_all<A: Api>(
 pub async fn some_of<A: Api>(
     client: &A,
     record: &'static Record,
-    given: &Map<String, Value>,
+    args: &Map<String, Value>,
 ) -> Result<Vec<Value>, Error> {
-    listed(client, record, given, Pages::First).await
+    list_objects(client, record, args, Pages::First).await
 }
 
 /// Returns the human-readable name of an object.
 pub fn name_of(object: &Value) -> Option<&str> {
-    names_of(object).next()
+    object_names(object).next()
 }
 
-fn names_of(object: &Value) -> impl Iterator<Item = &str> {
-    let names = NAMES
+fn object_names(object: &Value) -> impl Iterator<Item = &str> {
+    let names = NAME_FIELDS
         .iter()
         .filter_map(|place| object.pointer(place)?.as_str());
     names.filter(|name| !name.is_empty())
 }
 
-/// What a part with a tag is called beside its name, the exact one first: `fabric-1/10`, `fabric-1/storage`, `10`.
-fn tags_of(record: &Record, object: &Value) -> Vec<String> {
-    let Some((whole, tag)) = record.tag else {
+/// Returns the other names of a tagged object, the unambiguous name first: `fabric-1/10`, `fabric-1/storage`, `10`.
+fn tag_names(record: &Record, object: &Value) -> Vec<String> {
+    let Some((parent, tag)) = record.tag else {
         return Vec::new();
     };
-    let (whole, tag) = (text(&object[whole]), text(&object[tag]));
-    let names = names_of(object).map(|name| format!("{whole}/{name}"));
+    let (parent, tag) = (text(&object[parent]), text(&object[tag]));
+    let names = object_names(object).map(|name| format!("{parent}/{name}"));
     let mut tags: Vec<String> = names.collect();
-    tags.insert(0, format!("{whole}/{tag}"));
+    tags.insert(0, format!("{parent}/{tag}"));
     tags.push(tag);
     tags
 }
 
-/// How much of a list is read.
+/// How many pages of a list to read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pages {
     First,
     All,
 }
 
-type Listed<'a> = Pin<Box<dyn Future<Output = Result<Vec<Value>, Error>> + Send + 'a>>;
+type ListFuture<'a> = Pin<Box<dyn Future<Output = Result<Vec<Value>, Error>> + Send + 'a>>;
 
-/// All objects that can be given in the place of the record's key; none if no call lists them. Boxed, because the list is a call as well.
-fn listed<'a, A: Api>(
+/// Lists the objects that are valid for the record's key, or none if no call lists them.
+///
+/// The future is boxed because the list call resolves names too, which makes it recursive.
+fn list_objects<'a, A: Api>(
     client: &'a A,
     record: &'static Record,
-    given: &Map<String, Value>,
+    args: &Map<String, Value>,
     pages: Pages,
-) -> Listed<'a> {
-    let list = list_of::<A>(record, given);
+) -> ListFuture<'a> {
+    let list = find_list_call::<A>(record, args);
     Box::pin(async move {
         let mut objects = Vec::new();
-        let Some(List { call, keys, part }) = list else {
+        let Some(ListCall { call, keys, part }) = list else {
             return Ok(objects);
         };
-        let mut asked = CallArgs::from(keys);
+        let mut page_args = CallArgs::from(keys);
         loop {
-            let answer = invoke(client.clone(), &call, asked.clone()).await?;
+            let answer = invoke(client.clone(), &call, page_args.clone()).await?;
             let Answer::Elements { items, next, .. } = answer else {
                 return Ok(objects);
             };
@@ -666,7 +692,7 @@ fn listed<'a, A: Api>(
                 }
             }
             match next {
-                Some(page) if pages == Pages::All => asked.page = Some(page),
+                Some(page) if pages == Pages::All => page_args.page = Some(page),
                 _ => return Ok(objects),
             }
         }
@@ -674,22 +700,23 @@ fn listed<'a, A: Api>(
 }
 
 /// A call that lists objects.
-struct List {
+struct ListCall {
     call: String,
-    /// The keys that it needs.
+    /// The key arguments that the call needs.
     keys: Map<String, Value>,
-    /// The field in which they stand, if they are parts of what is listed.
+    /// The field that holds the objects, if they are nested in the listed parents.
     part: Option<&'static str>,
 }
 
-/// The call that lists such objects: parts with a tag stand within their wholes, if none of these is given.
-fn list_of<A: Api>(record: &'static Record, given: &Map<String, Value>) -> Option<List> {
-    let (mut others, mut wholes) = (None, None);
+/// Finds the call that lists objects of this type. If no parent is specified, tagged objects are read from the list of
+/// their parents.
+fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) -> Option<ListCall> {
+    let (mut others, mut via_parent) = (None, None);
     for block in A::BLOCKS {
         let keys = find_block::<A>(block.class).map_or(&[][..], |block| block.keys);
         let keys = keys
             .iter()
-            .map(|key| Some((key.name.to_owned(), given.get(key.name)?.clone())));
+            .map(|key| Some((key.name.to_owned(), args.get(key.name)?.clone())));
         let Some(keys) = keys.collect::<Option<Map<_, _>>>() else {
             continue;
         };
@@ -698,7 +725,7 @@ fn list_of<A: Api>(record: &'static Record, given: &Map<String, Value>) -> Optio
         let Some(Type::Record(element)) = list.map(|call| call.answer.element()) else {
             continue;
         };
-        let call = |part| List {
+        let call = |part| ListCall {
             call: format!("{}.list", block.class),
             keys,
             part,
@@ -715,9 +742,9 @@ fn list_of<A: Api>(record: &'static Record, given: &Map<String, Value>) -> Optio
             matches!(kind, Type::List(Type::Record(part)) if part().name == record.name)
         };
         let part = element().fields.iter().find(holds);
-        if let (true, None, Some(part)) = (record.tag.is_some(), &wholes, part) {
-            wholes = Some(call(Some(part.name)));
+        if let (true, None, Some(part)) = (record.tag.is_some(), &via_parent, part) {
+            via_parent = Some(call(Some(part.name)));
         }
     }
-    others.or(wholes)
+    others.or(via_parent)
 }

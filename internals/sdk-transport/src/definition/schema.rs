@@ -96,7 +96,7 @@ impl Type {
         )
     }
 
-    /// What is expected, for people.
+    /// Describes the type for error messages.
     pub(crate) fn describe(&self) -> &'static str {
         match self.required().0 {
             Self::Nothing => "nothing",

@@ -9,15 +9,15 @@ use super::{Call, HttpClient, Retryability, sending::Attempt};
 use crate::{Clock, Error, ErrorKind, Outcome, TransportError, TransportErrorKind};
 
 impl HttpClient {
-    /// The error as it is, unless it repeats a secret: then no more of it than its cleaned text.
+    /// Returns the error unchanged, or only its redacted message if the error or its causes contain a secret.
     fn without_secrets(&self, error: TransportError) -> TransportError {
-        let mut shown = format!("{error:?}");
+        let mut full_text = format!("{error:?}");
         let mut cause: Option<&dyn std::error::Error> = Some(&error);
         while let Some(error) = cause {
-            shown.push_str(&format!("\n{error}"));
+            full_text.push_str(&format!("\n{error}"));
             cause = error.source();
         }
-        match self.redactor.clean(&shown) {
+        match self.redactor.clean(&full_text) {
             Cow::Borrowed(_) => error,
             Cow::Owned(_) => {
                 let text = self.redactor.clean(&error.to_string()).into_owned();
@@ -26,7 +26,7 @@ impl HttpClient {
         }
     }
 
-    pub(super) fn body_broken(&self, error: TransportError) -> Attempt {
+    pub(super) fn classify_body_error(&self, error: TransportError) -> Attempt {
         let error = self.without_secrets(error);
         Attempt {
             error: Error::new(
@@ -40,11 +40,11 @@ impl HttpClient {
         }
     }
 
-    pub(super) fn broken(&self, error: TransportError) -> Attempt {
+    pub(super) fn classify_transport_error(&self, error: TransportError) -> Attempt {
         let origin = self.shared.origin.origin().ascii_serialization();
         let error = self.without_secrets(error);
         let text = error.to_string();
-        let lost = Outcome::Unknown { retry_after: None };
+        let unknown = Outcome::Unknown { retry_after: None };
         let (kind, message, hint, outcome) = match error.kind() {
             TransportErrorKind::Connect => (
                 ErrorKind::Connect,
@@ -61,8 +61,9 @@ impl HttpClient {
             TransportErrorKind::Broken => (
                 ErrorKind::Transport,
                 format!("the connection to {origin} broke: {text}"),
-                (self.shared.origin.scheme() == "http" && is_tls(&text)).then_some(TLS_HINT),
-                lost,
+                (self.shared.origin.scheme() == "http" && is_non_http_response(&text))
+                    .then_some(TLS_HINT),
+                unknown,
             ),
             TransportErrorKind::Refused => (ErrorKind::InvalidInput, text, None, Outcome::Final),
         };
@@ -78,7 +79,7 @@ impl HttpClient {
         }
     }
 
-    pub(super) fn unsuccessful(&self, call: &Call, response: &Response<Bytes>) -> Attempt {
+    pub(super) fn classify_response(&self, call: &Call, response: &Response<Bytes>) -> Attempt {
         let shared = &*self.shared;
         let status = response.status();
         let clean = |text: &str| self.redactor.clean(text).into_owned();
@@ -100,13 +101,13 @@ impl HttpClient {
                 status: Some(status),
             };
         }
-        // Before it is read: what is read is cut to length, and half a secret would not be found.
+        // Redact before parsing. Parsing truncates the text, and a truncated secret would not be recognized.
         let body = clean(&String::from_utf8_lossy(response.body()));
-        let mut cleaned = Response::new(Bytes::from(body));
-        *cleaned.status_mut() = status;
-        cleaned.headers_mut().clone_from(response.headers());
-        let mut failure = shared.service.failure(call, &cleaned);
-        if status == StatusCode::BAD_REQUEST && wants_tls(cleaned.body()) {
+        let mut redacted = Response::new(Bytes::from(body));
+        *redacted.status_mut() = status;
+        redacted.headers_mut().clone_from(response.headers());
+        let mut failure = shared.service.failure(call, &redacted);
+        if status == StatusCode::BAD_REQUEST && requires_tls(redacted.body()) {
             failure.hint = Some(TLS_HINT.to_owned());
         }
         let retry_after = retry_after(response.headers(), &shared.options.wall_clock);
@@ -138,10 +139,10 @@ impl HttpClient {
         if let Some(hint) = failure.hint {
             error = error.with_hint(clean(&hint));
         } else if failure.kind == ErrorKind::Unavailable {
-            error = error.with_hint(not_ready(failure.retry));
+            error = error.with_hint(unavailable_hint(failure.retry));
         }
         if failure.keep_body {
-            error = error.with_body(String::from_utf8_lossy(cleaned.body()).into_owned());
+            error = error.with_body(String::from_utf8_lossy(redacted.body()).into_owned());
         }
         Attempt {
             error,
@@ -152,7 +153,7 @@ impl HttpClient {
     }
 }
 
-/// The error of a call of which nobody can say whether it was carried out.
+/// Builds the error for a request that the server may or may not have executed.
 pub(super) fn outcome_unknown(error: Error, attempts: u32) -> Error {
     let mut unknown = Error::new(
         ErrorKind::OutcomeUnknown,
@@ -175,7 +176,7 @@ pub(super) fn outcome_unknown(error: Error, attempts: u32) -> Error {
     unknown.with_source(error)
 }
 
-fn not_ready(retry: Retryability) -> &'static str {
+fn unavailable_hint(retry: Retryability) -> &'static str {
     match retry {
         Retryability::NotCarriedOut | Retryability::Unknown => {
             "the service is not ready; what is safe to repeat was repeated, so wait before you try again"
@@ -188,7 +189,7 @@ fn not_ready(retry: Retryability) -> &'static str {
 
 const TLS_HINT: &str = "the server speaks TLS on this port: its URL begins with `https://`";
 
-/// What to do about a failed handshake, by rustls' words.
+/// Returns the hint for a failed handshake, based on the error text of rustls.
 fn tls_hint(error: &str) -> &'static str {
     if error.contains("InvalidContentType") {
         "the server does not speak TLS on this port: its URL may begin with `http://`"
@@ -201,13 +202,13 @@ fn tls_hint(error: &str) -> &'static str {
     }
 }
 
-/// Whether plain HTTP failed since what came back is none: a TLS alert, for instance.
-fn is_tls(error: &str) -> bool {
+/// Returns whether a plain HTTP request failed because the response was not HTTP, such as a TLS alert.
+fn is_non_http_response(error: &str) -> bool {
     error.contains("invalid HTTP version parsed")
 }
 
-/// The words with which nginx and Go's servers answer plain HTTP on a port for TLS.
-fn wants_tls(body: &[u8]) -> bool {
+/// Returns whether the body is the response of nginx or a Go server to plain HTTP on a TLS port.
+fn requires_tls(body: &[u8]) -> bool {
     let text = String::from_utf8_lossy(body);
     text.contains("plain HTTP request was sent to HTTPS port")
         || text.contains("HTTP request to an HTTPS server")

@@ -278,7 +278,8 @@ impl HttpClient {
                 .map_err(Attempt::last)?;
             change.send().map_err(Attempt::last)?;
             let sent = shared.transport.send(request);
-            sent.await.map_err(|error| self.broken(error))
+            sent.await
+                .map_err(|error| self.classify_transport_error(error))
         };
         let response = timeouts.event(answer).await?;
         let status = response.status();
@@ -304,7 +305,7 @@ impl HttpClient {
             } else {
                 Bytes::new()
             };
-            return Err(self.unsuccessful(call, &Response::from_parts(head, body)));
+            return Err(self.classify_response(call, &Response::from_parts(head, body)));
         }
         receiver.begin();
         let left = timeouts.total.saturating_sub(started.elapsed());
@@ -375,7 +376,7 @@ impl HttpClient {
     ) -> Result<(), Attempt> {
         let unreadable = |error| Attempt::last(self.about(call, &error, status));
         while let Some(piece) = timeouts.event(async { Ok(body.next().await) }).await? {
-            let piece = piece.map_err(|error| self.body_broken(error))?;
+            let piece = piece.map_err(|error| self.classify_body_error(error))?;
             receiver.take(&piece).map_err(unreadable)?;
         }
         receiver.end().map_err(unreadable)

@@ -1,4 +1,5 @@
-//! Rule 3.5.5: shares free machines, addresses and deployment slots among the demands of all pools.
+//! Machine allocation (rule 3.5.5): shares free machines, addresses and deployment slots among the demands of all
+//! pools.
 use crate::fleet::{Cluster, Fleet, States, gateway};
 use crate::planner::allocator::Allocator;
 use crate::planner::demand::{Short, class};

@@ -1,5 +1,5 @@
-//! Rule 3.5.5: reclaims machines from lower-priority pools for higher-priority demands. A pool that may not update can
-//! still lose a machine.
+//! Machine allocation (rule 3.5.5): reclaims machines from lower-priority pools for higher-priority demands. A pool
+//! that may not update can still lose a machine.
 use crate::prelude::*;
 use crate::{Machine, Millis, ms_of};
 

@@ -39,7 +39,7 @@ impl Simulation {
                 }
             }
             Effect::Promoted { cluster, node } => {
-                // etcd promotes no learner that is not in step with its leader, and nobody without a majority.
+                // etcd promotes a learner only if it has caught up with the leader and the cluster has quorum.
                 if self.running_node(&cluster, &node).is_some() && self.has_majority(&cluster) {
                     for m in self.members(&cluster).iter_mut().filter(is_on(&node)) {
                         m.learner &= !m.healthy.is_true();

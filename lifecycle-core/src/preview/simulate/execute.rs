@@ -176,7 +176,8 @@ impl Simulation {
     fn apply_allocation(&mut self, action: &Action, node: &str, system_id: &str, zone: &str) {
         let (cluster, now) = (names(action).0, self.world.now_ms);
         let pool = action.pool().unwrap_or("");
-        // A name may come again once nothing shows it; what was to happen to its last bearer does not happen to the new one.
+        // A node name can be reused once nothing refers to it. Events scheduled for the old node must not affect the
+        // new node.
         self.effects.retain(|_, e| !e.is_of(cluster, node));
         self.broken.remove(&(cluster.to_owned(), node.to_owned()));
         if let Some(m) = self.machine(system_id) {

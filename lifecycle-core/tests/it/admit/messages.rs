@@ -1,5 +1,5 @@
-//! 3.8 word by word: each code, the request that it answers, and the specification's template. The whole table as it is printed, with facts,
-//! hints and times to wait, is the snapshot.
+//! Request checks, word by word: each code, the request that it answers, and the specification's template. The whole
+//! table as it is printed, with facts, hints and times to wait, is the snapshot.
 
 use lifecycle_core::{
     Admission, ClusterSpec, Code, Desired, Erase, Etcd, Finding, Machine, MachineStatus, ManagedBy,

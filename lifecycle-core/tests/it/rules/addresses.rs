@@ -1,4 +1,5 @@
-//! 3.9 and I-M4: the plan's peak is that of one rollout from rest; what is there is counted at every create all the same.
+//! IP addresses (I-M4): a plan's peak assumes one rollout from an idle cluster, but every creation counts the addresses
+//! in use.
 use lifecycle_core::{ClusterSpec, MachineStatus, NetworkInput, PoolSpec, Strategy, plan_network};
 
 use super::{creates, rolls};

@@ -1,4 +1,4 @@
-//! 3.5.1 replaceable(x): a step below the size only if the replacement may be made now.
+//! Contract First: a pool goes below its size only if the replacement can be created now.
 use lifecycle_core::{PoolMemory, RolloutMemory};
 
 use super::{control_plane, is_drain, rolls};

@@ -1,4 +1,4 @@
-//! 3.5.2 Remediation steps: what is tried before a node is replaced, when, and how often.
+//! Node repair: the steps that are tried before a node is replaced, their timing and their limits.
 use lifecycle_core::{Etcd, MachineStatus, Maintenance, Power, Tri, Verb, World};
 
 use super::{control_plane, ids, is_drain, workers};

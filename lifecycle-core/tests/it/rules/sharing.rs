@@ -1,4 +1,4 @@
-//! 3.5.5 Machines, addresses and labels that several want: what is set aside, what is passed over, what is given back.
+//! Machine allocation among competing pools: reserved, skipped and reclaimed machines, addresses and labels.
 use lifecycle_core::{
     ClusterSpec, ConditionCode, Machine, MachineStatus, NetSpec, PcgSpec, Pct, PoolSpec, State,
     Strategy, Subnet, Tri, World,

@@ -1,4 +1,4 @@
-//! 3.5.6 Suspended rollouts and quarantine: what is remembered of failures, and what a pool still does whose rollout is suspended.
+//! Suspended rollouts and quarantine: the memory of failures, and the actions that remain allowed.
 use lifecycle_core::{MachineStatus, Rollout, RolloutMemory, Verb, World};
 
 use super::{creates, ids, is_drain, rolls, workers};

@@ -1,4 +1,4 @@
-//! 3.5.3: single moments of a control plane.
+//! Control-plane rules: single decisions.
 use lifecycle_core::{
     ConditionCode, DeployMode, DrainState, Machine, MachineStatus, Maintenance, NodeMemory,
     OnNoSpare, Tri, Verb, Verdict, World,

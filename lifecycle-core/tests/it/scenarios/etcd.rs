@@ -1,4 +1,4 @@
-//! 3.5.0, 3.5.3: what etcd's members forbid, and what goes on beside them.
+//! etcd safety: the actions that etcd's state forbids, and the actions that continue.
 use lifecycle_core::{
     Action, ConditionCode, DrainState, Etcd, MachineStatus, MemberKind, NodeMemory, PendingAction,
     Tri, UnblockKind, Verb, Verdict, World,

@@ -1,4 +1,4 @@
-//! 3.1, 3.5.2 and 3.11: stale views, mass failures, hostile worlds, what is said and when it is asked again.
+//! Guards: stale observations, mass failures and malformed worlds, with their explanations and wake-up times.
 use lifecycle_core::{
     Action, ClusterSpec, ConditionCode, Desired, DiagnosticCode, DrainState, Erase, Machine,
     MachineStatus, Maintenance, Owner, PendingAction, PoolSpec, State, Tri, Verb, Verdict, World,

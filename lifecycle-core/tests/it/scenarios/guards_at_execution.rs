@@ -1,4 +1,4 @@
-//! 3.3: an action that was decided is carried out only if its guard holds by what is seen then.
+//! Action guards: an action is executed only if its guard still holds for the latest observation.
 use lifecycle_core::{
     Action, ClusterSpec, DrainState, Etcd, MachineStatus, MemberKind, NodeMemory, PoolSpec, Power,
     Tri, World, guard_holds,

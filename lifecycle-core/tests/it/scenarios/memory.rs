@@ -1,4 +1,4 @@
-//! 3.5.2, 3.5.6, 3.4: what is counted, for how long, and what is left alone meanwhile.
+//! Engine memory for repairs, suspended rollouts and lifecycle states: its counters, their expiry and their effects.
 use lifecycle_core::{
     Action, ConditionCode, DrainState, Machine, MachineStatus, MassFailure, NodeMemory, Owner,
     PendingAction, RolloutMemory, Tri, Verb, Verdict, World,

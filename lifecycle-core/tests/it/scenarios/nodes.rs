@@ -1,4 +1,4 @@
-//! 3.4, 3.5.2 and 3.5.6: single moments of nodes and of the rollouts that they are part of.
+//! Node phases, node repair and suspended rollouts: single decisions.
 use lifecycle_core::{
     Action, DrainState, MachineMemory, MachineStatus, Maintenance, Power, RolloutMemory, Tri, Verb,
     Verdict, World,

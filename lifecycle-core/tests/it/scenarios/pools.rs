@@ -1,4 +1,4 @@
-//! 3.5.1, 3.5.4: clauses of worker pools that nothing else shows.
+//! Pool limits and worker rules: cases that no other test covers.
 use lifecycle_core::{
     ClusterSpec, ConditionCode, DrainState, Etcd, Machine, MachineStatus, Maintenance, NodeMemory,
     OnDrainDeadline, OnNoSpare, Pct, PoolSpec, RolloutMemory, Strategy, Subnet, Tri, Verdict,

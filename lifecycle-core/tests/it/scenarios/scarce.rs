@@ -1,4 +1,4 @@
-//! 3.5.5: clauses of arbitration, of what is set aside, and of reclaim, that nothing else shows.
+//! Machine allocation: cases of arbitration, reservation and reclaiming that no other test covers.
 use lifecycle_core::{
     Action, ClusterSpec, ConditionCode, DrainState, Machine, MachineStatus, Maintenance, Owner,
     PendingAction, PoolMemory, PoolSpec, RolloutMemory, State, Subnet, Verb, Version, World,

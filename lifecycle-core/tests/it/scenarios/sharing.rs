@@ -1,4 +1,4 @@
-//! 3.5.5 and the gateway's rules: who gets what there is.
+//! Machine allocation and gateway rules: which cluster gets the available machines.
 use lifecycle_core::{
     ClusterSpec, ConditionCode, Machine, MachineStatus, OnNoSpare, PoolMemory, PoolSpec,
     Simulation, State, Tri, Verb, World,

@@ -1,4 +1,4 @@
-//! 3.4, 3.5.7: states, figures and moments as they are shown; what is refused, what is written down, when it is asked again.
+//! Status: states, counts, timestamps, refusals, records and wake-up times.
 use lifecycle_core::{
     Action, ClusterSpec, ConditionCode, DrainState, MachineStatus, Maintenance, ManagedBy,
     NodeMemory, PcgObs, PendingAction, PoolSpec, RecordField, Repave, Rollout, RolloutMemory,

@@ -1,4 +1,4 @@
-//! 3.5.4 and 3.5.6: single moments of worker pools.
+//! Worker rules and suspended rollouts: single decisions.
 use lifecycle_core::{
     ConditionCode, DrainState, Machine, MachineMemory, MachineStatus, Maintenance, NetSpec,
     NodeMemory, Pct, Repave, Rollout, RolloutMemory, State, Subnet, Verb, Verdict, Version, World,

@@ -1,4 +1,4 @@
-//! Which cards an interface stands on: what other programs have changed is theirs, with everything else on the same cards.
+//! NICs affected by concurrent changes. A change by another client applies to every interface on the same NICs.
 
 use std::collections::BTreeSet;
 
@@ -12,60 +12,62 @@ use crate::{
 };
 
 impl Network {
-    /// The cards on which an interface stands in the end.
-    fn cards_below(&self, name: &str) -> BTreeSet<String> {
+    /// Returns the physical NICs that back an interface.
+    fn nics_below(&self, name: &str) -> BTreeSet<String> {
         match self.interface(name) {
             Some(interface) if !interface.parents.is_empty() => {
                 let parents = interface.parents.iter();
-                parents
-                    .flat_map(|parent| self.cards_below(parent))
-                    .collect()
+                parents.flat_map(|parent| self.nics_below(parent)).collect()
             }
             _ => BTreeSet::from([name.to_owned()]),
         }
     }
 
-    /// The other interfaces on the same cards. MAAS changes links, VLANs and MTUs of these along.
-    pub(super) fn around(&self, name: &str) -> BTreeSet<Thing> {
-        let cards = self.cards_below(name);
-        let others = self.interfaces.iter().filter(|other| {
-            other.name != name && !self.cards_below(&other.name).is_disjoint(&cards)
-        });
+    /// Returns the other interfaces on the same NICs. MAAS changes their links, VLANs and MTUs as a side effect.
+    pub(super) fn interfaces_sharing_nics(&self, name: &str) -> BTreeSet<Thing> {
+        let nics = self.nics_below(name);
+        let others = self
+            .interfaces
+            .iter()
+            .filter(|other| other.name != name && !self.nics_below(&other.name).is_disjoint(&nics));
         others.map(|other| Thing::Interface(other.id)).collect()
     }
 
-    /// The interface of this name, and those that MAAS may change along.
-    pub(in crate::description) fn things_near(&self, name: &str) -> Vec<Thing> {
+    /// Returns the named interface, and the interfaces that MAAS may change with it.
+    pub(in crate::description) fn affected_interfaces(&self, name: &str) -> Vec<Thing> {
         let own = self.interface(name).map(|own| Thing::Interface(own.id));
-        self.around(name).into_iter().chain(own).collect()
+        self.interfaces_sharing_nics(name)
+            .into_iter()
+            .chain(own)
+            .collect()
     }
 
-    /// Takes over the interfaces of a newer answer.
-    pub(in crate::description) fn follow(&mut self, machine: &Machine) {
+    /// Replaces the interfaces with those of a newer response.
+    pub(in crate::description) fn refresh_interfaces(&mut self, machine: &Machine) {
         self.interfaces = in_order(machine);
         let numbers = self.interfaces.iter();
         self.numbers
             .extend(numbers.map(|interface| (interface.name.clone(), interface.id)));
     }
 
-    /// The cards under each interface, and whether the interface is one of these things.
+    /// Returns the NICs of each interface, and whether the interface is in `things`.
     pub(in crate::description) fn carried(&self, things: &BTreeSet<Thing>) -> Vec<Carried> {
         let carried = |interface: &Interface| Carried {
-            by: self.cards_below(&interface.name),
+            by: self.nics_below(&interface.name),
             is_theirs: things.contains(&Thing::Interface(interface.id)),
         };
         self.interfaces.iter().map(carried).collect()
     }
 
-    /// Keeps of a description of these interfaces what stands only on cards of which `keep` says so.
+    /// Removes from a description every interface that uses a NIC for which `keep` is false.
     pub(in crate::description) fn retain(
         &self,
         description: &mut MachineDescription,
         keep: impl Fn(&str) -> bool,
     ) {
-        let stays = |name: &String| self.cards_below(name).iter().all(|card| keep(card));
-        let cards = description.interfaces.get_or_insert_default();
-        cards.retain(|card| keep(&card.name));
+        let stays = |name: &String| self.nics_below(name).iter().all(|nic| keep(nic));
+        let nics = description.interfaces.get_or_insert_default();
+        nics.retain(|nic| keep(&nic.name));
         description.bonds.retain(|bond| stays(&bond.name));
         description.vlans.retain(|vlan| stays(&vlan.parent));
         description.bridges.retain(|bridge| stays(&bridge.name));

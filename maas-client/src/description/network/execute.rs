@@ -1,4 +1,4 @@
-//! The calls that change interfaces.
+//! MAAS requests that change network interfaces.
 
 use sdk_transport::{Error, Patch};
 
@@ -11,21 +11,21 @@ use crate::{
     description::seen::{Thing, Written, of_interface},
 };
 
-/// What is done to an interface.
+/// A change to a network interface.
 #[derive(Clone, Debug)]
 pub(in crate::description) enum Act {
     Delete,
-    /// With the VLAN that it is on.
+    /// Creates the interface, on the VLAN with this ID.
     Create(Kind, Option<i64>),
     Vlan(i64),
     Mtu(u32),
-    /// By the number of the link.
+    /// Removes the link with this ID.
     Unlink(i64),
     Link(Address),
 }
 
 impl Network {
-    /// Makes the call. What it makes is known by its name from then on.
+    /// Sends the request, and records a created interface under its name.
     pub(in crate::description) async fn execute(
         &mut self,
         client: &Client,
@@ -60,7 +60,9 @@ impl Network {
                 }
             };
             let below = kind.below().into_iter();
-            let around = below.flat_map(|parent| self.things_near(parent)).collect();
+            let around = below
+                .flat_map(|parent| self.affected_interfaces(parent))
+                .collect();
             self.numbers.insert(name.to_owned(), made.id);
             return Ok(Written {
                 around,
@@ -68,7 +70,7 @@ impl Network {
             });
         }
         let interface = number(&name.to_owned());
-        let around = self.around(name);
+        let around = self.interfaces_sharing_nics(name);
         let changed = match act {
             Act::Create(..) | Act::Delete => {
                 interfaces.delete(interface).await?;

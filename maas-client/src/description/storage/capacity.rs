@@ -1,4 +1,4 @@
-//! How much fits on a disk and into a volume group, by MAAS's own arithmetic.
+//! Capacity of disks and volume groups, calculated as MAAS does.
 
 use std::collections::BTreeMap;
 
@@ -10,31 +10,31 @@ use super::{
 };
 use crate::RaidLevel;
 
-/// What a RAID keeps of each member for itself.
+/// Size of the RAID metadata on each member, in bytes.
 const RAID_HEADER: u64 = 128 * 1024;
-/// The largest partition of a table in the old format (MBR).
+/// Maximum size of a partition in an MBR table, in bytes.
 const LARGEST_MBR: u64 = (((1 << 32) - 1) * 512 - 1024 * 1024) / ALIGNMENT * ALIGNMENT;
 
 impl Storage {
-    /// What is free on a disk or in a volume group now, in bytes.
-    pub(super) fn left(&self, name: &str) -> u64 {
-        let mut room = Room::new(self);
+    /// Returns the free space on a disk or in a volume group.
+    pub(super) fn free_bytes(&self, name: &str) -> u64 {
+        let mut capacity = Capacity::new(self);
         for (name, device) in &self.devices {
-            room.keep(name, &device.kind, device.size);
+            capacity.add_existing(name, &device.kind, device.size);
         }
-        room.left(name)
+        capacity.free_bytes(name)
     }
 }
 
-/// The sizes of devices while some are taken away and others made.
-pub(super) struct Room<'a> {
+/// Device sizes and used space while a storage change is being planned.
+pub(super) struct Capacity<'a> {
     storage: &'a Storage,
     sizes: BTreeMap<String, u64>,
-    /// What partitions and volumes take of the disk or group that holds them.
+    /// Bytes used by partitions and volumes, keyed by their disk or volume group.
     used: BTreeMap<String, u64>,
 }
 
-impl<'a> Room<'a> {
+impl<'a> Capacity<'a> {
     pub(super) fn new(storage: &'a Storage) -> Self {
         Self {
             storage,
@@ -43,15 +43,15 @@ impl<'a> Room<'a> {
         }
     }
 
-    /// Takes a device as it is.
-    pub(super) fn keep(&mut self, name: &str, kind: &Kind, size: u64) {
-        if let Kind::Partition { disk: holder, .. } | Kind::Volume { group: holder, .. } = kind {
-            *self.used.entry(holder.clone()).or_default() += size;
+    /// Records a device whose size is known.
+    pub(super) fn add_existing(&mut self, name: &str, kind: &Kind, size: u64) {
+        if let Kind::Partition { disk: parent, .. } | Kind::Volume { group: parent, .. } = kind {
+            *self.used.entry(parent.clone()).or_default() += size;
         }
         self.sizes.insert(name.to_owned(), size);
     }
 
-    fn left(&self, name: &str) -> u64 {
+    fn free_bytes(&self, name: &str) -> u64 {
         let is_group = matches!(
             self.storage.devices.get(name).map(|device| &device.kind),
             Some(Kind::VolumeGroup { .. })
@@ -59,15 +59,15 @@ impl<'a> Room<'a> {
         self.free(name, is_group)
     }
 
-    fn free(&self, holder: &str, is_group: bool) -> u64 {
-        let size = self.sizes.get(holder).copied().unwrap_or_default();
-        let used = self.used.get(holder).copied().unwrap_or_default();
+    fn free(&self, parent: &str, is_group: bool) -> u64 {
+        let size = self.sizes.get(parent).copied().unwrap_or_default();
+        let used = self.used.get(parent).copied().unwrap_or_default();
         let reserved = if is_group { 0 } else { self.storage.reserved };
         size.saturating_sub(used + reserved) / ALIGNMENT * ALIGNMENT
     }
 
-    /// Makes a device, if there is room for it.
-    pub(super) fn make(&mut self, name: &str, kind: &Kind) -> Result<(), Error> {
+    /// Calculates the size of a new device and records it. Fails if the device does not fit.
+    pub(super) fn add_new(&mut self, name: &str, kind: &Kind) -> Result<(), Error> {
         let size = match kind {
             Kind::Disk | Kind::CacheSet { .. } => return Ok(()),
             Kind::Partition { disk, size, .. } => {
@@ -78,12 +78,12 @@ impl<'a> Room<'a> {
                 } else {
                     u64::MAX
                 };
-                self.take(name, disk, *size, largest, false)?
+                self.fit_size(name, disk, *size, largest, false)?
             }
-            Kind::Volume { group, size } => self.take(name, group, *size, u64::MAX, true)?,
+            Kind::Volume { group, size } => self.fit_size(name, group, *size, u64::MAX, true)?,
             Kind::VolumeGroup { devices } => {
                 let total: u64 = devices.iter().map(|device| self.size(device)).sum();
-                // Each member keeps one extent for itself.
+                // Each member uses one extent for metadata.
                 (total / ALIGNMENT).saturating_sub(devices.len() as u64) * ALIGNMENT
             }
             Kind::Bcache { backing, .. } => self.size(backing),
@@ -111,17 +111,17 @@ impl<'a> Room<'a> {
                 let sizes = devices.iter().chain(spares).map(|device| self.size(device));
                 let smallest = sizes.min().unwrap_or_default();
                 let total: u64 = devices.iter().map(|device| self.size(device)).sum();
-                let (whole, headers) = match level {
+                let (usable, headers) = match level {
                     RaidLevel::Raid0 => (total, members),
                     RaidLevel::Raid5 => (smallest * (members - 1), 1),
                     RaidLevel::Raid6 => (smallest * (members - 2), 1),
                     RaidLevel::Raid10 => (smallest * members / 2, 1),
                     _ => (smallest, 1),
                 };
-                whole.saturating_sub(RAID_HEADER * headers)
+                usable.saturating_sub(RAID_HEADER * headers)
             }
         };
-        self.keep(name, kind, size);
+        self.add_existing(name, kind, size);
         Ok(())
     }
 
@@ -129,20 +129,20 @@ impl<'a> Room<'a> {
         self.sizes.get(device).copied().unwrap_or_default()
     }
 
-    fn take(
+    fn fit_size(
         &self,
         name: &str,
-        holder: &str,
+        parent: &str,
         wanted: Option<u64>,
         largest: u64,
         is_group: bool,
     ) -> Result<u64, Error> {
-        let free = self.free(holder, is_group);
+        let free = self.free(parent, is_group);
         let size = wanted.map_or(free.min(largest), |size| size / ALIGNMENT * ALIGNMENT);
         if size < ALIGNMENT {
             let message = match wanted {
                 Some(size) => format!("`{name}` is to have {size} bytes; the least is {ALIGNMENT}"),
-                None => format!("nothing is left of `{holder}` for `{name}`"),
+                None => format!("nothing is left of `{parent}` for `{name}`"),
             };
             return Err(Error::invalid_input(message));
         }
@@ -150,7 +150,7 @@ impl<'a> Room<'a> {
             let parts = if is_group { "volumes" } else { "partitions" };
             let free = free.min(largest);
             return Err(Error::invalid_input(format!(
-                "the {parts} of `{holder}` do not fit: `{name}` is to have {size} bytes ({}), and {free} ({}) are left for it",
+                "the {parts} of `{parent}` do not fit: `{name}` is to have {size} bytes ({}), and {free} ({}) are left for it",
                 Bytes(size),
                 Bytes(free)
             )));

@@ -1,4 +1,4 @@
-//! Which disks a device stands on: what other programs have changed is theirs, with everything else on the same disks.
+//! Disks affected by concurrent changes. A change by another client applies to every device on the same disks.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use crate::description::{
 };
 
 impl Storage {
-    /// The disks on which a device stands in the end.
+    /// Returns the physical disks that back a device.
     pub(super) fn disks_below(&self, name: &str) -> BTreeSet<&String> {
         let Some((name, device)) = self.devices.get_key_value(name) else {
             return BTreeSet::new();
@@ -24,30 +24,29 @@ impl Storage {
             .collect()
     }
 
-    /// A device and what it stands on.
-    pub(in crate::description) fn things_below(&self, name: &str) -> Vec<Thing> {
+    /// Returns a device and all devices that it is built on.
+    pub(in crate::description) fn device_stack(&self, name: &str) -> Vec<Thing> {
         let Some(device) = self.devices.get(name) else {
             return Vec::new();
         };
         let below = device.kind.below().into_iter();
-        let below = below.flat_map(|below| self.things_below(below));
+        let below = below.flat_map(|below| self.device_stack(below));
         device.things().into_iter().chain(below).collect()
     }
 
-    /// Remembers that a device goes.
-    pub(in crate::description) fn let_go(&mut self, name: &str) {
+    /// Records that a device will be deleted.
+    pub(in crate::description) fn mark_for_deletion(&mut self, name: &str) {
         let device = self.devices.get(name);
         let things = device.map(Device::things).unwrap_or_default();
         self.leaving.extend(things);
     }
 
-    /// Remembers the same as an earlier one.
-    pub(in crate::description) fn remember(&mut self, earlier: Self) {
+    /// Copies the deletion marks of an earlier snapshot.
+    pub(in crate::description) fn inherit_deletions(&mut self, earlier: Self) {
         self.leaving.extend(earlier.leaving);
     }
 
-    /// Whether it was said of a device that it goes.
-    pub(super) fn is_leaving(&self, device: &Device) -> bool {
+    pub(super) fn is_marked_for_deletion(&self, device: &Device) -> bool {
         let things = device.things();
         things.iter().any(|thing| self.leaving.contains(thing))
     }
@@ -56,7 +55,7 @@ impl Storage {
         self.boot_disk.as_deref()
     }
 
-    /// The disks under each device, and whether the device is one of these things.
+    /// Returns the disks of each device, and whether the device is in `things`.
     pub(in crate::description) fn carried(&self, things: &BTreeSet<Thing>) -> Vec<Carried> {
         let carried = |(name, device): (&String, &Device)| Carried {
             by: self.disks_below(name).into_iter().cloned().collect(),
@@ -65,7 +64,7 @@ impl Storage {
         self.devices.iter().map(carried).collect()
     }
 
-    /// Keeps of a description of these devices what stands only on disks of which `keep` says so.
+    /// Removes from a description every device that uses a disk for which `keep` is false.
     pub(in crate::description) fn retain(
         &self,
         description: &mut MachineDescription,

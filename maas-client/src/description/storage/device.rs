@@ -100,12 +100,12 @@ impl fmt::Display for Kind {
         match self {
             Self::Disk => f.write_str("disk"),
             Self::Partition {
-                size: room,
+                size: capacity,
                 bootable,
                 ..
             } => {
                 let boot = if *bootable { ", bootable" } else { "" };
-                write!(f, "partition of {}{boot}", size(*room))
+                write!(f, "partition of {}{boot}", size(*capacity))
             }
             Self::Raid {
                 level,
@@ -119,7 +119,9 @@ impl fmt::Display for Kind {
                 Ok(())
             }
             Self::VolumeGroup { devices } => write!(f, "volume group of {}", names(devices)),
-            Self::Volume { size: room, .. } => write!(f, "logical volume of {}", size(*room)),
+            Self::Volume { size: capacity, .. } => {
+                write!(f, "logical volume of {}", size(*capacity))
+            }
             Self::CacheSet { device } => write!(f, "cache on {device}"),
             Self::Bcache { backing, mode, .. } => write!(f, "bcache of {backing}, {mode}"),
         }

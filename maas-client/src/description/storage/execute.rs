@@ -1,4 +1,4 @@
-//! The calls that change devices.
+//! MAAS requests that change storage devices.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::{
     filesystem::FormatOptions,
 };
 
-/// What is done to a device.
+/// A change to a storage device.
 #[derive(Clone, Debug)]
 pub(in crate::description) enum Act {
     Unmount,
@@ -31,7 +31,7 @@ pub(in crate::description) enum Act {
 }
 
 impl Storage {
-    /// Makes the call. What it makes is known by its name from then on.
+    /// Sends the request, and records a created device under its name.
     pub(in crate::description) async fn execute(
         &mut self,
         client: &Client,
@@ -41,7 +41,7 @@ impl Storage {
     ) -> Result<Written, Error> {
         let around = |device: &Device| {
             let below = device.kind.below().into_iter();
-            below.flat_map(|below| self.things_below(below)).collect()
+            below.flat_map(|below| self.device_stack(below)).collect()
         };
         if let Act::Create(kind) = act {
             let (device, filesystem) = self.create(client, system_id, name, kind).await?;
@@ -82,10 +82,14 @@ impl Storage {
         let (thing, filesystem) = if matches!(device.kind, Kind::Partition { .. }) {
             let changed = match act {
                 Act::Unmount => partitions.unmount(id).await?,
-                Act::Format(new) => partitions.format(id, &new.fstype, &labelled(new)).await?,
+                Act::Format(new) => {
+                    partitions
+                        .format(id, &new.fstype, &format_options(new))
+                        .await?
+                }
                 Act::Mount(at) => {
                     let options = at.mount_options.as_deref();
-                    partitions.mount(id, place(at), options).await?
+                    partitions.mount(id, mount_point(at), options).await?
                 }
                 _ => partitions.unformat(id).await?,
             };
@@ -93,10 +97,14 @@ impl Storage {
         } else {
             let changed = match act {
                 Act::Unmount => devices.unmount(carrier).await?,
-                Act::Format(new) => devices.format(carrier, &new.fstype, &labelled(new)).await?,
+                Act::Format(new) => {
+                    devices
+                        .format(carrier, &new.fstype, &format_options(new))
+                        .await?
+                }
                 Act::Mount(at) => {
                     let options = at.mount_options.as_deref();
-                    devices.mount(carrier, place(at), options).await?
+                    devices.mount(carrier, mount_point(at), options).await?
                 }
                 _ => devices.unformat(carrier).await?,
             };
@@ -136,10 +144,10 @@ impl Storage {
             } => {
                 let (devices, spares) = (self.numbers(devices), self.numbers(spares));
                 let mut options = CreateRaid::new().name(name);
-                options.block_devices = some(devices.0);
-                options.partitions = some(devices.1);
-                options.spare_devices = some(spares.0);
-                options.spare_partitions = some(spares.1);
+                options.block_devices = non_empty(devices.0);
+                options.partitions = non_empty(devices.1);
+                options.spare_devices = non_empty(spares.0);
+                options.spare_partitions = non_empty(spares.1);
                 let made = client
                     .raids(system_id)
                     .create(level.clone(), &options)
@@ -151,8 +159,8 @@ impl Storage {
             Kind::VolumeGroup { devices } => {
                 let devices = self.numbers(devices);
                 let mut options = CreateVolumeGroup::new();
-                options.block_devices = some(devices.0);
-                options.partitions = some(devices.1);
+                options.block_devices = non_empty(devices.0);
+                options.partitions = non_empty(devices.1);
                 let made = client
                     .volume_groups(system_id)
                     .create(name, &options)
@@ -201,7 +209,7 @@ impl Storage {
         Ok((device, filesystem))
     }
 
-    /// The number of a device: as a block device or as a partition.
+    /// Returns a device's ID, as (block device ID, partition ID).
     fn number(&self, name: &str) -> (Option<i64>, Option<i64>) {
         match self.devices.get(name) {
             Some(device) if matches!(device.kind, Kind::Partition { .. }) => {
@@ -212,7 +220,7 @@ impl Storage {
         }
     }
 
-    /// The numbers of block devices and of partitions.
+    /// Returns the IDs of these devices, as (block device IDs, partition IDs).
     fn numbers(&self, names: &BTreeSet<String>) -> (Vec<i64>, Vec<i64>) {
         let numbers = || names.iter().map(|name| self.number(name));
         (
@@ -222,17 +230,17 @@ impl Storage {
     }
 }
 
-fn labelled(filesystem: &FilesystemDescription) -> FormatOptions {
+fn format_options(filesystem: &FilesystemDescription) -> FormatOptions {
     let mut options = FormatOptions::new();
     options.label.clone_from(&filesystem.label);
     options
 }
 
-fn place(filesystem: &FilesystemDescription) -> &str {
+fn mount_point(filesystem: &FilesystemDescription) -> &str {
     filesystem.mount_point.as_deref().unwrap_or_default()
 }
 
-/// How a device is with this filesystem. What is put together of others has none itself.
+/// Returns the state of a device with this filesystem. A group of devices has no filesystem of its own.
 fn state(thing: Thing, filesystem: Option<&Filesystem>) -> (Thing, Option<String>) {
     let state = match thing {
         Thing::Group(_) => String::new(),
@@ -241,6 +249,6 @@ fn state(thing: Thing, filesystem: Option<&Filesystem>) -> (Thing, Option<String
     (thing, Some(state))
 }
 
-fn some(numbers: Vec<i64>) -> Option<Vec<i64>> {
+fn non_empty(numbers: Vec<i64>) -> Option<Vec<i64>> {
     Some(numbers).filter(|numbers| !numbers.is_empty())
 }

@@ -329,7 +329,7 @@ impl Storage {
             })
             .collect();
         found.sort_by_key(|(index, ..)| **index);
-        let (count, is_full) = (found.len(), self.left(name) < ALIGNMENT);
+        let (count, is_full) = (found.len(), self.free_bytes(name) < ALIGNMENT);
         let partitions = found.into_iter().map(|(index, bootable, device)| {
             let fills = is_full && index + 1 == count;
             PartitionDescription {
@@ -350,7 +350,7 @@ impl Storage {
                 |(_, device)| matches!(&device.kind, Kind::Volume { group, .. } if group == name),
             )
             .collect();
-        let (count, is_full) = (found.len(), self.left(name) < ALIGNMENT);
+        let (count, is_full) = (found.len(), self.free_bytes(name) < ALIGNMENT);
         let volumes = found.into_iter().enumerate();
         let volumes = volumes.map(|(index, (volume, device))| VolumeDescription {
             name: volume

@@ -6,7 +6,7 @@ use sdk_transport::Error;
 
 use super::{
     Act, Storage,
-    capacity::Room,
+    capacity::Capacity,
     device::{ALIGNMENT, Device, Kind},
     wanted::real,
 };
@@ -124,7 +124,10 @@ impl Storage {
         }
         let mut unwanted: BTreeSet<&str> = names.filter(|name| named.contains(*name)).collect();
         unwanted.extend(self.replaced(wanted));
-        let leaving = self.devices.iter().filter(|(_, it)| self.is_leaving(it));
+        let leaving = self
+            .devices
+            .iter()
+            .filter(|(_, it)| self.is_marked_for_deletion(it));
         unwanted.extend(leaving.map(|(name, _)| name.as_str()));
         loop {
             let before = unwanted.len();
@@ -261,7 +264,9 @@ impl<'a> Change<'a> {
         let is_near = |wanted: Option<u64>, holder: &str| match wanted {
             Some(wanted) => is.size.abs_diff(wanted) <= ALIGNMENT,
             // Something else that stays may have the rest.
-            None => self.storage.left(holder) < ALIGNMENT || self.has_other_after(name, holder),
+            None => {
+                self.storage.free_bytes(holder) < ALIGNMENT || self.has_other_after(name, holder)
+            }
         };
         match (&is.kind, &should.kind) {
             (
@@ -552,10 +557,10 @@ impl<'a> Change<'a> {
 
     /// Makes what is not there, with its filesystem, in an order in which it can stand.
     fn make(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
-        let mut room = Room::new(self.storage);
+        let mut capacity = Capacity::new(self.storage);
         for (name, device) in &self.storage.devices {
             if !self.gone.contains(name.as_str()) {
-                room.keep(name, &device.kind, device.size);
+                capacity.add_existing(name, &device.kind, device.size);
             }
         }
         for (name, device) in self.wanted {
@@ -565,7 +570,7 @@ impl<'a> Change<'a> {
                 .get(name)
                 .filter(|_| !self.gone.contains(name.as_str()));
             if is.is_none() {
-                room.make(name, &device.kind)?;
+                capacity.add_new(name, &device.kind)?;
                 let what = format!("create {name}: {}", device.kind);
                 steps.push(self.step(name, &what, Act::Create(device.kind.clone())));
             }
