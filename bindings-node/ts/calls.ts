@@ -130,7 +130,10 @@ function check(conditions: unknown, within: string): void {
   }
 }
 
-/** @internal Like `definite`, for the filters that are nested in the options under these names. */
+/**
+ * @internal Rejects `undefined` in the filters that are nested in `options`, such as `options.machines`. `names` lists
+ * the options that are filters. Other options may be `undefined`.
+ */
 export function definiteWithin<T extends Options>(options: T, ...names: string[]): T {
   const [own, settings] = apart(options);
   const given = plain(own) as T;

@@ -9,14 +9,14 @@ use sdk_transport::{
 
 use crate::{ClusterHandle, Metadata, Reference};
 
-/// The subject of a notification. Mirrors `v1Notification.type`.
+/// The kind of update that a Palette notification announces. Mirrors `v1Notification.type`.
 #[open_enum]
 pub enum NotificationType {
     /// Newer pack versions are available.
     PackUpdate = "NotificationPackUpdate",
     /// A registry has newer packs.
     RegistryUpdate = "NotificationPackRegistryUpdate",
-    /// The notification has no specific subject.
+    /// The notification does not announce a pack or registry update.
     None = "NotificationNone",
 }
 

@@ -79,9 +79,12 @@ const PALETTE: Table = &[
             "This field is validated but not sent to Palette. The profile's Kubernetes pack sets the actual prefix length.",
         ),
     ),
+    ("/network/routable_pods", CHECK_ONLY),
     (
-        "/network/routable_pods /control_plane/allow_large_control_plane",
-        CHECK_ONLY,
+        "/control_plane/allow_large_control_plane",
+        Other(
+            "Makes palette-maas accept a `size` of 7 instead of failing with `E_CP_SIZE_TOO_LARGE`. The field is not sent to Palette.",
+        ),
     ),
     (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
     (
@@ -199,7 +202,7 @@ const CLUSTER_API: Table = &[
     ("/network/routable_pods", CHECK_ONLY),
     (
         "/control_plane/allow_large_control_plane",
-        Other("Not needed. With Cluster API, a control plane can always have 7 nodes."),
+        Other("Has no effect. With Cluster API, a `size` of 7 is always accepted."),
     ),
     (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
     (

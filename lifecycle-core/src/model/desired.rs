@@ -172,7 +172,8 @@ pub struct ClusterSpec {
     /// Whether the cluster is paused. The engine does not create, replace or remove nodes of a paused cluster.
     #[or_default]
     pub paused: bool,
-    /// Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7.
+    /// Allow a control plane of 7 nodes on Palette, where validation otherwise accepts at most 5. Other back ends allow
+    /// 7 nodes either way.
     #[or_default]
     pub allow_large_control_plane: bool,
     /// Approval state of changes that replace nodes. Default: `approved`.

@@ -48,8 +48,8 @@ pub struct PoolsDocument {
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct KubernetesWorkers {
-    /// Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token or a client
-    /// certificate.
+    /// Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token, a client
+    /// certificate or an `exec` credential plugin.
     pub kubeconfig: String,
     /// Name of the kubeconfig context to use. Default: the current context.
     pub context: Option<String>,

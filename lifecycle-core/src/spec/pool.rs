@@ -183,7 +183,8 @@ pub struct ControlPlaneDocument {
     /// Allow workloads to be scheduled on the control-plane nodes. Default: `false`.
     #[or_default]
     pub allow_workloads: bool,
-    /// Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. Default: `false`.
+    /// Allow a control plane of 7 nodes on Palette. Without this field, validation rejects a Palette cluster with more
+    /// than 5 control-plane nodes. Cluster API allows 7 nodes either way. Default: `false`.
     #[or_default]
     pub allow_large_control_plane: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0

@@ -107,8 +107,8 @@ impl Machines {
 
     /// Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
     ///
-    /// An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not for
-    /// a description that changes disks or interfaces or removes anything.
+    /// Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
+    /// required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or `only`.
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the description requires a filter and the filter is empty,

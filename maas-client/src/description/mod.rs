@@ -157,7 +157,10 @@ pub struct InterfaceDescription {
     pub mac_address: Option<String>,
     /// Minimum link speed of the interface, in Mbit/s.
     pub min_link_speed: Option<u32>,
-    /// The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet.
+    /// The interface's VLAN. Default: the VLAN of its first subnet.
+    ///
+    /// A number is first looked up as a MAAS VLAN ID (the VLAN's `id`). If no VLAN has that ID, the number is a VID
+    /// (802.1Q tag): of a VLAN in the interface's fabric, or else of the only VLAN in the region with that VID.
     #[of(Vlan)]
     pub vlan: Option<i64>,
     /// The interface's MTU, in bytes.
@@ -187,7 +190,10 @@ pub struct BondDescription {
 pub struct VlanDescription {
     /// The name of the parent interface.
     pub parent: String,
-    /// The VLAN, as a VID or a MAAS VLAN ID.
+    /// The VLAN to tag traffic for.
+    ///
+    /// A number is first looked up as a MAAS VLAN ID (the VLAN's `id`). If no VLAN has that ID, the number is a VID
+    /// (802.1Q tag): of a VLAN in the interface's fabric, or else of the only VLAN in the region with that VID.
     #[of(Vlan)]
     pub vlan: i64,
     /// The VLAN interface's MTU, in bytes.
