@@ -1,8 +1,8 @@
 //! JSON entry points of the engine. They return canonical JSON, so the output is identical in every language binding.
-use json_reading::place;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+use serde_path_to_error::Segment;
 
 use crate::model::shown;
 use crate::prelude::*;
@@ -58,7 +58,8 @@ pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
             let refusal = Refusal::new(Code::Syntax, format!("this is no JSON: {error}"));
             return refusal.hint("look at the place that is named");
         };
-        let (path, message) = misfit(text, &value, &error);
+        let (path, message) =
+            locate::<T>(text, &value).unwrap_or_else(|| (String::new(), reason(&error)));
         refusal(path, &message)
     })
 }
@@ -69,29 +70,48 @@ pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
 /// deserialize values yourself and report other errors in your own way.
 #[must_use]
 pub fn unknown_field<T: DeserializeOwned>(value: &Value) -> Option<Refusal> {
-    let text = value.to_string();
-    let error = serde_json::from_str::<T>(&text).err()?;
-    let (path, message) = misfit(&text, value, &error);
+    let (path, message) = locate::<T>(&value.to_string(), value)?;
     unknown(&path, &message)
 }
 
-/// Returns the JSON pointer of a deserialization error, and serde's message.
-fn misfit(text: &str, value: &Value, error: &serde_json::Error) -> (String, String) {
-    let path = place::of(text.as_bytes(), error).pointer();
-    // A request is read by way of a buffer that forgets the place: its parts are looked at by themselves.
-    let parts = if value.get("kind").is_some() {
+/// Returns the JSON pointer and the message of the error that deserializing `text` gives. `value` is the parsed `text`.
+fn locate<T: DeserializeOwned>(text: &str, value: &Value) -> Option<(String, String)> {
+    let whole = first_error::<T>(text)?;
+    // A request is a tagged enum, which serde buffers without paths, so its parts are checked separately.
+    let in_part = value.get("kind").and_then(|_| {
         part::<ClusterSpec>(value, "cluster").or_else(|| part::<PcgSpec>(value, "pcg"))
-    } else {
-        None
-    };
-    parts.unwrap_or_else(|| (path, place::reason(error)))
+    });
+    in_part.or(Some(whole))
 }
 
 fn part<T: DeserializeOwned>(value: &Value, name: &str) -> Option<(String, String)> {
-    let text = value.get(name)?.to_string();
-    let error = serde_json::from_str::<T>(&text).err()?;
-    let path = place::of(text.as_bytes(), &error).pointer();
-    Some((format!("/{name}{path}"), place::reason(&error)))
+    let (path, message) = first_error::<T>(&value.get(name)?.to_string())?;
+    Some((format!("/{name}{path}"), message))
+}
+
+/// Tracking the path slows deserialization down, so it is done only after a first attempt has failed.
+fn first_error<T: DeserializeOwned>(text: &str) -> Option<(String, String)> {
+    let mut deserializer = serde_json::Deserializer::from_str(text);
+    let error = serde_path_to_error::deserialize::<_, T>(&mut deserializer).err()?;
+    let pointer = error.path().iter().filter_map(|segment| match segment {
+        Segment::Seq { index } => Some(format!("/{index}")),
+        Segment::Map { key } | Segment::Enum { variant: key } => {
+            Some(format!("/{}", pointer_token(key)))
+        }
+        Segment::Unknown => None,
+    });
+    Some((pointer.collect(), reason(error.inner())))
+}
+
+/// The message of an error in valid JSON, without the line and column.
+fn reason(error: &serde_json::Error) -> String {
+    let message = error.to_string();
+    let position = format!(" at line {} column {}", error.line(), error.column());
+    match message.strip_suffix(&position).unwrap_or(&message) {
+        // serde_json reports a number or a list in place of an enum as a syntax error.
+        "expected value" => "invalid type: expected a string".to_owned(),
+        reason => reason.to_owned(),
+    }
 }
 
 fn refusal(path: String, message: &str) -> Refusal {
@@ -123,8 +143,8 @@ fn unknown(path: &str, message: &str) -> Option<Refusal> {
     let shown = shown(name);
     // What the place of a tagged value does not say, its name does.
     let path = match path.rsplit('/').next() {
-        Some(last) if last == place::escaped(name) => path.to_owned(),
-        _ => format!("{path}/{}", place::escaped(name)),
+        Some(last) if last == pointer_token(name) => path.to_owned(),
+        _ => format!("{path}/{}", pointer_token(name)),
     };
     let (code, message, hint) = if LATER.contains(&name) {
         let message = format!("{path}: {shown} is not supported yet");

@@ -50,12 +50,15 @@
 #![forbid(unsafe_code)]
 
 extern crate alloc;
+// The code that `call_definitions` generates refers to this crate by name.
+extern crate self as lifecycle_core;
 
 mod admit;
 mod fleet;
 mod json;
 pub mod model;
 mod network;
+mod object_only;
 pub mod planner;
 mod prelude;
 mod preview;
@@ -69,6 +72,8 @@ pub use json::{
 };
 pub use model::*;
 pub use network::plan_network;
+#[doc(hidden)]
+pub use object_only::ObjectOnly;
 pub use planner::{decide, decide_by, guard_holds};
 pub use preview::{Effect, Pace, Simulation, preview};
 pub use validate::validate;

@@ -21,6 +21,11 @@ pub(crate) fn to_usize(n: u32) -> usize {
     usize::try_from(n).unwrap_or(usize::MAX)
 }
 
+/// Escapes a name for use in a JSON pointer.
+pub(crate) fn pointer_token(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
+}
+
 /// Builds an `Args` map, as in `facts! {"need": 1, "zone": "z1"}`.
 macro_rules! facts {
     ($($k:literal : $v:expr),* $(,)?) => {{

@@ -14,10 +14,10 @@ use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 /// Which members a member may use, for shipping. A new crate is a line here and in the drawing of `docs/architecture.md`.
 const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
-    ("json-reading", &[]),
-    ("lifecycle-core", &["call-definitions", "json-reading"]),
+    ("untrusted-text", &[]),
+    ("lifecycle-core", &["call-definitions", "untrusted-text"]),
     ("cluster-api", &["lifecycle-core"]),
-    ("sdk-transport", &["call-definitions", "json-reading"]),
+    ("sdk-transport", &["call-definitions", "untrusted-text"]),
     ("maas-client", &["sdk-transport"]),
     ("palette-client", &["sdk-transport"]),
     (
@@ -25,7 +25,6 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
         &[
             "call-definitions",
             "cluster-api",
-            "json-reading",
             "lifecycle-core",
             "maas-client",
             "palette-client",
@@ -109,9 +108,10 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
 /// All crates that the engine may use; the attributes of `call-definitions` are gone when it runs.
 const CORE_USES: &[&str] = &[
     "call-definitions",
-    "json-reading",
+    "untrusted-text",
     "serde",
     "serde_json",
+    "serde_path_to_error",
     "thiserror",
     "ipnet",
     "saphyr-parser",

@@ -10,7 +10,6 @@
 //! to `crate::Client`.
 
 mod calls;
-mod deserialize;
 mod document;
 mod example;
 mod fields;
@@ -136,16 +135,6 @@ pub fn new(item: TokenStream) -> TokenStream {
 #[proc_macro_derive(Setters)]
 pub fn setters(item: TokenStream) -> TokenStream {
     fields::setters(item.into())
-        .unwrap_or_else(syn::Error::into_compile_error)
-        .into()
-}
-
-/// Derives serde's `Deserialize` for objects with names and for choices of names, with much less code than serde's own derive: it reads JSON, no lists in the
-/// place of objects, and knows `default`, `deny_unknown_fields`, `rename`, `rename_all = "snake_case"`, `alias` and `other`. The crate needs `json-reading`.
-#[proc_macro_derive(Deserialize, attributes(serde))]
-pub fn deserialize(item: TokenStream) -> TokenStream {
-    syn::parse(item)
-        .and_then(|item| deserialize::deserialize(&item))
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }

@@ -2,9 +2,9 @@
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
-use syn::{Attribute, Data, DeriveInput, Field, parse_quote};
+use syn::{Attribute, Data, DeriveInput, Field, Fields, parse_quote};
 
-use crate::{deserialize::can_read, document::take, fields::inner};
+use crate::{document::take, fields::inner};
 
 pub(crate) fn plain(derives: &TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let mut item: DeriveInput = syn::parse2(item)?;
@@ -22,16 +22,46 @@ pub(crate) fn plain(derives: &TokenStream, item: TokenStream) -> syn::Result<Tok
         }
         Data::Union(_) => {}
     }
-    let deserialize = if can_read(&item) {
-        quote! { ::call_definitions::Deserialize }
-    } else {
-        quote! { ::serde::Deserialize }
+    let (derived, implemented) = match &item.data {
+        Data::Struct(data) if matches!(data.fields, Fields::Named(_)) => {
+            (quote! {}, deserialize_from_object(&item, &data.fields))
+        }
+        _ => (quote! { ::serde::Deserialize, }, quote! {}),
     };
     Ok(quote! {
-        #[derive(Clone, Debug, PartialEq, ::serde::Serialize, #deserialize, #derives)]
+        #[derive(Clone, Debug, PartialEq, ::serde::Serialize, #derived #derives)]
         #[cfg_attr(feature = "schema", derive(::schemars::JsonSchema))]
         #item
+        #implemented
     })
+}
+
+/// Implements `Deserialize` with serde's remote derive, and rejects arrays.
+///
+/// The ordinary derive would fill the fields from an array in their order, so `[]` would be a valid policy.
+fn deserialize_from_object(item: &DeriveInput, fields: &Fields) -> TokenStream {
+    let is_serde = |attribute: &Attribute| attribute.path().is_ident("serde");
+    let (ident, name) = (&item.ident, item.ident.to_string());
+    let attributes = item.attrs.iter().filter(|attribute| is_serde(attribute));
+    let mut fields = fields.clone();
+    for field in &mut fields {
+        field.attrs.retain(is_serde);
+    }
+    quote! {
+        const _: () = {
+            #[derive(::serde::Deserialize)]
+            // Without `bound`, `#[serde(default)]` would require `Default` of this definition too.
+            #[serde(remote = #name, rename = #name, bound = "")]
+            #(#attributes)*
+            struct Definition #fields
+
+            impl<'de> ::serde::Deserialize<'de> for #ident {
+                fn deserialize<D: ::serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                    Definition::deserialize(::lifecycle_core::ObjectOnly(deserializer))
+                }
+            }
+        };
+    }
 }
 
 /// Whether serde is told this.

@@ -2,11 +2,11 @@
 //!
 //! Errors never include an option's value, because any option could contain a secret by mistake.
 
-use serde::de::DeserializeOwned;
+use std::marker::PhantomData;
 
-use json_reading::place;
+use serde::de::{DeserializeOwned, IgnoredAny};
 
-use crate::{Error, text::without_value};
+use crate::{Error, json_error, text::without_value};
 
 /// Whether error messages can include the invalid value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,8 +27,14 @@ pub fn from_json<T: DeserializeOwned>(
     quoting: Quoting,
 ) -> Result<T, Error> {
     serde_json::from_str(text).map_err(|error| {
-        let path = place::of(text.as_bytes(), &error).to_string();
-        refused(root, &path, &place::reason(&error), quoting, &[])
+        let path = json_error::path(text.as_bytes(), PhantomData::<T>);
+        let mut reason = json_error::reason(&error);
+        // serde_json reports a number or a list in place of an enum as a syntax error.
+        if reason.starts_with("expected value") && serde_json::from_str::<IgnoredAny>(text).is_ok()
+        {
+            "expected text".clone_into(&mut reason);
+        }
+        refused(root, &path, &reason, quoting, &[])
     })
 }
 

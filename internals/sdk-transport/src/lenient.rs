@@ -2,16 +2,15 @@
 //!
 //! Use them with `#[serde(default, deserialize_with = "…")]`.
 
-use std::fmt;
+use std::{fmt, marker::PhantomData};
 
 use jiff::{Timestamp, fmt::rfc2822::DateTimeParser};
-use json_reading::place;
 use serde::{
     Deserialize, Deserializer,
-    de::{self, DeserializeOwned, Visitor},
+    de::{self, DeserializeOwned, DeserializeSeed, Visitor},
 };
 
-use crate::{Error, web_page};
+use crate::{Error, json_error, web_page};
 
 /// Deserializes `null` as the default value, such as an empty list, map or string.
 ///
@@ -111,15 +110,19 @@ pub(crate) fn text(json: &[u8]) -> serde_json::Result<&str> {
 pub fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
     text(body)
         .and_then(serde_json::from_str)
-        .map_err(|error| unreadable_body(body, error))
+        .map_err(|error| unreadable_body(body, PhantomData::<T>, error))
 }
 
-/// The error of an answer as a whole.
-pub(crate) fn unreadable_body(body: &[u8], error: serde_json::Error) -> Error {
+/// The error for a response body that `seed` has failed to deserialize.
+pub(crate) fn unreadable_body<'de>(
+    body: &'de [u8],
+    seed: impl DeserializeSeed<'de>,
+    error: serde_json::Error,
+) -> Error {
     if web_page::is_web_page(body) {
         return web_page::error(body);
     }
-    unreadable(&place::of(body, &error).to_string(), error)
+    unreadable(&json_error::path(body, seed), error)
 }
 
 /// Decodes element `index` of the list at `path` in the response.
@@ -133,17 +136,18 @@ pub fn decode_element<T: DeserializeOwned>(
 ) -> Result<T, Error> {
     text(element)
         .and_then(serde_json::from_str)
-        .map_err(|error| unreadable_element(path, index, element, error))
+        .map_err(|error| unreadable_element(path, index, element, PhantomData::<T>, error))
 }
 
-/// The error of an element of a list.
-pub(crate) fn unreadable_element(
+/// The error for a list element that `seed` has failed to deserialize.
+pub(crate) fn unreadable_element<'de>(
     path: &str,
     index: usize,
-    element: &[u8],
+    element: &'de [u8],
+    seed: impl DeserializeSeed<'de>,
     error: serde_json::Error,
 ) -> Error {
-    let place = match place::of(element, &error).to_string().as_str() {
+    let place = match json_error::path(element, seed).as_str() {
         "." => format!("{path}[{index}]"),
         inner if inner.starts_with('[') => format!("{path}[{index}]{inner}"),
         inner => format!("{path}[{index}].{inner}"),
@@ -152,7 +156,7 @@ pub(crate) fn unreadable_element(
 }
 
 fn unreadable(place: &str, error: serde_json::Error) -> Error {
-    let reason = place::reason(&error);
+    let reason = json_error::reason(&error);
     Error::decode(format!("the answer cannot be read at {place}: {reason}")).with_source(error)
 }
 

@@ -39,6 +39,8 @@ pub mod http_client;
 #[cfg(feature = "client")]
 pub mod input;
 #[cfg(feature = "client")]
+mod json_error;
+#[cfg(feature = "client")]
 pub mod lenient;
 pub mod list;
 #[cfg(feature = "client")]
@@ -77,7 +79,6 @@ pub mod web_page;
 
 pub use clock::Clock;
 pub use error::{Error, ErrorKind};
-pub use json_reading::{text, write_escaped, write_line};
 pub use list::List;
 pub use patch::Patch;
 pub use redact::{Redactor, Secret};
@@ -85,6 +86,7 @@ pub use redact::{Redactor, Secret};
 pub use reqwest_transport::ReqwestTransport;
 pub use retry::{Decision, Outcome, RetryPolicy};
 pub use tls_options::TlsOptions;
+pub use untrusted_text::{self as text, write_escaped, write_line};
 pub use waiter::{Observation, WaitOptions, WaitProgress, Waiter};
 #[cfg(feature = "client")]
 pub use {

@@ -66,7 +66,7 @@ impl fmt::Display for CapacityReport {
             write!(
                 f,
                 "\n{:width$}  {need:>4}  {available:>9}  {spare:>5}",
-                json_reading::text::one_line(&p.pool)
+                untrusted_text::one_line(&p.pool)
             )?;
             if p.missing() > 0 {
                 let out = p.excluded.iter();

@@ -385,7 +385,7 @@ impl fmt::Display for Explain {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [verdict, rule, subject, text] = self.cells();
         let line = format!("{verdict} {subject} ({rule}): {text}");
-        f.write_str(&json_reading::text::one_line(&line))
+        f.write_str(&untrusted_text::one_line(&line))
     }
 }
 

@@ -1,8 +1,8 @@
 //! Validation findings, request rejections and their stable codes.
 use core::fmt;
 
-use json_reading::{text::OneLine, write_line};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use untrusted_text::{OneLine, write_line};
 
 use super::table::{Table, arg_text};
 use crate::prelude::*;

@@ -1,7 +1,7 @@
 //! Options and results of a preview.
 use core::fmt;
 
-use json_reading::write_line;
+use untrusted_text::write_line;
 
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;

@@ -62,7 +62,7 @@ impl fmt::Display for Table {
                     .map_or(0, |w| w.saturating_sub(width(cell)));
                 line.extend(core::iter::repeat_n(' ', fill + 2));
             }
-            json_reading::write_line!(f, "{}", line.trim_end())?;
+            untrusted_text::write_line!(f, "{}", line.trim_end())?;
         }
         Ok(())
     }

@@ -3,8 +3,8 @@
 use core::fmt;
 
 pub(crate) use call_definitions::{New, Read};
-use json_reading::text::without_value;
 use serde::Serialize;
+use untrusted_text::without_value;
 
 use crate::model::shown;
 use crate::prelude::*;

@@ -1,7 +1,5 @@
 //! Validation of labels and taints against the Kubernetes syntax rules.
 
-use json_reading::place;
-
 use super::Path;
 use crate::model::Findings;
 use crate::prelude::*;
@@ -57,7 +55,7 @@ fn syntax(what: &str, text: &str, path: String) -> Finding {
 
 pub(super) fn labels(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
     for (key, value) in &pool.labels {
-        let path = || format!("{path}/labels/{}", place::escaped(key));
+        let path = || format!("{path}/labels/{}", pointer_token(key));
         if !is_key(key) {
             findings.push(syntax("label key", key, path()));
         }

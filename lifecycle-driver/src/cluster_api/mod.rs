@@ -43,10 +43,10 @@ pub use self::preflight::check;
 
 use std::path::{Path, PathBuf};
 
-use call_definitions::{Deserialize, Setters};
+use call_definitions::Setters;
 use lifecycle_core::{Millis, Policy};
 use sdk_transport::{Clock, Error};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::WatchOptions;
 use crate::kubernetes::ApiServer;

@@ -4,7 +4,6 @@ pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use call_definitions::Deserialize;
 use ipnet::IpNet;
 use lifecycle_core::spec::{ClusterDocument, subnet_id};
 use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Power, Subnet};
@@ -12,6 +11,7 @@ use maas_client::{
     BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost,
 };
 use sdk_transport::{Error, ErrorKind};
+use serde::Deserialize;
 
 use self::vm_hosts::{
     boot_interface_problem, composable_machines, is_virtual, matches_pool, usable_vm_hosts,

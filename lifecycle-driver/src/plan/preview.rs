@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use call_definitions::{Deserialize, Setters, plain};
+use call_definitions::{Setters, plain};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
 use sdk_transport::text::OneLine;
 use sdk_transport::{write_escaped, write_line};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::render::{Notice, Turnover, format_estimate, format_names, format_share, write_notices};
 use crate::status::Look;

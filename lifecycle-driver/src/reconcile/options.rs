@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use call_definitions::Deserialize;
 use sdk_transport::{Error, ErrorKind};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// The timeout and poll interval of an operation.
 ///

@@ -6,10 +6,10 @@ pub(crate) mod resources;
 
 use std::collections::BTreeMap;
 
-use call_definitions::{Deserialize, plain};
+use call_definitions::plain;
 use lifecycle_core::{MachineStatus, Millis, Timings, ms_of};
 use sdk_transport::{Error, ErrorKind};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::EventKind;
 use crate::inventory::{MachineSummary, to_engine_status};

@@ -25,8 +25,8 @@ use crate::{Error, lenient};
 ///
 /// # Errors
 /// [`Decode`](crate::ErrorKind::Decode), with the JSON path of the invalid value.
-pub fn read_answer(body: &[u8], slot: Slot<'_>) -> Result<(), Error> {
-    read_text(body, slot).map_err(|error| lenient::unreadable_body(body, error))
+pub fn read_answer(body: &[u8], mut slot: Slot<'_>) -> Result<(), Error> {
+    read_text(body, slot.reborrow()).map_err(|error| lenient::unreadable_body(body, slot, error))
 }
 
 /// Decodes element `index` of the list at `path` in the response.
@@ -34,9 +34,9 @@ pub fn read_answer(body: &[u8], slot: Slot<'_>) -> Result<(), Error> {
 /// # Errors
 /// [`Decode`](crate::ErrorKind::Decode), with the element's path.
 pub fn read_element<T: Readable>(path: &str, index: usize, text: &[u8]) -> Result<T, Error> {
-    fn fill(path: &str, index: usize, text: &[u8], slot: Slot<'_>) -> Result<(), Error> {
-        read_text(text, Present(slot))
-            .map_err(|error| lenient::unreadable_element(path, index, text, error))
+    fn fill(path: &str, index: usize, text: &[u8], mut slot: Slot<'_>) -> Result<(), Error> {
+        read_text(text, Present(slot.reborrow()))
+            .map_err(|error| lenient::unreadable_element(path, index, text, Present(slot), error))
     }
     let mut element = T::blank();
     fill(path, index, text, element.slot())?;

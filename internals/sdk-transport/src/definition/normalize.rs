@@ -7,7 +7,7 @@
 //! - Integers have no fraction, and enum values use their display label.
 //! - In list elements, long fields come last, so that reading a name does not scan a whole machine.
 
-use std::fmt;
+use std::{fmt, marker::PhantomData};
 
 use serde::{
     Deserialize, Deserializer,
@@ -42,7 +42,17 @@ pub fn normal(kind: &Type, text: &[u8]) -> Result<String, Error> {
         Type::Secrets => &Type::Json,
         kind => kind,
     };
-    write(kind, text, false).map_err(|error| lenient::unreadable_body(text, error))
+    write(kind, text, false).map_err(|error| {
+        lenient::unreadable_body(
+            text,
+            Normalizer {
+                kind,
+                out: &mut Vec::new(),
+                object_lists_last: false,
+            },
+            error,
+        )
+    })
 }
 
 /// Like [`normal()`], for element `index` of the list at `path` in the response.
@@ -58,7 +68,14 @@ pub fn normal_element(
     // Copy to an exact-size allocation. Shrinking the buffer of thousands of elements would fragment the heap.
     write(kind, text, true)
         .map(|element| element.as_str().into())
-        .map_err(|error| lenient::unreadable_element(path, index, text, error))
+        .map_err(|error| {
+            let seed = Normalizer {
+                kind,
+                out: &mut Vec::new(),
+                object_lists_last: true,
+            };
+            lenient::unreadable_element(path, index, text, seed, error)
+        })
 }
 
 fn write(kind: &Type, text: &[u8], object_lists_last: bool) -> Result<String, serde_json::Error> {
@@ -93,7 +110,13 @@ pub fn part<'a>(text: &'a [u8], path: &str) -> Result<Option<&'a [u8]>, Error> {
         match (value, searched) {
             (Some(value), _) => found = value.get().as_bytes(),
             (None, Ok(())) => return Ok(None),
-            (None, Err(error)) => return Err(lenient::unreadable_body(text, error)),
+            (None, Err(error)) => {
+                return Err(lenient::unreadable_body(
+                    text,
+                    PhantomData::<IgnoredAny>,
+                    error,
+                ));
+            }
         }
     }
     Ok(Some(found))

@@ -51,6 +51,28 @@ pub enum Slot<'a> {
     Required(&'a mut dyn FromValue),
 }
 
+impl Slot<'_> {
+    /// The same slot for a shorter time, so that it can be used twice.
+    pub(super) fn reborrow(&mut self) -> Slot<'_> {
+        match self {
+            Self::Boolean(value) => Slot::Boolean(value),
+            Self::Text(value) => Slot::Text(value),
+            Self::Secret(value) => Slot::Secret(value),
+            Self::Integer(value) => Slot::Integer(&mut **value),
+            Self::Number(value) => Slot::Number(value),
+            Self::Time(value) => Slot::Time(value),
+            Self::Json(value) => Slot::Json(value),
+            Self::Object(value) => Slot::Object(value),
+            Self::List(value) => Slot::List(&mut **value),
+            Self::Map(value) => Slot::Map(&mut **value),
+            Self::Optional(value) => Slot::Optional(&mut **value),
+            Self::Other(value) => Slot::Other(&mut **value),
+            Self::Required(value) => Slot::Required(&mut **value),
+            Self::Model(record, fields) => Slot::Model(record, &mut **fields),
+        }
+    }
+}
+
 /// An integer of any width that the decoder can set.
 #[doc(hidden)]
 pub trait Integer {

@@ -1,5 +1,9 @@
 //! Escaping for untrusted text, such as names and server responses, in line-oriented output.
 
+#![cfg_attr(not(test), no_std)]
+
+extern crate alloc;
+
 use alloc::{borrow::Cow, format, string::String, string::ToString};
 use core::fmt::{self, Display, Write};
 
@@ -75,7 +79,7 @@ impl Write for Escaping<'_> {
 #[macro_export]
 macro_rules! write_escaped {
     ($out:expr, $($format:tt)+) => {
-        ::core::write!($out, "{}", $crate::text::OneLine(::core::format_args!($($format)+)))
+        ::core::write!($out, "{}", $crate::OneLine(::core::format_args!($($format)+)))
     };
 }
 
@@ -83,7 +87,7 @@ macro_rules! write_escaped {
 #[macro_export]
 macro_rules! write_line {
     ($out:expr, $($format:tt)+) => {
-        ::core::writeln!($out, "{}", $crate::text::OneLine(::core::format_args!($($format)+)))
+        ::core::writeln!($out, "{}", $crate::OneLine(::core::format_args!($($format)+)))
     };
 }
 
