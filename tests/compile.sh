@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Compiles all that `make test` runs, for Rust, Python and Node at once: cargo compiles dependencies anew for another choice of packages.
-# With the name of a native library it prints where that lies.
+# Compiles everything that `make test` runs in one step, because Cargo recompiles dependencies when the selection of packages changes.
+# Given the name of a native library, prints its path.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-cargo --config tests/optimised.toml build --locked --workspace --all-targets --message-format=json-render-diagnostics |
+cargo build --locked --workspace --all-targets --message-format=json-render-diagnostics |
     sed -nE "s/.*\"kind\":\[\"cdylib\"\].*\"name\":\"${1:-}\".*\"filenames\":\[\"([^\"]+)\".*/\1/p"
