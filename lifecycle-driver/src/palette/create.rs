@@ -6,13 +6,19 @@ use call_definitions::plain;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
-use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions};
+use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePoolOptions};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
-use super::checked_update::unblocked;
-use super::facts::{PaletteFacts, accounts};
-use super::rollout::UpdateRollout;
-use super::{Driver, clusters, request};
+use super::cluster::{find_cluster, optional_search_result};
+use super::driver::Driver;
+use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
+use super::plan::reject_blocked_plan;
+use super::reconciler::UpdateReconciler;
+use super::sections::node_pool_spec::pools_from_document;
+use super::sections::packs::with_cidr_overrides;
+use super::sections::profile::to_profile_options;
+use super::sections::schedules::with_schedules;
+use super::sections::settings::{with_metadata, with_node_access};
 use crate::plan::limits::Permit;
 use crate::problem::refusal_to_error;
 use crate::reconcile::operation::{Operation, Reporter};
@@ -22,7 +28,7 @@ use crate::{Created, EventKind, Preflight, Resource, ResourceKind};
 
 /// The label of an account that the driver created, with the cluster for which it did: by it the account is found, and removed, when the
 /// cluster is deleted.
-pub(crate) const CREATED_FOR: &str = "palette-maas-created-for";
+pub(crate) const CREATED_FOR_LABEL: &str = "palette-maas-created-for";
 
 /// A cluster that was created.
 #[plain]
@@ -52,15 +58,15 @@ impl fmt::Display for CreatedCluster {
 }
 
 /// A cluster that is to be created: what was found, and how it goes.
-pub(crate) struct Creation {
+pub(crate) struct CreationPlan {
     pub(crate) preflight: Preflight,
     /// Why the rules refuse it, if they do; the plan; and what Palette has. An error if a server could not be asked.
-    pub(crate) planned: Result<(Option<Error>, Plan, PaletteFacts), Error>,
+    pub(crate) planned: Result<(Option<Error>, Plan, PaletteInventory), Error>,
 }
 
-impl Creation {
+impl CreationPlan {
     /// The plan and what Palette has, if nothing stands in the way.
-    fn begin(self) -> Result<(Plan, PaletteFacts), Error> {
+    fn into_plan(self) -> Result<(Plan, PaletteInventory), Error> {
         self.preflight.into_result()?;
         match self.planned? {
             (Some(refusal), ..) => Err(refusal),
@@ -122,7 +128,7 @@ impl Driver {
         &self,
         document: &ClusterDocument,
         positions: &Positions,
-    ) -> Creation {
+    ) -> CreationPlan {
         let (maas, palette) = self.gather(document).await;
         let preflight = self.judge(document, positions, &maas, &palette).await;
         let planned = maas.and_then(|maas| {
@@ -133,7 +139,7 @@ impl Driver {
             let plan = preview(&world, Some(&request), &PreviewOptions::default());
             Ok((refusal, plan, palette))
         });
-        Creation { preflight, planned }
+        CreationPlan { preflight, planned }
     }
 
     pub(crate) async fn submit_reporting(
@@ -148,29 +154,29 @@ impl Driver {
         for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
             report.warn(problem.clone());
         }
-        let (plan, mut palette) = creation.begin()?;
-        let needed = self.needed_for_new(document);
-        self.limits.check(&needed, 0, None)?;
-        let permit = self.limits.permit(&needed, None)?;
+        let (plan, mut palette) = creation.into_plan()?;
+        let required = self.needed_for_new(document);
+        self.limits.check(&required, 0, None)?;
+        let permit = self.limits.permit(&required, None)?;
         if !despite_blockers {
-            unblocked(&plan)?;
+            reject_blocked_plan(&plan)?;
         }
         report.set_eta(plan.duration_p50_s);
         let account = self.account_for(document, &palette, report).await?;
-        let options = request::cluster(document, &account, &palette);
+        let options = cluster_create_options(document, &account, &palette);
         let name = &document.name;
-        let asked = self.ask_for_cluster(name, &options, permit, report).await;
-        if !matches!(&asked, Err(error) if error.kind() == ErrorKind::NotFound) {
-            return asked;
+        let result = self.ask_for_cluster(name, &options, permit, report).await;
+        if !matches!(&result, Err(error) if error.kind() == ErrorKind::NotFound) {
+            return result;
         }
-        let accounts = accounts(&self.palette).await?;
+        let accounts = list_cloud_accounts(&self.palette).await?;
         if accounts.iter().any(|it| it.metadata.uid == account) {
-            return asked;
+            return result;
         }
         // It went with another cluster that used it.
         palette.accounts = Ok(accounts);
         let account = self.account_for(document, &palette, report).await?;
-        let options = request::cluster(document, &account, &palette);
+        let options = cluster_create_options(document, &account, &palette);
         self.ask_for_cluster(name, &options, permit, report).await
     }
 
@@ -178,43 +184,43 @@ impl Driver {
     async fn account_for(
         &self,
         document: &ClusterDocument,
-        facts: &PaletteFacts,
+        inventory: &PaletteInventory,
         report: &Reporter,
     ) -> Result<String, Error> {
         let missing = |what: &str| Error::invalid_input(format!("the document names no {what}"));
-        let wanted = document
+        let desired = document
             .cloud_account
             .as_ref()
             .ok_or_else(|| missing("cloud account"))?;
         let reused = |account: &CloudAccount| {
             let uid = account.metadata.uid.clone();
-            report.report_reused(Resource::cloud_account(&wanted.name, Some(uid.clone())));
+            report.report_reused(Resource::cloud_account(&desired.name, Some(uid.clone())));
             Ok(uid)
         };
-        if let Some(account) = facts.account(&wanted.name) {
+        if let Some(account) = inventory.account(&desired.name) {
             return reused(account);
         }
-        let gateway = facts
-            .gateway(&wanted.gateway)
+        let gateway = inventory
+            .gateway(&desired.gateway)
             .ok_or_else(|| missing("gateway that exists"))?;
         let options = CloudAccountOptions::new(
-            &wanted.name,
+            &desired.name,
             &gateway.metadata.uid,
             self.maas_credentials()?,
         )
-        .labels([(CREATED_FOR, document.name.as_str())]);
-        let resource = Resource::cloud_account(&wanted.name, None);
+        .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
+        let resource = Resource::cloud_account(&desired.name, None);
         report
-            .announce(format!("creating the cloud account {}", wanted.name))
+            .announce(format!("creating the cloud account {}", desired.name))
             .await;
         report.record_pending(&resource);
         let outcome = self.palette.cloud_accounts().create(&options).await;
         if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
             // Who creates another cluster at the same time was quicker.
-            let accounts = accounts(&self.palette).await?;
+            let accounts = list_cloud_accounts(&self.palette).await?;
             let same = accounts.into_iter().find(|account| {
                 let mismatch = self.account_mismatch(account, &gateway.metadata.uid);
-                account.metadata.name == wanted.name && mismatch.is_none()
+                account.metadata.name == desired.name && mismatch.is_none()
             });
             if let Some(account) = same {
                 report.discard_pending(&resource);
@@ -222,7 +228,7 @@ impl Driver {
             }
         }
         let uid = self.created_or_found(outcome, &resource, report).await?;
-        report.record_created(Resource::cloud_account(&wanted.name, Some(uid.clone())));
+        report.record_created(Resource::cloud_account(&desired.name, Some(uid.clone())));
         Ok(uid)
     }
 
@@ -270,12 +276,12 @@ impl Driver {
             ),
         });
         // The server may still be at work on it.
-        let is_passing = |found: &Result<Option<String>, Error>| match found {
+        let should_retry = |found: &Result<Option<String>, Error>| match found {
             Ok(found) => found.is_none(),
             Err(error) => error.is_retryable(),
         };
         let find = || self.find(resource);
-        match retry(&self.clock, &self.watch, None, is_passing, find).await {
+        match retry(&self.clock, &self.watch, None, should_retry, find).await {
             Ok(Some(uid)) => return Ok(uid),
             Ok(None) => {}
             Err(error) if error.is_retryable() => {}
@@ -292,18 +298,19 @@ impl Driver {
     /// The uid of what has this name.
     pub(crate) async fn find(&self, resource: &Resource) -> Result<Option<String>, Error> {
         Ok(match resource.kind {
-            ResourceKind::Cluster => clusters::find(&self.palette, &resource.name)
+            ResourceKind::Cluster => find_cluster(&self.palette, &resource.name)
                 .await?
                 .map(|found| found.uid),
             ResourceKind::CloudAccount => {
-                let accounts = accounts(&self.palette).await?;
+                let accounts = list_cloud_accounts(&self.palette).await?;
                 accounts
                     .into_iter()
                     .find(|account| account.metadata.name == resource.name)
                     .map(|account| account.metadata.uid)
             }
             ResourceKind::Gateway => {
-                let found = clusters::if_any(self.palette.gateways().find(&resource.name).await)?;
+                let found =
+                    optional_search_result(self.palette.gateways().find(&resource.name).await)?;
                 found.map(|gateway| gateway.metadata.uid)
             }
             ResourceKind::Machine | ResourceKind::DnsName | ResourceKind::Object => {
@@ -319,8 +326,29 @@ impl Driver {
         uid: &str,
         report: &Reporter,
     ) -> Result<Look, Error> {
-        let mut rollout = UpdateRollout::of_new(self, document.into(), uid);
-        rollout.finish(report).await?;
-        Ok(rollout.watch.last)
+        let mut reconciler = UpdateReconciler::for_new_cluster(self, document.into(), uid);
+        reconciler.run(report).await?;
+        Ok(reconciler.watch.last)
     }
+}
+
+/// `facts` has what Palette knows by other names than a document does.
+pub(crate) fn cluster_create_options(
+    document: &ClusterDocument,
+    account_uid: &str,
+    inventory: &PaletteInventory,
+) -> ClusterOptions {
+    let pools = pools_from_document(document).into_iter();
+    let options = ClusterOptions::new(&document.name, account_uid, &document.domain)
+        .node_pools(pools.map(|pool| pool.to_options(NodePoolOptions::default())));
+    let options = with_node_access(document, with_metadata(document, options));
+    let backups = document.features.backup_policy.as_ref();
+    let location = backups.and_then(|policy| inventory.location(&policy.location));
+    let mut options = with_schedules(document, location, options);
+    if let Ok(ProfileLookup::Profile(profile)) = &inventory.profile
+        && let Some(desired) = with_cidr_overrides(document, profile).cluster_profile
+    {
+        options.profiles = vec![to_profile_options(&desired, &profile.metadata.uid)];
+    }
+    options
 }

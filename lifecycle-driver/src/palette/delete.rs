@@ -6,11 +6,11 @@ use futures_util::future::BoxFuture;
 use lifecycle_core::{Code, Request, Role, admit};
 use sdk_transport::{Error, ErrorKind};
 
-use super::clusters::{ClusterFound, Present};
-use super::create::CREATED_FOR;
-use super::facts::accounts;
-use super::watch::Watch;
-use super::{Driver, clusters};
+use super::cluster::{ClusterMatch, StoredCluster, find_cluster, is_palette_not_found};
+use super::create::CREATED_FOR_LABEL;
+use super::driver::Driver;
+use super::inventory::list_cloud_accounts;
+use super::watch::ClusterWatch;
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, ERASE_ON_RELEASE_SETTING, leftover_dns_names,
     leftover_machines,
@@ -27,7 +27,7 @@ use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resourc
 
 /// Which of the three ways.
 #[derive(Clone, Debug)]
-enum Way {
+enum DeletionMode {
     Delete,
     Abort,
     Force { reason: String },
@@ -42,7 +42,7 @@ impl Driver {
     /// [`NotFound`](ErrorKind::NotFound); [`Refused`](ErrorKind::Refused): `E_DELETE_NOT_PROVISIONED`; [`FailedState`](ErrorKind::FailedState) and
     /// [`Timeout`](ErrorKind::Timeout) of the watch; those of the two clients.
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
-        self.remove(name, Way::Delete)
+        self.remove(name, DeletionMode::Delete)
     }
 
     /// Stops a cluster that is still being provisioned and gives everything back. As [`Driver::delete`] otherwise.
@@ -50,7 +50,7 @@ impl Driver {
     /// # Errors
     /// [`Refused`](ErrorKind::Refused): `E_ABORT_ALREADY_PROVISIONED`; and as [`Driver::delete`].
     pub fn abort(&self, name: &str) -> Operation<DeletedCluster> {
-        self.remove(name, Way::Abort)
+        self.remove(name, DeletionMode::Abort)
     }
 
     /// Declares a cluster deleted that has been Deleting for at least 15 minutes. Machines stay behind and are named as left over. Only administrators of
@@ -61,7 +61,7 @@ impl Driver {
     /// remaining time, `E_DELETED`; and as [`Driver::delete`].
     pub fn force_delete(&self, name: &str, reason: &str) -> Operation<DeletedCluster> {
         let reason = reason.to_owned();
-        self.remove(name, Way::Force { reason })
+        self.remove(name, DeletionMode::Force { reason })
     }
 
     /// Reads back which of these things exist, and under which uid; with them the machines that an existing cluster holds.
@@ -93,7 +93,7 @@ impl Driver {
                             if machine.back {
                                 back.insert(machine.system_id.clone());
                             } else {
-                                exists.put(watch.resource(machine));
+                                exists.put(watch.machine_resource(machine));
                             }
                         }
                     }
@@ -141,24 +141,25 @@ impl Driver {
                     // An earlier deletion may have been left before its end.
                     let driver = self.for_check(name).await;
                     let account = driver.account_of(name, None).await?.ok_or(error)?;
-                    let needed = driver.needed_to_tidy(name, &account);
-                    return Ok(DeletionPreview::new(needed, Vec::new()));
+                    let required = driver.needed_to_tidy(name, &account);
+                    return Ok(DeletionPreview::new(required, Vec::new()));
                 }
                 found => found?,
             };
-            let (present, watch) = driver.before_removal(name, &found.uid).await?;
-            let (present, before) = (present.as_ref(), watch.last);
-            let account = present.and_then(|present| present.account_uid.as_deref());
+            let (stored, watch) = driver.before_removal(name, &found.uid).await?;
+            let (stored, before) = (stored.as_ref(), watch.last);
+            let account = stored.and_then(|stored| stored.account_uid.as_deref());
             let account = driver.account_of(name, account).await?;
-            let may_go = driver.may_remove(name, &Way::Delete, Role::Other, present, &before);
-            let then = format!("{name} is not deleted");
-            let is_left_alone = driver.check_maintenance(&before, &then).await;
-            let has_no_guests = driver.check_guests(&before, &then).await;
-            let outcomes = [may_go, is_left_alone, has_no_guests];
+            let admission =
+                driver.may_remove(name, &DeletionMode::Delete, Role::Other, stored, &before);
+            let consequence = format!("{name} is not deleted");
+            let maintenance = driver.check_maintenance(&before, &consequence).await;
+            let has_no_guests = driver.check_guests(&before, &consequence).await;
+            let outcomes = [admission, maintenance, has_no_guests];
             let blockers = outcomes.into_iter().filter_map(Result::err);
             let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-            let needed = driver.needed_to_delete(name, &found.uid, &before, account.as_ref());
-            Ok(DeletionPreview::new(needed, blockers))
+            let required = driver.needed_to_delete(name, &found.uid, &before, account.as_ref());
+            Ok(DeletionPreview::new(required, blockers))
         })
     }
 
@@ -167,31 +168,31 @@ impl Driver {
         &self,
         name: &str,
         uid: &str,
-    ) -> Result<(Option<Present>, Watch<'_>), Error> {
-        let present = tolerate(&[ErrorKind::StateConflict], self.present(uid).await)?;
-        let pools = present.as_ref().map(Present::pool_names);
-        let mut watch = Watch::new(self, name, uid, pools.unwrap_or_default());
-        watch.before().await?;
-        Ok((present, watch))
+    ) -> Result<(Option<StoredCluster>, ClusterWatch<'_>), Error> {
+        let stored = tolerate(&[ErrorKind::StateConflict], self.stored(uid).await)?;
+        let pools = stored.as_ref().map(StoredCluster::pool_names);
+        let mut watch = ClusterWatch::new(self, name, uid, pools.unwrap_or_default());
+        watch.take_baseline().await?;
+        Ok((stored, watch))
     }
 
-    fn remove(&self, name: &str, way: Way) -> Operation<DeletedCluster> {
+    fn remove(&self, name: &str, mode: DeletionMode) -> Operation<DeletedCluster> {
         let (driver, name) = (self.clone(), name.to_owned());
         Operation::start(self.clock.clone(), |report| async move {
-            driver.remove_reporting(&name, way, &report).await
+            driver.remove_reporting(&name, mode, &report).await
         })
     }
 
     async fn remove_reporting(
         &self,
         name: &str,
-        way: Way,
+        mode: DeletionMode,
         report: &Reporter,
     ) -> Result<DeletedCluster, Error> {
         report.step(format!("looking at {name}"));
         let error = match self.cluster_named(name).await {
             Ok((driver, found)) => {
-                let removing = driver.remove_found(name, found, way, report);
+                let removing = driver.remove_found(name, found, mode, report);
                 return Box::pin(removing).await;
             }
             Err(error) if error.kind() == ErrorKind::NotFound => error,
@@ -219,53 +220,58 @@ impl Driver {
     async fn remove_found(
         &self,
         name: &str,
-        found: ClusterFound,
-        way: Way,
+        found: ClusterMatch,
+        mode: DeletionMode,
         report: &Reporter,
     ) -> Result<DeletedCluster, Error> {
-        let (present, mut watch) = self.before_removal(name, &found.uid).await?;
+        let (stored, mut watch) = self.before_removal(name, &found.uid).await?;
         let before = watch.last.clone();
-        let role = match way {
-            Way::Force { .. } => self.role().await?,
-            Way::Delete | Way::Abort => Role::Other,
+        let role = match mode {
+            DeletionMode::Force { .. } => self.role().await?,
+            DeletionMode::Delete | DeletionMode::Abort => Role::Other,
         };
-        self.may_remove(name, &way, role, present.as_ref(), &before)?;
+        self.may_remove(name, &mode, role, stored.as_ref(), &before)?;
         // A forced deletion gives nothing back.
-        if !matches!(way, Way::Force { .. }) {
-            let then = format!("{name} is not deleted");
-            self.check_maintenance(&before, &then).await?;
-            self.check_guests(&before, &then).await?;
+        if !matches!(mode, DeletionMode::Force { .. }) {
+            let consequence = format!("{name} is not deleted");
+            self.check_maintenance(&before, &consequence).await?;
+            self.check_guests(&before, &consequence).await?;
         }
         // Whatever becomes of the call, these are what it is about.
         report.update_created(|created| {
             created.put(Resource::cluster(name, Some(found.uid.clone())))
         });
-        AllocationTracker::default().record(&before, |machine| watch.resource(machine), report);
-        let account_uid = present
+        AllocationTracker::default().record(
+            &before,
+            |machine| watch.machine_resource(machine),
+            report,
+        );
+        let account_uid = stored
             .as_ref()
-            .and_then(|present| present.account_uid.as_deref());
+            .and_then(|stored| stored.account_uid.as_deref());
         let account = self.account_of(name, account_uid).await?;
         if let Some(account) = &account {
             report.update_created(|created| created.put(account.clone()));
         }
-        let needed = self.needed_to_delete(name, &found.uid, &before, account.as_ref());
-        self.limits.check(&needed, needed.machines_lost(), None)?;
-        let permit = self.limits.permit(&needed, None)?;
-        let doing = match &way {
-            Way::Delete => format!("deleting {name}"),
-            Way::Abort => format!("aborting {name}"),
-            Way::Force { reason } => format!("force-deleting {name}: {reason}"),
+        let required = self.needed_to_delete(name, &found.uid, &before, account.as_ref());
+        self.limits
+            .check(&required, required.machines_lost(), None)?;
+        let permit = self.limits.permit(&required, None)?;
+        let message = match &mode {
+            DeletionMode::Delete => format!("deleting {name}"),
+            DeletionMode::Abort => format!("aborting {name}"),
+            DeletionMode::Force { reason } => format!("force-deleting {name}: {reason}"),
         };
-        report.announce(doing).await;
+        report.announce(message).await;
         report.set_resume_hint(format!(
             "Palette goes on deleting {name}: `delete` again waits for it and removes what is left"
         ));
-        let is_forced = matches!(way, Way::Force { .. });
+        let is_forced = matches!(mode, DeletionMode::Force { .. });
         // A forced one ends as soon as Palette has forgotten the cluster.
         if !is_forced && let Some(seconds) = self.removal_takes(&before).await {
             report.set_eta(seconds);
         }
-        let mut cluster = Removed {
+        let mut cluster = ClusterDeletion {
             watch: &mut watch,
             is_forced,
             permit: Some(permit),
@@ -279,8 +285,10 @@ impl Driver {
         }
         report.step("looking for anything that is left over");
         leftovers.extend(self.cluster_left(name).await?);
-        leftovers.extend(leftover_machines(&look, |machine| watch.resource(machine)));
-        let hosts = present.map(|present| present.api_hosts).unwrap_or_default();
+        leftovers.extend(leftover_machines(&look, |machine| {
+            watch.machine_resource(machine)
+        }));
+        let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
         Ok(DeletedCluster {
             name: name.to_owned(),
             uid: Some(found.uid),
@@ -293,15 +301,15 @@ impl Driver {
     }
 
     /// Whether virtual machines of others run on the cluster's servers, unless Palette deletes it already.
-    async fn check_guests(&self, look: &Look, then: &str) -> Result<(), Error> {
+    async fn check_guests(&self, look: &Look, consequence: &str) -> Result<(), Error> {
         if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
             return Ok(());
         }
-        let held = look
+        let hosts = look
             .unreleased_machines()
             .map(|machine| &*machine.system_id)
             .collect();
-        check_no_guests(&self.maas, &held, then).await
+        check_no_guests(&self.maas, &hosts, consequence).await
     }
 
     /// What the key is in Palette, as far as the rules ask.
@@ -325,13 +333,13 @@ impl Driver {
     fn may_remove(
         &self,
         name: &str,
-        way: &Way,
+        mode: &DeletionMode,
         role: Role,
-        present: Option<&Present>,
+        stored: Option<&StoredCluster>,
         look: &Look,
     ) -> Result<(), Error> {
-        let spec = match present {
-            Some(present) => present.spec(),
+        let spec = match stored {
+            Some(stored) => stored.to_cluster_spec(),
             None => lifecycle_core::ClusterSpec::new(name).managed_by_palette(),
         };
         let world = self.world(EngineInput {
@@ -340,12 +348,12 @@ impl Driver {
             ..EngineInput::default()
         });
         let id = name.to_owned();
-        let request = match way {
-            Way::Delete => Request::delete(id, role),
-            Way::Abort => Request::abort(id, role),
-            Way::Force { reason } => Request::force_delete(id, role, reason),
+        let request = match mode {
+            DeletionMode::Delete => Request::delete(id, role),
+            DeletionMode::Abort => Request::abort(id, role),
+            DeletionMode::Force { reason } => Request::force_delete(id, role, reason),
         };
-        if matches!(way, Way::Force { .. }) && look.is("Deleted") {
+        if matches!(mode, DeletionMode::Force { .. }) && look.is("Deleted") {
             let message = format!("{name} is deleted: there is nothing to force");
             return Err(Error::refused(Code::Deleted.as_str(), message));
         }
@@ -355,13 +363,13 @@ impl Driver {
     /// Waits for a cluster that Palette deletes, until MAAS has the machines back.
     pub(crate) async fn watch_removal(
         &self,
-        watch: &mut Watch<'_>,
+        watch: &mut ClusterWatch<'_>,
         report: &Reporter,
     ) -> Result<Look, Error> {
         if let Some(seconds) = self.removal_takes(&watch.last).await {
             report.set_eta(seconds);
         }
-        let mut cluster = Removed {
+        let mut cluster = ClusterDeletion {
             watch,
             is_forced: false,
             permit: None,
@@ -395,13 +403,16 @@ impl Driver {
         cluster: &str,
         uid: Option<&str>,
     ) -> Result<Option<Resource>, Error> {
-        let ours = accounts(&self.palette).await?.into_iter().find(|account| {
-            let made_for = account.metadata.labels.get(CREATED_FOR);
-            match uid {
-                Some(uid) => made_for.is_some() && account.metadata.uid == uid,
-                None => made_for.is_some_and(|name| name == cluster),
-            }
-        });
+        let ours = list_cloud_accounts(&self.palette)
+            .await?
+            .into_iter()
+            .find(|account| {
+                let made_for = account.metadata.labels.get(CREATED_FOR_LABEL);
+                match uid {
+                    Some(uid) => made_for.is_some() && account.metadata.uid == uid,
+                    None => made_for.is_some_and(|name| name == cluster),
+                }
+            });
         Ok(ours.map(|account| {
             Resource::cloud_account(&account.metadata.name, Some(account.metadata.uid))
         }))
@@ -423,7 +434,7 @@ impl Driver {
         match permit.delete_account(&handle).await {
             Ok(()) => report.record_removed(account),
             // Somebody else deletes the same cluster.
-            Err(error) if clusters::is_gone(&error) => report.discard_pending(account),
+            Err(error) if is_palette_not_found(&error) => report.discard_pending(account),
             Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
                 report.discard_pending(account);
                 report.step(format!(
@@ -443,9 +454,9 @@ impl Driver {
 
     /// The cluster of this name as left over, if Palette still has one.
     async fn cluster_left(&self, name: &str) -> Result<Option<Leftover>, Error> {
-        let found = clusters::find(&self.palette, name).await?;
-        let left = found.filter(|found| found.state != "Deleted");
-        Ok(left.map(|found| Leftover {
+        let found = find_cluster(&self.palette, name).await?;
+        let leftover = found.filter(|found| found.state != "Deleted");
+        Ok(leftover.map(|found| Leftover {
             resource: Resource::cluster(name, Some(found.uid)),
             detail: format!("it is still there, in state {}", found.state),
         }))
@@ -453,16 +464,16 @@ impl Driver {
 }
 
 /// A cluster in Palette that goes.
-struct Removed<'w, 'a> {
-    watch: &'w mut Watch<'a>,
+struct ClusterDeletion<'w, 'a> {
+    watch: &'w mut ClusterWatch<'a>,
     is_forced: bool,
     /// Whoever only waits has none.
     permit: Option<Permit>,
 }
 
-impl DeletionBackend for Removed<'_, '_> {
+impl DeletionBackend for ClusterDeletion<'_, '_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
-        self.watch.look(Some(report)).await
+        self.watch.poll(Some(report)).await
     }
 
     async fn delete(&mut self) -> Result<(), Error> {
@@ -475,12 +486,12 @@ impl DeletionBackend for Removed<'_, '_> {
             false => permit.delete_cluster(&cluster).await,
         };
         match sent {
-            Err(error) if clusters::is_gone(&error) => Ok(()),
+            Err(error) if is_palette_not_found(&error) => Ok(()),
             sent => sent,
         }
     }
 
     fn timeout_error(&self) -> Error {
-        self.watch.late()
+        self.watch.timeout_error()
     }
 }

@@ -10,16 +10,18 @@ use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePoo
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::clusters::Present;
-use super::facts::{ProfileFound, gateways, profile};
-use super::part::details::Details;
-use super::part::sources::Sources;
-use super::part::{features, network, pools};
-use super::preflight::packs;
-use super::watch::Watch;
+use super::cluster::{ClusterDetails, StoredCluster};
+use super::diff::DiffSources;
+use super::driver::Driver;
+use super::inventory::{ProfileLookup, find_profile, list_gateways};
+use super::sections::node_pool_spec::skeleton_pool;
+use super::sections::packs::published_packs;
+use super::sections::schedules::describe_schedules;
+use super::sections::settings::current_cidrs;
+use super::watch::ClusterWatch;
+use crate::Problem;
 use crate::document::cluster_of;
 use crate::status::Look;
-use crate::{Driver, Problem};
 
 impl Driver {
     /// The document of a cluster that exists: applying it changes nothing. Write it to a file with [`document::write`](crate::document::write).
@@ -32,32 +34,34 @@ impl Driver {
         Box::pin(async move {
             let (driver, found) = self.cluster_named(name).await?;
             let uid = found.uid;
-            let (present, details, gateways) = tokio::try_join!(
-                driver.present(&uid),
-                Details::read(&driver.palette, &uid),
-                gateways(&driver.palette),
+            let (stored, details, gateways) = tokio::try_join!(
+                driver.stored(&uid),
+                ClusterDetails::read(&driver.palette, &uid),
+                list_gateways(&driver.palette),
             )?;
-            if let Some(problem) = details.unread.first() {
-                return Err(unread(problem));
+            if let Some(problem) = details.unreadable.first() {
+                return Err(unreadable_field_error(problem));
             }
-            let look = Watch::of(&driver, name, &present).before().await?;
-            let attached = present.infra_profile();
-            let sources = Sources {
-                present: &present,
+            let look = ClusterWatch::from_stored(&driver, name, &stored)
+                .take_baseline()
+                .await?;
+            let attached = stored.infra_profile();
+            let sources = DiffSources {
+                stored: &stored,
                 details: &details,
                 gateways: &gateways,
                 profile: None,
                 locations: &[],
                 look: &look,
             };
-            let mut document = sources.describe(&outline(&present, attached)?);
+            let mut document = sources.describe(&skeleton_document(&stored, attached)?);
             document.description = document.description.filter(|text| !text.is_empty());
-            document.network = network::ranges(&sources);
+            document.network = current_cidrs(&sources);
             if let Some(attached) = attached {
                 document.cluster_profile = Some(driver.profile_document(attached, &details).await?);
             }
             let mut fields = serde_json::to_value(&document).unwrap_or_default();
-            fields["features"] = said(features::describe(&sources));
+            fields["features"] = remove_empty_values(describe_schedules(&sources));
             Ok(cluster_of(&fields, &Positions::default())?)
         })
     }
@@ -75,8 +79,8 @@ impl Driver {
             let mut document = self.describe(name).await?;
             document.managed_by = ManagedBy::ClusterApi;
             let (driver, found) = self.cluster_named(name).await?;
-            let present = driver.present(&found.uid).await?;
-            document.kubernetes_version = present.kubernetes_version();
+            let stored = driver.stored(&found.uid).await?;
+            document.kubernetes_version = stored.kubernetes_version();
             let look = self.status(name).await?;
             if let Some(deployed) = look.unreleased_machines().next() {
                 let machine = self.maas.machine(&deployed.system_id).get().await?;
@@ -96,8 +100,10 @@ impl Driver {
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
         Box::pin(async move {
             let (driver, found) = self.cluster_named(name).await?;
-            let present = driver.present(&found.uid).await?;
-            Watch::of(&driver, name, &present).before().await
+            let stored = driver.stored(&found.uid).await?;
+            ClusterWatch::from_stored(&driver, name, &stored)
+                .take_baseline()
+                .await
         })
     }
 
@@ -125,38 +131,43 @@ impl Driver {
     async fn profile_document(
         &self,
         attached: &ClusterProfileTemplate,
-        details: &Details,
+        details: &ClusterDetails,
     ) -> Result<ProfileDocument, Error> {
-        let mut wanted = ProfileDocument {
+        let mut desired = ProfileDocument {
             name: Some(attached.name.clone()),
             version: Some(attached.profile_version.clone()).filter(|version| !version.is_empty()),
             ..ProfileDocument::default()
         };
-        let found = profile(&self.palette, Some(&wanted)).await?;
+        let found = find_profile(&self.palette, Some(&desired)).await?;
         let own = match found {
-            ProfileFound::Profile(found) if found.metadata.uid == attached.uid => *found,
+            ProfileLookup::Profile(found) if found.metadata.uid == attached.uid => *found,
             _ => {
-                wanted = ProfileDocument {
+                desired = ProfileDocument {
                     uid: Some(attached.uid.clone()),
                     ..ProfileDocument::default()
                 };
                 self.palette.cluster_profile(&attached.uid).get().await?
             }
         };
-        wanted.packs = overrides(attached, &own);
+        desired.packs = pack_overrides(attached, &own);
         let set = details.variables.iter();
-        wanted.variables = set
+        desired.variables = set
             .filter(|variable| !variable.is_secret && variable.value != variable.default)
             .map(|variable| (variable.name.clone(), variable.value.clone()))
             .collect();
-        Ok(wanted)
+        Ok(desired)
     }
 }
 
 /// Packs with other values than the profile gives them.
-fn overrides(attached: &ClusterProfileTemplate, profile: &ClusterProfile) -> Vec<PackOverride> {
+fn pack_overrides(
+    attached: &ClusterProfileTemplate,
+    profile: &ClusterProfile,
+) -> Vec<PackOverride> {
     let differing = attached.packs.iter().filter(|pack| {
-        let own = packs(profile).iter().find(|own| own.name == pack.name);
+        let own = published_packs(profile)
+            .iter()
+            .find(|own| own.name == pack.name);
         !pack.values.is_empty()
             && own.is_some_and(|own| pack_values(&own.values) != pack_values(&pack.values))
     });
@@ -170,27 +181,29 @@ fn overrides(attached: &ClusterProfileTemplate, profile: &ClusterProfile) -> Vec
 }
 
 /// What a document has to say, for a description to complete.
-fn outline(
-    present: &Present,
+fn skeleton_document(
+    stored: &StoredCluster,
     attached: Option<&ClusterProfileTemplate>,
 ) -> Result<ClusterDocument, Error> {
     let (control_plane, workers): (Vec<&NodePool>, Vec<&NodePool>) =
-        present.pools.iter().partition(|pool| pool.is_control_plane);
-    let pool = |pool: &&NodePool| pools::outline(pool);
+        stored.pools.iter().partition(|pool| pool.is_control_plane);
+    let pool = |pool: &&NodePool| skeleton_pool(pool);
     let fields = json!({
-        "schema_version": 1, "name": present.name, "domain": present.config.domain,
+        "schema_version": 1, "name": stored.name, "domain": stored.config.domain,
         "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),
-        "cloud_account": {"name": present.account_name, "gateway": "gateway"},
+        "cloud_account": {"name": stored.account_name, "gateway": "gateway"},
         "control_plane": control_plane.first().map(pool), "workers": workers.iter().map(pool).collect::<Vec<_>>(),
     });
     Ok(cluster_of(&fields, &Positions::default())?)
 }
 
 /// Without what is empty.
-fn said(value: Value) -> Value {
+fn remove_empty_values(value: Value) -> Value {
     match value {
         Value::Object(fields) => {
-            let fields = fields.into_iter().map(|(name, field)| (name, said(field)));
+            let fields = fields
+                .into_iter()
+                .map(|(name, field)| (name, remove_empty_values(field)));
             let fields: serde_json::Map<_, _> =
                 fields.filter(|(_, field)| !field.is_null()).collect();
             if fields.is_empty() {
@@ -207,7 +220,7 @@ fn said(value: Value) -> Value {
 }
 
 /// A document that lacks a part would take that part away from the cluster.
-fn unread(problem: &Problem) -> Error {
+fn unreadable_field_error(problem: &Problem) -> Error {
     let message = format!("the cluster cannot be described: {}", problem.message);
     Error::refused(problem.code.clone(), message)
         .with_hint("use a key that may read all of the cluster")

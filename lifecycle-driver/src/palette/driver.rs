@@ -4,7 +4,7 @@ use lifecycle_core::{Millis, Policy};
 use palette_client::{CloudAccount, MaasCredentials};
 use sdk_transport::{Clock, Error, Secret};
 
-use super::project::Project;
+use super::context::Project;
 use crate::WatchOptions;
 use crate::plan::limits::{OperationLimits, limit_setters};
 
@@ -139,7 +139,7 @@ impl Driver {
             None => self.maas.base_url().to_string(),
         };
         let theirs = &account.spec.api_endpoint;
-        if account_root(theirs) != account_root(&endpoint) {
+        if normalize_maas_endpoint(theirs) != normalize_maas_endpoint(&endpoint) {
             return Some(("MAAS", theirs.clone()));
         }
         match account.gateway_uid() {
@@ -151,7 +151,7 @@ impl Driver {
 }
 
 /// Two ways to write one endpoint are one endpoint.
-fn account_root(endpoint: &str) -> String {
+fn normalize_maas_endpoint(endpoint: &str) -> String {
     let endpoint = endpoint.trim().trim_end_matches('/');
     let root = endpoint.strip_suffix("/api/2.0").unwrap_or(endpoint);
     root.trim_end_matches('/').to_ascii_lowercase()
@@ -162,17 +162,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_endpoint_written_in_several_ways() {
+    fn equivalent_maas_endpoints_normalize_to_the_same_url() {
         for text in [
             "http://h:5240/MAAS",
             "http://H:5240/MAAS/",
             "http://h:5240/MAAS/api/2.0/",
         ] {
-            assert_eq!(account_root(text), "http://h:5240/maas");
+            assert_eq!(normalize_maas_endpoint(text), "http://h:5240/maas");
         }
         assert_ne!(
-            account_root("http://h:5240/MAAS"),
-            account_root("http://h:5241/MAAS")
+            normalize_maas_endpoint("http://h:5240/MAAS"),
+            normalize_maas_endpoint("http://h:5241/MAAS")
         );
     }
 }

@@ -1,48 +1,68 @@
 //! Machines in maintenance. Palette knows of none: it may take the free ones, and gives those back whose nodes go.
 
+use std::collections::BTreeSet;
+
+use async_trait::async_trait;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Machine, MachineStatus};
+use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
 use sdk_transport::Error;
+use serde_json::Value;
 
-use super::Driver;
+use super::cluster::StoredCluster;
+use super::diff::ChangeSet;
+use super::driver::Driver;
+use super::sections::node_pools::may_be_removed_by_scale_down;
+use super::watch::ClusterWatch;
 use crate::Problem;
+use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::document::read_tree;
+use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
-use crate::status::Look;
+use crate::status::{Look, MachineSeen};
 
 impl Driver {
     /// Whether nobody works on a machine of a cluster, before all of them are given back.
     ///
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) with their host names.
-    pub(super) async fn check_maintenance(&self, look: &Look, then: &str) -> Result<(), Error> {
+    pub(crate) async fn check_maintenance(
+        &self,
+        look: &Look,
+        consequence: &str,
+    ) -> Result<(), Error> {
         // Palette goes on with a deletion, whoever refuses to wait for it.
         if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
             return Ok(());
         }
-        let worked_on = list_ids_in_maintenance(&self.maas, &self.policy).await?;
+        let in_maintenance = list_ids_in_maintenance(&self.maas, &self.policy).await?;
         let held = look
             .unreleased_machines()
-            .filter(|it| worked_on.contains(&it.system_id));
-        reject_machines_in_maintenance(held.map(|machine| &*machine.hostname).collect(), then)
+            .filter(|it| in_maintenance.contains(&it.system_id));
+        reject_machines_in_maintenance(
+            held.map(|machine| &*machine.hostname).collect(),
+            consequence,
+        )
     }
 
     /// Warns of free machines in maintenance that Palette may take for the pools of a document.
-    pub(super) fn may_be_taken(
+    pub(crate) fn may_be_taken(
         &self,
         document: &ClusterDocument,
         machines: &[Machine],
     ) -> Vec<Problem> {
         let tag = &self.policy.maintenance_tag;
         let is_free = |machine: &&Machine| machine.status == MachineStatus::Ready;
-        let worked_on = machines.iter().filter(is_free);
-        let worked_on: Vec<&Machine> = worked_on.filter(|it| it.tags.contains(tag)).collect();
+        let in_maintenance = machines.iter().filter(is_free);
+        let in_maintenance: Vec<&Machine> =
+            in_maintenance.filter(|it| it.tags.contains(tag)).collect();
         let plan = document.plan();
         let pools = pool_paths(&plan).into_iter().filter_map(|(path, pool)| {
             // Palette asks MAAS for neither.
-            let mut asked = pool.clone();
-            (asked.min_disk_gb, asked.arch) = (0, None);
-            let fitting = worked_on.iter().filter(|machine| machine.fits(&asked));
+            let mut constraints = pool.clone();
+            (constraints.min_disk_gb, constraints.arch) = (0, None);
+            let fitting = in_maintenance.iter().filter(|machine| machine.fits(&constraints));
             let names: Vec<&str> = fitting.map(|machine| &*machine.hostname).collect();
             let first = names.first()?;
             let message = format!(
@@ -58,5 +78,153 @@ impl Driver {
             Some(problem.arg("pool", pool.id.clone()))
         });
         pools.collect()
+    }
+}
+
+/// Each machine, and whether it may leave without another one in its place.
+pub(crate) struct OutgoingMachines<'l>(Vec<(&'l MachineSeen, bool)>);
+
+impl<'l> OutgoingMachines<'l> {
+    pub(crate) fn new(
+        changes: &ChangeSet,
+        stored: &StoredCluster,
+        document: &ClusterDocument,
+        look: &'l Look,
+    ) -> Self {
+        let removed = changes.removed_pools();
+        let going = look.unreleased_machines().filter_map(|machine| {
+            let pool = &machine.pool;
+            let current = stored.pools.iter().find(|it| it.name == *pool);
+            let desired = document.workers.iter().find(|it| it.name == *pool);
+            let may_be_surplus = current.zip(desired).is_some_and(|(current, desired)| {
+                may_be_removed_by_scale_down(desired, current.size, &machine.hostname)
+            });
+            let leaves = may_be_surplus || removed.contains(pool);
+            (leaves || changes.replaces_pool(pool)).then_some((machine, leaves))
+        });
+        Self(going.collect())
+    }
+
+    /// Warns of those on which somebody works.
+    pub(crate) fn maintenance_warning(&self, in_maintenance: &BTreeSet<String>) -> Option<Problem> {
+        let machines = self.0.iter().map(|(machine, _)| machine);
+        let machines = machines.filter(|machine| in_maintenance.contains(&machine.system_id));
+        let hostnames = machines.map(|machine| &*machine.hostname).collect();
+        let refusal =
+            reject_machines_in_maintenance(hostnames, "Palette would replace it or give it back");
+        Some(Problem::from_error(&refusal.err()?).into_warning())
+    }
+
+    /// What becomes of the virtual machines on them.
+    pub(crate) fn check_vm_guests(
+        &self,
+        guests: &Guests,
+        document: &ClusterDocument,
+    ) -> Option<Problem> {
+        let id = |(machine, _): &(&'l MachineSeen, bool)| &*machine.system_id;
+        let leaving = self
+            .0
+            .iter()
+            .filter(|(_, leaves)| *leaves || !document.vm_hosts);
+        guests.check_change(leaving.map(id), self.0.iter().map(id))
+    }
+}
+
+/// That Palette takes a server for a failed one after a time, and gives it back. A pool can override what holds for the cluster.
+fn remediation_warning<'a>(
+    pools: impl Iterator<Item = &'a NodePool>,
+    health: &MachineHealthConfig,
+) -> String {
+    let (mut times, mut counts) = (Vec::new(), Vec::new());
+    for pool in pools {
+        let own = pool.health_check_configuration.as_deref();
+        let own = own.and_then(|text| read_tree(text).ok());
+        let own = own.map(|tree| tree.to_json()).unwrap_or_default();
+        let mut conditions = own["unhealthyConditions"].as_array().into_iter().flatten();
+        let unreachable = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
+        let time = unreachable.and_then(|it| it["timeout"].as_str());
+        let count = match &own["maxUnhealthy"] {
+            Value::Null => health.max_unhealthy.clone(),
+            Value::String(count) => count.clone(),
+            count => count.to_string(),
+        };
+        times.push((
+            &*pool.name,
+            time.unwrap_or(&health.node_ready_timeout).to_owned(),
+        ));
+        counts.push((&*pool.name, count));
+    }
+    format!(
+        "Palette replaces a server whose node is not ready for {}, one after the other up to {} of the nodes: for servers that take longer to start, first set \
+         a longer time in `health_check_configuration` of the node pool",
+        format_per_pool(&times),
+        format_per_pool(&counts)
+    )
+}
+
+/// A value that all pools have, or that of each.
+fn format_per_pool(values: &[(&str, String)]) -> String {
+    let (_, first) = values.first().cloned().unwrap_or_default();
+    if values.iter().all(|(_, value)| *value == first) {
+        return first;
+    }
+    let each = values
+        .iter()
+        .map(|(pool, value)| format!("{value} in {pool}"));
+    each.collect::<Vec<_>>().join(", ")
+}
+
+#[async_trait]
+impl ClusterManager for Driver {
+    async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
+        self.kubeconfig(cluster).await
+    }
+
+    async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
+        let (driver, found) = self.cluster_named(cluster).await?;
+        let stored = driver.stored(&found.uid).await?;
+        let look = ClusterWatch::from_stored(&driver, cluster, &stored)
+            .take_baseline()
+            .await?;
+        let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
+        let pools = workers.clone();
+        let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S));
+        let mut managed = ManagedWorkers {
+            pools: pools.collect(),
+            tests_unsupported_reason: Some(
+                "Palette would replace a server that MAAS tests".to_owned(),
+            ),
+            ..ManagedWorkers::default()
+        };
+        let health = stored.settings.machine_health.as_ref();
+        managed.remediation_warning = health.map(|health| remediation_warning(workers, health));
+        let state = look.state.unwrap_or_default();
+        if state != "Running" {
+            managed.busy_reason = Some(format!("the cluster is {state}"));
+        }
+        let mut leaving = look.nodes;
+        leaving.retain(|node| node.state == MachineState::Deleting.as_str());
+        for machine in look.machines {
+            if leaving.iter().any(|node| node.name == machine.hostname) {
+                managed.busy_reason = Some(format!("{} is being replaced", machine.hostname));
+            } else if managed.pools.contains_key(&machine.pool) && !machine.back {
+                managed.workers.push(ManagedWorker {
+                    system_id: machine.system_id,
+                    pool: machine.pool,
+                    ..ManagedWorker::default()
+                });
+            }
+        }
+        Ok(managed)
+    }
+
+    async fn replace_machine(&self, cluster: &str, _: &str) -> Result<(), Error> {
+        let message = format!("Palette itself replaces the servers of {cluster}");
+        Err(Error::refused("E_UNSUPPORTED", message))
+    }
+
+    /// A server that starts again stays Deployed, and Palette has nothing that would hold it off a single one.
+    async fn set_remediation_hold(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
+        Ok(())
     }
 }

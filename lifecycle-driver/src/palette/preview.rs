@@ -4,19 +4,19 @@ use futures_util::future::BoxFuture;
 use lifecycle_core::{Code, Plan, PreviewOptions, preview};
 use sdk_transport::Error;
 
-use super::Driver;
-use super::create::Creation;
+use super::create::CreationPlan;
+use super::driver::Driver;
+use super::reconciler::UpdateReconciler;
 use super::repave::Approval;
-use super::rollout::UpdateRollout;
 use crate::deletion::being_deleted_error;
 use crate::plan::preview::worker_outage_s;
 use crate::plan::{located_blockers, render};
 use crate::problem::{plan_blockers, problems_from_error};
-use crate::{ClusterPreview, DocumentRef, Problem, Unfinished};
+use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
-impl Creation {
+impl CreationPlan {
     /// The same for those who ask.
-    pub(super) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
+    pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
         let (refusal, plan, _) = self.planned?;
         let problems = self.preflight.problems().cloned();
         let (mut blockers, warnings): (Vec<Problem>, Vec<Problem>) =
@@ -76,19 +76,19 @@ impl Driver {
     /// What is boxed and takes no type of the caller's is compiled here, and not once more in each crate that awaits it.
     fn preview_of<'a>(
         &'a self,
-        written: DocumentRef<'a>,
+        source: DocumentRef<'a>,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
         Box::pin(async move {
-            let name = written.name();
+            let name = source.name();
             let (driver, found) = self.located(name).await?;
             let mut preview = match found {
                 Some(found) if found.state == "Deleting" => ClusterPreview {
                     blockers: vec![Problem::from_error(&being_deleted_error(name))],
                     ..ClusterPreview::empty(name)
                 },
-                Some(found) => driver.preview_change(written, &found.uid).await?,
+                Some(found) => driver.preview_change(source, &found.uid).await?,
                 None => {
-                    let (document, positions) = written.into_owned();
+                    let (document, positions) = source.into_owned();
                     let mut preview = driver.creation(&document, &positions).await.preview(name)?;
                     preview.agreement = Some(driver.needed_for_new(&document));
                     preview
@@ -101,61 +101,101 @@ impl Driver {
         })
     }
 
-    pub(super) async fn preview_change(
+    pub(crate) async fn preview_change(
         &self,
-        written: DocumentRef<'_>,
+        source: DocumentRef<'_>,
         uid: &str,
     ) -> Result<ClusterPreview, Error> {
-        let checked = self.check_update(written, uid).await?;
-        let planned_update = checked.planned_update;
-        let is_over = UpdateRollout::new(self, written, &planned_update, Approval::default())
-            .is_over(&planned_update.look);
-        let mut answer = ClusterPreview {
-            changes: planned_update.changes.list(),
-            unfinished: match planned_update.is_being_created() {
+        let checked = self.check_update(source, uid).await?;
+        let diff = checked.diff;
+        let is_over =
+            UpdateReconciler::new(self, source, &diff, Approval::default()).is_complete(&diff.look);
+        let mut result = ClusterPreview {
+            changes: diff.changes.to_changes(),
+            unfinished: match diff.is_being_created() {
                 true => Some(Unfinished::Creation),
-                false => (planned_update.changes.steps.is_empty() && !is_over)
-                    .then_some(Unfinished::Change),
+                false => (diff.changes.steps.is_empty() && !is_over).then_some(Unfinished::Change),
             },
-            ..ClusterPreview::empty(written.name())
+            ..ClusterPreview::empty(source.name())
         };
         match checked.outcome {
             Ok(update) => {
                 // The spare machines that an earlier operation found may be in use by what it has begun.
-                if !planned_update.is_begun() {
-                    answer.blockers = located_blockers(written, &update.plan);
+                if !diff.resumes_approved_repave() {
+                    result.blockers = located_blockers(source, &update.plan);
                 }
-                answer.warnings = update.warnings;
-                if let Some(problem) = planned_update.keeps_from_applying() {
-                    answer.warnings.retain(|it| it.code != problem.code);
-                    answer.blockers.push(problem);
+                result.warnings = update.warnings;
+                if let Some(problem) = diff.maintenance_blocker() {
+                    result.warnings.retain(|it| it.code != problem.code);
+                    result.blockers.push(problem);
                 }
-                answer.plan = update.plan;
-                answer.needs_approval = self.needs_approval(&planned_update).await?;
+                result.plan = update.plan;
+                result.needs_approval = self.needs_approval(&diff).await?;
             }
             // `apply` waits for the cluster first.
             Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str() => {
                 let problem = Problem::from_error(&error).into_warning();
-                let then = "`apply` waits until it runs, and changes it then";
-                answer.warnings.push(problem.hint(then));
-                answer.plan = preview(&planned_update.world, None, &PreviewOptions::default());
-                answer.needs_approval = self.needs_approval(&planned_update).await?;
+                let hint = "`apply` waits until it runs, and changes it then";
+                result.warnings.push(problem.hint(hint));
+                result.plan = preview(&diff.world, None, &PreviewOptions::default());
+                result.needs_approval = self.needs_approval(&diff).await?;
             }
             Err(error) => {
-                answer.blockers = problems_from_error(&error);
-                return Ok(answer);
+                result.blockers = problems_from_error(&error);
+                return Ok(result);
             }
         }
-        answer.replaces = planned_update.replaced_nodes();
-        answer.warn_of_reallocation(written.document(), &planned_update.look.nodes);
-        answer.in_use = planned_update.in_use();
-        answer.agreement = Some(self.needed_for(written.document(), &planned_update));
-        let limit = written.document().max_lost;
+        result.replaces = diff.replaced_nodes();
+        result.warn_of_reallocation(source.document(), &diff.look.nodes);
+        result.in_use = diff.count_nodes_in_use();
+        result.agreement = Some(self.needed_for(source.document(), &diff));
+        let limit = source.document().max_lost;
         let too_many = self
             .limits
-            .limit_warning(answer.agreement.as_ref(), answer.in_use, limit);
-        answer.warnings.extend(too_many);
-        answer.without_workers_s = worker_outage_s(written.document(), &answer.plan);
-        Ok(answer)
+            .limit_warning(result.agreement.as_ref(), result.in_use, limit);
+        result.warnings.extend(too_many);
+        result.without_workers_s = worker_outage_s(source.document(), &result.plan);
+        Ok(result)
+    }
+}
+
+impl Driver {
+    /// Checks every prerequisite of [`Driver::apply`] and reports all findings together. Changes nothing.
+    ///
+    /// For a new cluster, it checks what the creation needs. For an existing cluster, it checks whether the update is
+    /// possible.
+    ///
+    /// ```no_run
+    /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
+    /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
+    /// use palette_maas::driver::ClusterFile;
+    ///
+    /// let cluster = ClusterFile::read("cluster.yaml")?;
+    /// let report = driver.check(&cluster).await;
+    /// println!("{report}");
+    /// report.into_result()?;
+    /// # Ok(()) }
+    /// ```
+    ///
+    /// This method never fails: a read error is reported as a finding. Use [`Driver::preflight`] if the cluster must
+    /// not exist yet.
+    pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
+        self.check_of(document.into()).await
+    }
+
+    fn check_of<'a>(&'a self, source: DocumentRef<'a>) -> BoxFuture<'a, Preflight> {
+        Box::pin(async move {
+            let (document, positions) = source.into_owned();
+            let driver = self.for_check(&document.name).await;
+            let creation = driver.creation(&document, &positions).await;
+            let preflight = creation.preflight.clone();
+            let preview = match &creation.planned {
+                Ok((.., palette)) if matches!(palette.cluster, Ok(Some(_))) => {
+                    self.preview(source).await
+                }
+                _ => creation.preview(&document.name),
+            };
+            preflight.with_plan(preview)
+        })
     }
 }

@@ -1,20 +1,20 @@
 //! What Palette and the user have to say before nodes are replaced. Palette calls that a repave, and asks only when a profile changes.
 
+use call_definitions::Setters;
 use palette_client::{RepaveCheck, RepaveState};
 use sdk_transport::{Error, ErrorKind};
+use serde::{Deserialize, Serialize};
 
-use super::changes::Earlier;
-use super::clusters::APPROVED;
-use super::part::call::Call;
-use super::planned_update::PlannedUpdate;
-use super::{Driver, UpdateOptions};
+use super::cluster::APPROVAL_ANNOTATION;
+use super::diff::{ClusterDiff, PendingRepave, UpdateRequest};
+use super::driver::Driver;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
     annotation_warning, approval_needed_error, describe_replacement,
 };
 use crate::plan::limits::Permit;
 use crate::reconcile::operation::Reporter;
-use crate::{APPROVAL_NEEDED, EventKind};
+use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 
 /// How an operation goes on, and which nodes it replaces.
 #[derive(Default)]
@@ -22,79 +22,74 @@ pub(crate) struct Approval {
     /// With the approval that an earlier operation had for the same.
     pub(crate) options: UpdateOptions,
     /// As they were given.
-    given: UpdateOptions,
+    requested: UpdateOptions,
     replacement: ReplacementTargets,
     nodes: Vec<String>,
 }
 
 impl Approval {
     /// Whether the cluster says what is approved until all is done: for [`Driver::apply`], which asks for an approval before it begins.
-    pub(crate) fn are_noted(&self) -> bool {
+    pub(crate) fn needs_annotation(&self) -> bool {
         !self.replacement.is_empty() && self.options.unapproved != ApprovalPolicy::Proceed
     }
 }
 
-impl PlannedUpdate {
+impl ClusterDiff {
     /// The host names of the nodes that are replaced.
     pub(crate) fn replaced_nodes(&self) -> Vec<String> {
         let nodes = self.look.nodes.iter();
         nodes
-            .filter(|node| self.changes.replaces(&node.pool) && !node.name.is_empty())
+            .filter(|node| self.changes.replaces_pool(&node.pool) && !node.name.is_empty())
             .map(|node| node.name.clone())
             .collect()
     }
 
-    fn replacement(&self) -> ReplacementTargets {
+    fn replacement_targets(&self) -> ReplacementTargets {
         let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
         // A cluster that is being created has its nodes by the time it can be changed.
         let is_being_created = self.is_being_created();
         ReplacementTargets::new(&self.target, profile, |pool| {
             let mut nodes = self.look.pool(pool);
             let has_nodes = is_being_created || nodes.any(|node| !node.name.is_empty());
-            self.changes.replaces(pool) && has_nodes
+            self.changes.replaces_pool(pool) && has_nodes
         })
     }
 
     /// Whether an operation that was approved has left some of this to do.
-    pub(crate) fn is_begun(&self) -> bool {
-        self.is_approved(&self.replacement())
+    pub(crate) fn resumes_approved_repave(&self) -> bool {
+        self.is_approved(&self.replacement_targets())
     }
 
     fn is_approved(&self, replacement: &ReplacementTargets) -> bool {
-        replacement.is_approved_by(self.present.approved.as_deref())
+        replacement.is_approved_by(self.stored.approved.as_deref())
     }
 }
 
 impl Driver {
     /// Whether [`Driver::apply`] needs an approval of the user for what it would do.
-    pub(crate) async fn needs_approval(
-        &self,
-        planned_update: &PlannedUpdate,
-    ) -> Result<bool, Error> {
-        let replacement = planned_update.replacement();
+    pub(crate) async fn needs_approval(&self, diff: &ClusterDiff) -> Result<bool, Error> {
+        let replacement = diff.replacement_targets();
         if replacement.is_empty() {
-            return self.asks_for_approval(planned_update).await;
+            return self.asks_for_approval(diff).await;
         }
-        Ok(!planned_update.is_approved(&replacement))
+        Ok(!diff.is_approved(&replacement))
     }
 
     /// Whether Palette will ask before it replaces nodes: only Palette knows.
-    pub(crate) async fn asks_for_approval(
-        &self,
-        planned_update: &PlannedUpdate,
-    ) -> Result<bool, Error> {
-        let changes = &planned_update.changes;
-        match changes.earlier {
-            Earlier::Waits(_) => return Ok(true),
-            Earlier::TakenBack => return Ok(false),
-            Earlier::None => {}
+    pub(crate) async fn asks_for_approval(&self, diff: &ClusterDiff) -> Result<bool, Error> {
+        let changes = &diff.changes;
+        match changes.pending_repave {
+            PendingRepave::AwaitsApproval(_) => return Ok(true),
+            PendingRepave::Reverted => return Ok(false),
+            PendingRepave::None => {}
         }
-        let differs = changes.has(&Call::Profile) || changes.has(&Call::Variables);
-        let Some(profiles) = planned_update.profiles().filter(|_| differs) else {
+        let differs = changes.has_request(&UpdateRequest::Profile)
+            || changes.has_request(&UpdateRequest::Variables);
+        let Some(profiles) = diff.profiles().filter(|_| differs) else {
             return Ok(false);
         };
         let check = RepaveCheck::default().profiles(profiles.profiles);
-        let cluster = self.palette.cluster(planned_update.uid());
+        let cluster = self.palette.cluster(diff.uid());
         Ok(cluster.validate_repave(&check).await?.is_repave_required)
     }
 
@@ -104,32 +99,32 @@ impl Driver {
     /// [`Refused`](ErrorKind::Refused) with `APPROVAL_NEEDED` and the nodes that would be replaced.
     pub(crate) async fn approval_for(
         &self,
-        planned_update: &PlannedUpdate,
+        diff: &ClusterDiff,
         options: &UpdateOptions,
     ) -> Result<Approval, Error> {
-        let replacement = planned_update.replacement();
-        let is_approved = options.approve_repave || planned_update.is_approved(&replacement);
+        let replacement = diff.replacement_targets();
+        let is_approved = options.approve_repave || diff.is_approved(&replacement);
         let approval = Approval {
             options: UpdateOptions {
                 approve_repave: is_approved,
                 ..options.clone()
             },
-            given: options.clone(),
+            requested: options.clone(),
             replacement,
-            nodes: planned_update.replaced_nodes(),
+            nodes: diff.replaced_nodes(),
         };
         if is_approved || options.unapproved == ApprovalPolicy::Proceed {
             return Ok(approval);
         }
-        let asks = ApprovalNeeds {
+        let needs = ApprovalNeeds {
             replaces_nodes: !approval.replacement.is_empty(),
-            is_profile_change_only: planned_update.changes.are_about_profile(),
-            palette_requires_approval: self.asks_for_approval(planned_update).await?,
+            is_profile_change_only: diff.changes.is_profile_change_only(),
+            palette_requires_approval: self.asks_for_approval(diff).await?,
         };
-        match options.unapproved.allows(asks) {
+        match options.unapproved.allows(needs) {
             true => Ok(approval),
             false => {
-                let (name, hint) = (&planned_update.present.name, options.unapproved.hint());
+                let (name, hint) = (&diff.stored.name, options.unapproved.hint());
                 Err(approval_needed_error(name, &approval.nodes, hint))
             }
         }
@@ -141,24 +136,24 @@ impl Driver {
     /// As [`Driver::approval_for`].
     pub(crate) async fn renewed(
         &self,
-        planned_update: &PlannedUpdate,
+        diff: &ClusterDiff,
         approval: &Approval,
         report: &Reporter,
     ) -> Result<Option<Approval>, Error> {
-        let replacement = planned_update.replacement();
+        let replacement = diff.replacement_targets();
         let known = approval.replacement.to_string();
         if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
             return Ok(None);
         }
-        let renewed = self.approval_for(planned_update, &approval.given).await?;
-        self.announce(planned_update, &renewed, report).await;
+        let renewed = self.approval_for(diff, &approval.requested).await?;
+        self.announce(diff, &renewed, report).await;
         Ok(Some(renewed))
     }
 
     /// Says which nodes go, and notes on the cluster that this is approved, before anything is changed.
     pub(crate) async fn announce(
         &self,
-        planned_update: &PlannedUpdate,
+        diff: &ClusterDiff,
         approval: &Approval,
         report: &Reporter,
     ) {
@@ -166,37 +161,36 @@ impl Driver {
             return;
         }
         report
-            .announce(describe_replacement(
-                &planned_update.present.name,
-                &approval.nodes,
-            ))
+            .announce(describe_replacement(&diff.stored.name, &approval.nodes))
             .await;
-        let is_noted = planned_update.is_approved(&approval.replacement);
-        if approval.are_noted() && approval.options.approve_repave && !is_noted {
-            let noted = self.note_approval(planned_update.uid(), approval).await;
-            if let Err(error) = noted {
+        let is_saved = diff.is_approved(&approval.replacement);
+        if approval.needs_annotation() && approval.options.approve_repave && !is_saved {
+            let saved = self.note_approval(diff.uid(), approval).await;
+            if let Err(error) = saved {
                 report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
             }
         }
     }
 
     async fn note_approval(&self, uid: &str, approval: &Approval) -> Result<(), Error> {
-        let note = approval.replacement.to_string();
+        let annotation = approval.replacement.to_string();
         let cluster = self.palette.cluster(uid);
-        cluster.set_own_annotation(APPROVED, Some(&note)).await
+        cluster
+            .set_own_annotation(APPROVAL_ANNOTATION, Some(&annotation))
+            .await
     }
 
     /// Takes the note away once the cluster is as described: the next replacement needs an approval of its own.
     pub(crate) async fn forget_approval(&self, uid: &str, report: &Reporter) {
         let cluster = self.palette.cluster(uid);
-        let forgotten = async {
+        let cleared = async {
             let annotations = cluster.get().await?.metadata.annotations;
-            match annotations.contains_key(APPROVED) {
-                true => cluster.set_own_annotation(APPROVED, None).await,
+            match annotations.contains_key(APPROVAL_ANNOTATION) {
+                true => cluster.set_own_annotation(APPROVAL_ANNOTATION, None).await,
                 false => Ok(()),
             }
         };
-        if let Err(error) = forgotten.await {
+        if let Err(error) = cleared.await {
             report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
         }
     }
@@ -204,11 +198,11 @@ impl Driver {
     /// Notes what somebody has approved in Palette, since some of it may still have to be sent. Without the note the next operation asks once more, which does
     /// no harm.
     pub(crate) async fn answered(&self, uid: &str, approval: &Approval) {
-        if approval.options.approve_repave || !approval.are_noted() {
+        if approval.options.approve_repave || !approval.needs_annotation() {
             return;
         }
-        let answer = self.palette.cluster(uid).repave().await;
-        if answer.is_ok_and(|answer| answer.status.state == Some(RepaveState::Approved)) {
+        let response = self.palette.cluster(uid).repave().await;
+        if response.is_ok_and(|response| response.status.state == Some(RepaveState::Approved)) {
             drop(self.note_approval(uid, approval).await);
         }
     }
@@ -256,6 +250,33 @@ impl Driver {
                 }
             }
             sent => sent.map(|()| true),
+        }
+    }
+}
+
+/// How an update is carried out.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct UpdateOptions {
+    /// Whether to approve that nodes are replaced, if Palette asks. Otherwise the update waits until somebody does.
+    pub approve_repave: bool,
+    /// Whether to begin although the plan has a blocker, such as too few machines: Palette then waits until it is gone.
+    pub despite_blockers: bool,
+    /// What to do where nobody has approved that nodes are replaced.
+    #[serde(skip)]
+    pub(crate) unapproved: ApprovalPolicy,
+}
+
+impl From<&ApplyOptions> for UpdateOptions {
+    fn from(options: &ApplyOptions) -> Self {
+        Self {
+            approve_repave: options.approve_repave,
+            despite_blockers: options.despite_blockers,
+            unapproved: match options.wait_for_approval {
+                true => ApprovalPolicy::WaitForPalette,
+                false => ApprovalPolicy::Fail,
+            },
         }
     }
 }

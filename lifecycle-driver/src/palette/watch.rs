@@ -1,24 +1,27 @@
 //! Looking at a cluster again and again, until it is where it should be.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 
 use futures_util::StreamExt;
 use futures_util::future::try_join_all;
-use lifecycle_core::Millis;
+use lifecycle_core::{MachineStatus, Millis};
 use maas_client::MachineFilter;
 use palette_client::{ClusterHandle, ClusterState, EventFilter, MachineState, NodePoolHandle};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind};
 
-use super::clusters::{Present, is_gone, look_at};
-use super::held::Held;
-use crate::inventory::{is_free, list_machines_by, to_engine_status};
+use super::cluster::{StoredCluster, is_palette_not_found, status_from_record};
+use super::driver::Driver;
+use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
 use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::machines::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
-use crate::{Driver, EventKind, Holder, Resource};
+use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
 /// A cluster under watch: remembers what was seen, so that each look tells only what is new.
-pub(crate) struct Watch<'a> {
+pub(crate) struct ClusterWatch<'a> {
     pub(crate) driver: &'a Driver,
     /// The cluster's.
     pub(crate) uid: String,
@@ -26,23 +29,23 @@ pub(crate) struct Watch<'a> {
     config_uid: Option<String>,
     pools: Vec<String>,
     /// Pool by host name, of every node that was seen: a machine is followed until MAAS has it back.
-    followed: BTreeMap<String, String>,
+    pool_by_hostname: BTreeMap<String, String>,
     /// By MAAS's id.
-    held: BTreeMap<String, Held>,
+    ownership: BTreeMap<String, MachineOwnership>,
     /// Names of the workload annotations that were seen to name this cluster.
-    marks: BTreeSet<String>,
+    cluster_annotations: BTreeSet<String>,
     /// Machines whose annotations name another one.
     foreign: BTreeSet<String>,
-    events_seen: BTreeSet<String>,
+    reported_events: BTreeSet<String>,
     /// What Palette's last event said.
     last_message: String,
     pub(crate) last: Look,
-    taken: AllocationTracker,
+    allocations: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
 }
 
-impl<'a> Watch<'a> {
+impl<'a> ClusterWatch<'a> {
     pub(crate) fn new(driver: &'a Driver, name: &str, uid: &str, pools: Vec<String>) -> Self {
         Self {
             driver,
@@ -50,22 +53,22 @@ impl<'a> Watch<'a> {
             name: name.to_owned(),
             config_uid: None,
             pools,
-            followed: BTreeMap::new(),
-            held: BTreeMap::new(),
-            marks: BTreeSet::new(),
+            pool_by_hostname: BTreeMap::new(),
+            ownership: BTreeMap::new(),
+            cluster_annotations: BTreeSet::new(),
             foreign: BTreeSet::new(),
-            events_seen: BTreeSet::new(),
+            reported_events: BTreeSet::new(),
             last_message: String::new(),
             last: Look::default(),
-            taken: AllocationTracker::default(),
+            allocations: AllocationTracker::default(),
             started_ms: driver.now_ms(),
             failures: MachineFailures::new(&driver.maas, |_| String::new()),
         }
     }
 
     /// For a cluster with the pools that it has at present.
-    pub(crate) fn of(driver: &'a Driver, name: &str, present: &Present) -> Self {
-        Self::new(driver, name, &present.uid, present.pool_names())
+    pub(crate) fn from_stored(driver: &'a Driver, name: &str, stored: &StoredCluster) -> Self {
+        Self::new(driver, name, &stored.uid, stored.pool_names())
     }
 
     pub(crate) fn cluster(&self) -> ClusterHandle {
@@ -73,7 +76,7 @@ impl<'a> Watch<'a> {
     }
 
     /// Follows these pools, too.
-    pub(crate) fn also(&mut self, pools: impl Iterator<Item = String>) {
+    pub(crate) fn track_pools(&mut self, pools: impl Iterator<Item = String>) {
         for pool in pools {
             if !self.pools.contains(&pool) {
                 self.pools.push(pool);
@@ -82,16 +85,16 @@ impl<'a> Watch<'a> {
     }
 
     /// Looks once; what is new is told.
-    pub(crate) async fn look(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
+    pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
         let at_ms = self.driver.now_ms();
         let mut look = match self.cluster().get().await {
             Ok(cluster) => {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
                 }
-                look_at(&cluster, at_ms)
+                status_from_record(&cluster, at_ms)
             }
-            Err(error) if is_gone(&error) => Look {
+            Err(error) if is_palette_not_found(&error) => Look {
                 at_ms,
                 state: Some(ClusterState::Deleted.as_str().to_owned()),
                 ..Look::default()
@@ -100,18 +103,19 @@ impl<'a> Watch<'a> {
         };
         let deleted = look.is("Deleted");
         let (health, nodes, events) = tokio::try_join!(
-            self.health(look.is("Running")),
-            self.nodes(deleted),
-            self.events(deleted),
+            self.fetch_health(look.is("Running")),
+            self.fetch_nodes(deleted),
+            self.fetch_new_events(deleted),
         )?;
         look.health = health;
         look.nodes = nodes;
         for node in &look.nodes {
-            self.followed.insert(node.name.clone(), node.pool.clone());
+            self.pool_by_hostname
+                .insert(node.name.clone(), node.pool.clone());
         }
-        look.machines = self.machines(at_ms).await?;
-        let going = deleted || look.is("Deleting");
-        for machine in look.machines.iter_mut().filter(|_| !going) {
+        look.machines = self.fetch_machines(at_ms).await?;
+        let is_deleting = deleted || look.is("Deleting");
+        for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
             // A cluster that lives may take a machine again that it had given back.
             if machine.back
                 && look.nodes.iter().any(|node| node.name == machine.hostname)
@@ -119,30 +123,30 @@ impl<'a> Watch<'a> {
                 && !self.foreign.contains(&machine.system_id)
             {
                 machine.back = false;
-                if let Some(held) = self.held.get_mut(&machine.system_id) {
-                    held.returning = false;
-                    held.holder.owner = None;
+                if let Some(ownership) = self.ownership.get_mut(&machine.system_id) {
+                    ownership.is_releasing = false;
+                    ownership.holder.owner = None;
                 }
             }
         }
         if let Some(report) = report {
-            self.tell(events, &look, report);
+            self.emit_events(events, &look, report);
             let changes = self.failures.explain_changes(&self.last, &look).await;
             changes.into_iter().for_each(|change| report.emit(change));
-            let resource_of = |machine: &MachineSeen| self.resource(machine);
-            self.taken.record(&look, resource_of, report);
+            let resource_of = |machine: &MachineSeen| self.machine_resource(machine);
+            self.allocations.record(&look, resource_of, report);
         }
         self.last = look.clone();
         Ok(look)
     }
 
     /// Reports Palette's events.
-    fn tell(&mut self, events: Vec<palette_client::Event>, look: &Look, report: &Reporter) {
+    fn emit_events(&mut self, events: Vec<palette_client::Event>, look: &Look, report: &Reporter) {
         for event in events.into_iter().rev() {
             // Conditions are told below, and what is said again and again is told once.
-            let is_told = look.conditions.iter().any(|it| it.message == event.message)
+            let is_duplicate = look.conditions.iter().any(|it| it.message == event.message)
                 || self.last_message == event.message;
-            if self.events_seen.insert(event.metadata.uid.clone()) && !is_told {
+            if self.reported_events.insert(event.metadata.uid.clone()) && !is_duplicate {
                 self.last_message.clone_from(&event.message);
                 report.emit(EventKind::PaletteEvent {
                     severity: event.severity,
@@ -154,16 +158,16 @@ impl<'a> Watch<'a> {
     }
 
     /// A machine that was seen, as what an operation has to answer for.
-    pub(crate) fn resource(&self, machine: &MachineSeen) -> Resource {
+    pub(crate) fn machine_resource(&self, machine: &MachineSeen) -> Resource {
         let holder = self
-            .held
+            .ownership
             .get(&machine.system_id)
-            .map(|held| held.holder.clone());
+            .map(|ownership| ownership.holder.clone());
         Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
             .with_holder(holder.unwrap_or_default())
     }
 
-    async fn health(&self, running: bool) -> Result<Option<String>, Error> {
+    async fn fetch_health(&self, running: bool) -> Result<Option<String>, Error> {
         // Health is told by the overview alone, and while a cluster is provisioned there is none.
         if !running {
             return Ok(None);
@@ -176,18 +180,18 @@ impl<'a> Watch<'a> {
             .filter(|state| !state.is_empty()))
     }
 
-    async fn nodes(&self, deleted: bool) -> Result<Vec<NodeSeen>, Error> {
+    async fn fetch_nodes(&self, deleted: bool) -> Result<Vec<NodeSeen>, Error> {
         let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
             return Ok(Vec::new());
         };
         let config = self.driver.palette.cloud_config(config_uid);
         let pools = self.pools.iter();
-        let lists = pools.map(|pool| nodes_of(config.node_pool(pool), pool));
+        let lists = pools.map(|pool| list_pool_nodes(config.node_pool(pool), pool));
         Ok(try_join_all(lists).await?.concat())
     }
 
     /// Palette's events that were not seen yet, the newest first.
-    async fn events(&self, deleted: bool) -> Result<Vec<palette_client::Event>, Error> {
+    async fn fetch_new_events(&self, deleted: bool) -> Result<Vec<palette_client::Event>, Error> {
         if deleted {
             return Ok(Vec::new());
         }
@@ -195,26 +199,26 @@ impl<'a> Watch<'a> {
         let mut events = self.cluster().events(&EventFilter::newest_first());
         while let Some(event) = events.next().await {
             match event {
-                Ok(event) if self.events_seen.contains(&event.metadata.uid) => break,
+                Ok(event) if self.reported_events.contains(&event.metadata.uid) => break,
                 Ok(event) => fresh.push(event),
                 // One event that cannot be read, or a record that is gone by now, is no reason to stop watching.
                 Err(error) if error.kind() == ErrorKind::Decode => {}
-                Err(error) if is_gone(&error) => break,
+                Err(error) if is_palette_not_found(&error) => break,
                 Err(error) => return Err(error),
             }
         }
         Ok(fresh)
     }
 
-    async fn machines(&mut self, at_ms: Millis) -> Result<Vec<MachineSeen>, Error> {
-        let names = self.followed.keys().filter(|name| !name.is_empty());
+    async fn fetch_machines(&mut self, at_ms: Millis) -> Result<Vec<MachineSeen>, Error> {
+        let names = self.pool_by_hostname.keys().filter(|name| !name.is_empty());
         let names: Vec<String> = names.cloned().collect();
         let found = list_machines_by(MachineFilter::hostname, &names, &self.driver.maas).await?;
         let ids = [self.uid.as_str(), self.name.as_str()];
         for machine in &found {
-            let marks = machine.workload_annotations.iter().flatten();
-            self.marks.extend(
-                marks
+            let cluster_annotations = machine.workload_annotations.iter().flatten();
+            self.cluster_annotations.extend(
+                cluster_annotations
                     .filter(|(_, value)| ids.contains(&value.as_str()))
                     .map(|(name, _)| name.clone()),
             );
@@ -225,22 +229,23 @@ impl<'a> Watch<'a> {
             let status = to_engine_status(machine.status);
             let annotations = machine.workload_annotations.take().unwrap_or_default();
             let owner = machine.owner.as_deref();
-            let foreign = self.marks.iter().any(|mark| {
+            let foreign = self.cluster_annotations.iter().any(|key| {
                 annotations
-                    .get(mark)
+                    .get(key)
                     .is_some_and(|value| !ids.contains(&value.as_str()))
             });
             if foreign {
                 self.foreign.insert(machine.system_id.clone());
             }
-            let held = self.held.entry(machine.system_id.clone()).or_default();
-            let lost = foreign || held.holder.conflicts_with(owner, &annotations);
+            let ownership = self.ownership.entry(machine.system_id.clone()).or_default();
+            let lost = foreign || ownership.holder.conflicts_with(owner, &annotations);
             if !lost {
-                held.holder
+                ownership
+                    .holder
                     .merge(Holder::from_machine(owner, &annotations, &ids));
             }
-            let back = held.is_back(lost, status);
-            let pool = self.followed.get(&machine.hostname).cloned();
+            let back = ownership.update_and_check_released(lost, status);
+            let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
             machines.push(MachineSeen::from_summary(
                 machine,
@@ -253,23 +258,24 @@ impl<'a> Watch<'a> {
     }
 
     /// The error of an operation that takes too long.
-    pub(crate) fn late(&self) -> Error {
+    pub(crate) fn timeout_error(&self) -> Error {
         let ready = count(self.last.nodes.iter().filter(|node| node.ready));
-        let how_far = format!("{ready} of {} nodes are ready", self.last.nodes.len());
+        let progress = format!("{ready} of {} nodes are ready", self.last.nodes.len());
         let passed_ms = self.driver.now_ms().saturating_sub(self.started_ms);
-        let why = self.failures.summary();
+        let failures = self.failures.summary();
         let hint = if self.last.repave_pending {
             "approve it in Palette, or repeat the update with `approve_repave`"
-        } else if !why.is_empty() {
+        } else if !failures.is_empty() {
             "Palette tries again by itself, also with the same machine: repair it, or take it out of the resource pool"
         } else {
             "Palette goes on by itself: repeat the call to wait for it"
         };
-        cluster_timeout_error(&self.name, passed_ms, &how_far, &self.last, &why).with_hint(hint)
+        cluster_timeout_error(&self.name, passed_ms, &progress, &self.last, &failures)
+            .with_hint(hint)
     }
 
     /// The error of an operation that cannot succeed any more.
-    pub(crate) fn failed(&self, reason: &str) -> Error {
+    pub(crate) fn failure_error(&self, reason: &str) -> Error {
         let message = format!(
             "cluster {}: the state is {}: {reason}{}",
             self.name,
@@ -280,27 +286,30 @@ impl<'a> Watch<'a> {
     }
 
     /// The look before anything is done: what there is by now is not told as news later.
-    pub(crate) async fn before(&mut self) -> Result<Look, Error> {
-        let events = self.events(false).await?;
-        self.events_seen
+    pub(crate) async fn take_baseline(&mut self) -> Result<Look, Error> {
+        let events = self.fetch_new_events(false).await?;
+        self.reported_events
             .extend(events.into_iter().map(|event| event.metadata.uid));
-        let look = self.look(None).await?;
-        self.taken = AllocationTracker::new(&look);
+        let look = self.poll(None).await?;
+        self.allocations = AllocationTracker::new(&look);
         Ok(look)
     }
 }
 
-async fn nodes_of(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSeen>, Error> {
+async fn list_pool_nodes(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSeen>, Error> {
     let all = palette_client::MachineFilter::default();
     let machines = match pool.machines(&all).collect_all().await {
         // A pool can vanish between two calls.
-        Err(error) if is_gone(&error) => return Ok(Vec::new()),
+        Err(error) if is_palette_not_found(&error) => return Ok(Vec::new()),
         machines => machines?.complete()?,
     };
-    Ok(machines.iter().map(|it| node_seen(name, it)).collect())
+    Ok(machines
+        .iter()
+        .map(|it| to_observed_node(name, it))
+        .collect())
 }
 
-fn node_seen(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
+fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     let host = if machine.spec.hostname.is_empty() {
         &machine.metadata.name
     } else {
@@ -323,5 +332,153 @@ fn node_seen(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
             .iter()
             .map(|it| it.address.clone())
             .collect(),
+    }
+}
+
+/// Of a machine that a cluster holds or held: whose it was, and whether it was on its way back.
+#[derive(Default)]
+pub(crate) struct MachineOwnership {
+    pub(crate) holder: Holder,
+    status: MachineStatus,
+    pub(crate) is_releasing: bool,
+}
+
+impl MachineOwnership {
+    /// Takes in what MAAS says now; whether it has the machine back. `lost`: it is somebody else's.
+    pub(crate) fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
+        // What is being deployed was let go of in between if it was deployed before.
+        let is_reallocated = self.status == MachineStatus::Deployed
+            && matches!(status, MachineStatus::Allocated | MachineStatus::Deploying);
+        self.status = status;
+        self.is_releasing |= is_reallocated || lost || is_free(status) || is_being_released(status);
+        // One on its way back that somebody uses is used by somebody else.
+        is_free(status) || lost || (self.is_releasing && is_in_use(status))
+    }
+}
+
+/// At rest a cluster is looked at once in so many pauses.
+const IDLE_INTERVAL_FACTOR: u32 = 3;
+/// After so many looks the names of its pools are read again.
+const POOL_REFRESH_POLLS: u32 = 10;
+
+impl Driver {
+    /// Reports what a cluster is like now and each change from there on, until it is gone. Nothing is changed.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) at the beginning; those of the two clients that do not pass.
+    pub fn follow(&self, name: &str) -> Operation<()> {
+        let (driver, name) = (self.clone(), name.to_owned());
+        Operation::start(self.clock.clone(), |report| async move {
+            let (driver, found) = driver.cluster_named(&name).await?;
+            driver.follow_uid(&name, &found.uid, &report).await
+        })
+    }
+
+    /// The same for a gateway.
+    ///
+    /// # Errors
+    /// As [`Driver::follow`].
+    pub fn follow_gateway(&self, name: &str) -> Operation<()> {
+        let (driver, name) = (self.of_tenant(), name.to_owned());
+        Operation::start(self.clock.clone(), |report| async move {
+            let gateway = driver.palette.gateways().find(&name).await?;
+            let uid = &gateway.spec.spectro_cluster_uid;
+            driver.follow_uid(&name, uid, &report).await
+        })
+    }
+
+    async fn follow_uid(&self, name: &str, uid: &str, report: &Reporter) -> Result<(), Error> {
+        let mut watch = ClusterWatch::from_stored(self, name, &self.stored(uid).await?);
+        watch.take_baseline().await?;
+        // What is there is the first news.
+        watch.last = Look::default();
+        let mut follower = StatusFollower {
+            watch,
+            polls: 0,
+            is_idle: false,
+        };
+        let options = without_timeout(&self.watch);
+        Box::pin(reconcile(&mut follower, &self.clock, &options, report)).await
+    }
+}
+
+struct StatusFollower<'a> {
+    watch: ClusterWatch<'a>,
+    polls: u32,
+    is_idle: bool,
+}
+
+impl Reconciler for StatusFollower<'_> {
+    type Observation = Look;
+    type Step = Infallible;
+
+    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
+        self.polls += 1;
+        if self.polls.is_multiple_of(POOL_REFRESH_POLLS) && !self.watch.last.is("Deleting") {
+            let stored = self.watch.driver.stored(&self.watch.uid).await;
+            self.watch
+                .track_pools(stored.into_iter().flat_map(|it| it.pool_names()));
+        }
+        let before = self.watch.last.clone();
+        let look = self.watch.poll(Some(report)).await?;
+        self.is_idle = look.is("Running") && look.changes(&before).is_empty();
+        Ok(look)
+    }
+
+    fn plan(&mut self, look: Look) -> Result<Next<Infallible>, Error> {
+        Ok(if look.is("Deleted") {
+            Next::Done
+        } else {
+            Next::Wait
+        })
+    }
+
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
+        match step {}
+    }
+
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+        let intervals = if self.is_idle {
+            IDLE_INTERVAL_FACTOR
+        } else {
+            1
+        };
+        clock.sleep(options.poll_interval() * intervals).await;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use MachineStatus::{Allocated, Deployed, Deploying, FailedReleasing, Ready, Releasing};
+
+    #[test]
+    fn reallocated_machine_counts_as_released_but_failed_release_does_not() {
+        for (history, back) in [
+            (&[("a", Deployed), ("a", Releasing), ("", Ready)][..], true),
+            (&[("a", Deployed), ("a", Releasing)], false),
+            (
+                &[("a", Deployed), ("a", Releasing), ("a", FailedReleasing)],
+                false,
+            ),
+            (&[("a", Deployed), ("a", Releasing), ("a", Allocated)], true),
+            (&[("a", Deployed), ("a", Deploying)], true),
+            (&[("a", Deployed), ("b", Deployed)], true),
+            (
+                &[("a", Allocated), ("a", Deploying), ("a", Deployed)],
+                false,
+            ),
+        ] {
+            let (mut ownership, mut last) = (MachineOwnership::default(), false);
+            let none = BTreeMap::new();
+            for (owner, status) in history {
+                let lost = ownership.holder.conflicts_with(Some(owner), &none);
+                ownership
+                    .holder
+                    .merge(Holder::from_machine(Some(owner), &none, &[]));
+                last = ownership.update_and_check_released(lost, *status);
+            }
+            assert_eq!(last, back, "{history:?}");
+        }
     }
 }

@@ -5,11 +5,12 @@ use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 
 use crate::deletion::{DeletedCluster, leftover_machines};
-use crate::palette::watch::Watch;
+use crate::palette::driver::Driver;
+use crate::palette::watch::ClusterWatch;
 use crate::problem::if_found;
 use crate::reconcile::operation::{Operation, Reporter};
 use crate::status::machines::AllocationTracker;
-use crate::{Agreement, DeletionPreview, Driver, Problem, Resource, ResourceKind};
+use crate::{Agreement, DeletionPreview, Problem, Resource, ResourceKind};
 
 impl Driver {
     /// Deletes a private cloud gateway, and waits until MAAS has its machines back. What does not come back is named as left over, with the
@@ -37,19 +38,19 @@ impl Driver {
         Box::pin(async move {
             let driver = self.of_tenant();
             let gateway = driver.palette.gateways().find(name).await?;
-            let (needed, blocker) = driver.needed_without(&gateway).await?;
+            let (required, blocker) = driver.needed_without(&gateway).await?;
             let blockers = blocker.iter().map(Problem::from_error).collect();
-            Ok(DeletionPreview::new(needed, blockers))
+            Ok(DeletionPreview::new(required, blockers))
         })
     }
 
     /// What the deletion of a gateway costs, and why it cannot go.
     async fn needed_without(&self, gateway: &Gateway) -> Result<(Agreement, Option<Error>), Error> {
         let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
-        let mut needed = Agreement::for_delete(ResourceKind::Gateway, name, uid, self.place());
+        let mut required = Agreement::for_delete(ResourceKind::Gateway, name, uid, self.place());
         let cluster_uid = &gateway.spec.spectro_cluster_uid;
         if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
-            return Ok((needed.seal(), None));
+            return Ok((required.seal(), None));
         }
         let clusters = self.palette.gateway(uid).clusters().await?.into_iter();
         let clusters: Vec<String> = clusters.map(|cluster| cluster.metadata.name).collect();
@@ -58,25 +59,28 @@ impl Driver {
             let error = Error::new(ErrorKind::StateConflict, message).with_hint(
                 "hand them to another gateway with `migrate()`; once no cluster needs it, it can go",
             );
-            return Ok((needed.seal(), Some(error)));
+            return Ok((required.seal(), Some(error)));
         }
-        let present = self.present(cluster_uid).await?;
-        let before = Watch::of(self, name, &present).before().await?;
-        needed.add_lost_nodes(&before.nodes);
-        let then = format!("{name} is not deleted");
-        let blocker = self.check_maintenance(&before, &then).await.err();
-        Ok((needed.seal(), blocker))
+        let stored = self.stored(cluster_uid).await?;
+        let before = ClusterWatch::from_stored(self, name, &stored)
+            .take_baseline()
+            .await?;
+        required.add_lost_nodes(&before.nodes);
+        let consequence = format!("{name} is not deleted");
+        let blocker = self.check_maintenance(&before, &consequence).await.err();
+        Ok((required.seal(), blocker))
     }
 
     async fn remove_gateway(&self, name: &str, report: &Reporter) -> Result<DeletedCluster, Error> {
         report.step(format!("looking at the gateway {name}"));
         let gateway = self.palette.gateways().find(name).await?;
-        let (needed, blocker) = self.needed_without(&gateway).await?;
+        let (required, blocker) = self.needed_without(&gateway).await?;
         if let Some(error) = blocker {
             return Err(error);
         }
-        self.limits.check(&needed, needed.machines_lost(), None)?;
-        let permit = self.limits.permit(&needed, None)?;
+        self.limits
+            .check(&required, required.machines_lost(), None)?;
+        let permit = self.limits.permit(&required, None)?;
         let uid = gateway.metadata.uid;
         let handle = self.palette.gateway(&uid);
         let resource = Resource::gateway(name, Some(uid.clone()));
@@ -84,12 +88,16 @@ impl Driver {
         let (mut leftovers, mut hosts) = (Vec::new(), Vec::new());
         let cluster_uid = gateway.spec.spectro_cluster_uid;
         if !cluster_uid.is_empty() && !gateway.spec.is_self_hosted {
-            let present = self.present(&cluster_uid).await?;
-            let mut watch = Watch::of(self, name, &present);
-            hosts = present.api_hosts;
-            let before = watch.before().await?;
+            let stored = self.stored(&cluster_uid).await?;
+            let mut watch = ClusterWatch::from_stored(self, name, &stored);
+            hosts = stored.api_hosts;
+            let before = watch.take_baseline().await?;
             report.update_created(|created| created.put(resource.clone()));
-            AllocationTracker::default().record(&before, |machine| watch.resource(machine), report);
+            AllocationTracker::default().record(
+                &before,
+                |machine| watch.machine_resource(machine),
+                report,
+            );
             report
                 .announce(format!("giving back the machines of {name}"))
                 .await;
@@ -99,7 +107,7 @@ impl Driver {
             // Palette forgets the machines of a gateway that is deleted before.
             permit.reset_gateway(&handle).await?;
             let look = self.watch_removal(&mut watch, report).await?;
-            leftovers = leftover_machines(&look, |machine| watch.resource(machine));
+            leftovers = leftover_machines(&look, |machine| watch.machine_resource(machine));
             machines = look.machines;
         }
         report

@@ -1,6 +1,7 @@
 //! The installation of a gateway through Palette's API. Every step looks first, so that one that was broken off goes on where it stood.
 
 use std::fmt;
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use call_definitions::plain;
@@ -13,17 +14,21 @@ use palette_client::{
 use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, Secret, write_escaped};
 
-use super::preview::as_installed;
-use super::{LEAST_DISK_GIB, as_cluster};
-use crate::palette::clusters::if_any;
-use crate::palette::pack_values;
-use crate::palette::part::features;
-use crate::palette::part::pools::gib_of_gb;
-use crate::palette::preflight::packs;
-use crate::palette::watch::Watch;
+use super::{MIN_DISK_GIB, to_cluster_document, to_installed_cluster_document};
+use crate::palette::cluster::optional_search_result;
+use crate::palette::driver::Driver;
+use crate::palette::repave::UpdateOptions;
+use crate::palette::sections::node_pool_spec::gb_to_gib;
+use crate::palette::sections::packs::{
+    cidr_pack_values, has_value_line, published_packs, replace_value_lines,
+};
+use crate::palette::sections::schedules::to_os_patch_policy;
+use crate::palette::watch::ClusterWatch;
 use crate::reconcile::operation::{Operation, Reporter};
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
 use crate::stored_file::Readers;
-use crate::{ApplyOptions, Change, Created, Driver, Problem, Resource, UpdateOptions, stored_file};
+use crate::{ApplyOptions, Change, Created, EventKind, Problem, Resource, stored_file};
 
 /// A gateway that was installed.
 #[plain(Eq)]
@@ -106,8 +111,8 @@ impl Driver {
         let (gateway, positions) = (gateway.clone(), positions.clone());
         Operation::start(self.clock.clone(), |report| async move {
             let driver = driver.for_gateway(&gateway)?.of_tenant();
-            let written = (&gateway, &positions);
-            let installing = driver.install(written, &manifest, &options, &report);
+            let source = (&gateway, &positions);
+            let installing = driver.install(source, &manifest, &options, &report);
             let (installed, changes) = installing.await?;
             Ok(InstalledGateway {
                 name: installed.metadata.name,
@@ -129,7 +134,7 @@ impl Driver {
         report: &Reporter,
     ) -> Result<(Gateway, Vec<Change>), Error> {
         report.step("looking at what MAAS and Palette hold");
-        let found = if_any(self.palette.gateways().find(&document.name).await)?;
+        let found = optional_search_result(self.palette.gateways().find(&document.name).await)?;
         let size = match &found {
             Some(found) => self.size_of(found).await?,
             None => 0,
@@ -142,10 +147,10 @@ impl Driver {
             preflight.into_result()?;
         }
         let about = fingerprint(document);
-        let needed = self
-            .needed_for_new(&as_cluster(document))
+        let required = self
+            .needed_for_new(&to_cluster_document(document))
             .with_document(about);
-        self.limits.check(&needed, 0, None)?;
+        self.limits.check(&required, 0, None)?;
         let mut gateway = match found {
             Some(gateway) => {
                 let uid = Some(gateway.metadata.uid.clone());
@@ -172,9 +177,10 @@ impl Driver {
             let (own, own_uid) = (gateway.metadata.name, gateway.metadata.uid);
             match handle.create_account(&options).await {
                 Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-                    let other = if_any(self.palette.gateways().find(&document.name).await)?;
+                    let other =
+                        optional_search_result(self.palette.gateways().find(&document.name).await)?;
                     gateway = other.ok_or(error)?;
-                    let permit = self.limits.permit(&needed, None)?;
+                    let permit = self.limits.permit(&required, None)?;
                     // Somebody else installs it as well, and was faster: a second one would serve nobody.
                     permit.delete_gateway(&handle).await?;
                     report.record_removed(&Resource::gateway(&own, Some(own_uid)));
@@ -191,15 +197,15 @@ impl Driver {
         }
         if gateway.spec.spectro_cluster_uid.is_empty() {
             let profile = handle.cluster_profile().await?;
-            let (packs, unset) = with_network(document, packs(&profile));
+            let (packs, unset) = network_pack_overrides(document, published_packs(&profile));
             if let Some(problem) = unset {
                 report.warn(problem);
             }
             // What it takes by itself for being registered is nothing.
-            let permit = self.limits.permit(&needed, None)?;
+            let permit = self.limits.permit(&required, None)?;
             report.announce("creating the gateway's cluster").await;
             let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
-            let config = config(document, profile);
+            let config = gateway_config_options(document, profile);
             let begun = permit.install_gateway(&handle, &config).await;
             report.set_resume_hint(format!(
                 "Palette goes on installing {}: the same call waits for it",
@@ -212,12 +218,12 @@ impl Driver {
             }
         }
         let cluster_uid = &gateway.spec.spectro_cluster_uid;
-        let mut present = self.present(cluster_uid).await?;
-        let mut cluster = as_installed(document, present.pools.pop());
+        let mut stored = self.stored(cluster_uid).await?;
+        let mut cluster = to_installed_cluster_document(document, stored.pools.pop());
         let now = cluster.control_plane.size;
         let pool = vec![cluster.control_plane.name.clone()];
-        let mut watch = Watch::new(self, &document.name, cluster_uid, pool);
-        let ready = watch.before().await?.nodes.into_iter();
+        let mut watch = ClusterWatch::new(self, &document.name, cluster_uid, pool);
+        let ready = watch.take_baseline().await?.nodes.into_iter();
         if !gateway.is_running() || ready.filter(|node| node.ready).count() < now as usize {
             self.watch_creation(&cluster, cluster_uid, report).await?;
         }
@@ -238,9 +244,9 @@ impl Driver {
 }
 
 /// Writes a file that only its owner can read, whatever was there before.
-pub(super) fn write_secret(path: &Path, text: &Secret) -> Result<(), Error> {
-    let written = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
-    written.map_err(|error| {
+pub(crate) fn write_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
+    let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
+    result.map_err(|error| {
         Error::invalid_input(format!(
             "the manifest cannot be written to {}: {error}",
             path.display()
@@ -248,7 +254,10 @@ pub(super) fn write_secret(path: &Path, text: &Secret) -> Result<(), Error> {
     })
 }
 
-fn config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigOptions {
+fn gateway_config_options(
+    document: &GatewayDocument,
+    profile: ProfileOptions,
+) -> GatewayConfigOptions {
     let machines = &document.machines;
     let mut options = GatewayConfigOptions::new()
         .domain(&document.domain)
@@ -259,10 +268,10 @@ fn config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigO
         .zones(&machines.availability_zones)
         .min_cpu(machines.min_cpu)
         .min_memory_mib(machines.min_memory_mib)
-        .min_disk_gib(gib_of_gb(machines.min_disk_gb).max(LEAST_DISK_GIB))
+        .min_disk_gib(gb_to_gib(machines.min_disk_gb).max(MIN_DISK_GIB))
         .resource_pool(&machines.resource_pool);
     if let Some(patching) = &document.machine_management {
-        let patching = features::patches(patching);
+        let patching = to_os_patch_policy(patching);
         options.settings =
             Some(palette_client::ClusterSettings::default().os_patch_policy(patching));
     }
@@ -270,23 +279,23 @@ fn config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigO
 }
 
 /// Packs whose values say other ranges or proxies than the document, with those of the document; and what no pack has a place for.
-fn with_network(
+fn network_pack_overrides(
     document: &GatewayDocument,
     packs: &[palette_client::Pack],
 ) -> (Vec<PackOptions>, Option<Problem>) {
-    let mut wanted = pack_values::ranges(&document.network);
+    let mut desired = cidr_pack_values(&document.network);
     if let Some(proxy) = &document.proxy {
-        wanted.extend([
+        desired.extend([
             ("httpProxy", proxy.http_proxy.clone()),
             ("httpsProxy", proxy.https_proxy.clone()),
             ("noProxy", proxy.no_proxy.join(",")),
         ]);
     }
-    let has_place = |name: &str| packs.iter().any(|it| pack_values::has(&it.values, name));
-    let names = wanted.iter().map(|(name, _)| *name);
+    let has_place = |name: &str| packs.iter().any(|it| has_value_line(&it.values, name));
+    let names = desired.iter().map(|(name, _)| *name);
     let unset: Vec<&str> = names.filter(|name| !has_place(name)).collect();
     let changed = packs.iter().filter_map(|pack| {
-        let values = pack_values::with_values(&pack.values, &wanted);
+        let values = replace_value_lines(&pack.values, &desired);
         (values != pack.values).then(|| PackOptions::new(&pack.name, values))
     });
     let changed = changed.collect();
@@ -300,4 +309,166 @@ fn with_network(
             .into_warning()
     });
     (changed, problem)
+}
+
+/// How a manifest begins that was written for a gateway of this name.
+const MANIFEST_HEADER: &str = "# Manifest of the gateway ";
+
+impl Driver {
+    /// The gateway of this installation's own manifest: the one of an earlier attempt, or a new one.
+    pub(crate) async fn registered(
+        &self,
+        document: &GatewayDocument,
+        manifest: &Path,
+        report: &Reporter,
+    ) -> Result<Gateway, Error> {
+        let (gateways, name) = (self.palette.gateways(), &document.name);
+        let mut waiting = gateways_without_account(gateways.list().await?.complete()?);
+        let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
+        let earlier = Some(earlier).filter(|text| is_manifest_for(name, text));
+        let mut own: Vec<String> = earlier
+            .as_deref()
+            .and_then(parse_gateway_uid)
+            .into_iter()
+            .collect();
+        if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
+            return Ok(waiting.remove(at));
+        }
+        if earlier.is_some() && own.is_empty() && !waiting.is_empty() {
+            return Err(ambiguous_gateway_error(name, &waiting));
+        }
+        for other in &waiting {
+            report.warn(foreign_gateway_warning(name, other));
+        }
+        report.announce("asking Palette for a pairing code").await;
+        let code = gateways.pairing_code().await?;
+        let text = gateways.manifest(&code).await?;
+        let new = parse_gateway_uid(text.expose());
+        own.extend(new.clone());
+        let text = format!("{MANIFEST_HEADER}{name}\n{}", text.expose());
+        write_manifest(manifest, &text.into())?;
+        report.emit(EventKind::ApplyManifest {
+            file: manifest.display().to_string(),
+        });
+        report.set_resume_hint(
+            "the manifest can still be applied: the same call goes on with the gateway that registers",
+        );
+        let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
+        let look = async || {
+            let all = gateways.list().await?.complete()?;
+            let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
+            let taken = all.iter().find(is_new);
+            if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
+                return Err(gateway_claimed_error(name, taken));
+            }
+            let mut waiting = gateways_without_account(all);
+            if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
+                return Ok(ControlFlow::Break(Ok(waiting.remove(at))));
+            }
+            waiting.retain(|it| !before.contains(&it.metadata.uid));
+            if new.is_none() && !waiting.is_empty() {
+                return Err(ambiguous_gateway_error(name, &waiting));
+            }
+            if report.is_timed_out(&self.watch) {
+                let message = "no gateway has registered with the manifest";
+                let error = Error::new(ErrorKind::Timeout, message).with_hint(format!(
+                    "apply {} to a cluster that reaches Palette, and repeat the call",
+                    manifest.display()
+                ));
+                return Ok(ControlFlow::Break(Err(error)));
+            }
+            Ok(ControlFlow::Continue(String::new()))
+        };
+        poll_until(&self.clock, &without_timeout(&self.watch), report, look).await?
+    }
+}
+
+/// Whether a file was written for the gateway of this name, and not for another one that is installed from the same folder.
+fn is_manifest_for(name: &str, manifest: &str) -> bool {
+    let first = manifest.lines().next().unwrap_or_default();
+    let named = first.strip_prefix(MANIFEST_HEADER);
+    !manifest.is_empty() && named.is_none_or(|named| named == name)
+}
+
+/// The uid of the gateway that registers when this manifest is applied.
+fn parse_gateway_uid(manifest: &str) -> Option<String> {
+    let (_, rest) = manifest.split_once("overlordUid")?;
+    let rest = rest.trim_start_matches(['\\', '"', '\'', ':', ' ']);
+    let uid = rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-');
+    let uid = uid.into_iter().next()?;
+    (!uid.is_empty()).then(|| uid.to_owned())
+}
+
+/// The gateways that have registered and that nobody has given a name and an account yet.
+fn gateways_without_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
+    gateways.retain(|gateway| {
+        let spec = &gateway.spec;
+        spec.cloud_account_uid.is_empty() && !spec.is_system && !spec.is_self_hosted
+    });
+    gateways
+}
+
+/// Asks which gateway is meant, where the manifest does not say it.
+fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
+    let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
+    let uids = uids.join(", ");
+    let message = format!(
+        "the manifest does not say which gateway is {name}; without an account are: {uids}"
+    );
+    let hint = format!(
+        "call `rename({name:?})` of the gateway that was installed for it, and repeat the call"
+    );
+    Error::new(ErrorKind::StateConflict, message).with_hint(hint)
+}
+
+fn gateway_claimed_error(name: &str, gateway: &Gateway) -> Error {
+    let (uid, other) = (&gateway.metadata.uid, &gateway.metadata.name);
+    let message = format!(
+        "the gateway {uid} was installed for {name}, and somebody else has made it {other}"
+    );
+    Error::new(ErrorKind::StateConflict, message)
+        .with_hint("repeat the call to install another one")
+}
+
+/// That a gateway is left to whoever installs it.
+fn foreign_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
+    let uid = &gateway.metadata.uid;
+    let message = format!(
+        "the gateway {uid} has registered and has no account yet; it is not of this manifest, and stays as it is"
+    );
+    let hint = format!(
+        "if it is of an earlier attempt whose manifest is lost, stop this one, and call `rename({name:?})` of that gateway"
+    );
+    Problem::new(Code::NameTaken, "/name", message)
+        .hint(hint)
+        .into_warning()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gateway_uid_and_name_are_parsed_from_the_manifest() {
+        let uid = Some("6942a1b2c3d4e5f6a7b8c9d0".to_owned());
+        for yaml in [
+            "data:\n  overlordUid: 6942a1b2c3d4e5f6a7b8c9d0\n  pairingCode: x\n",
+            "{\"overlordUid\": \"6942a1b2c3d4e5f6a7b8c9d0\"}",
+            "config: '{\\\"overlordUid\\\":\\\"6942a1b2c3d4e5f6a7b8c9d0\\\"}'",
+        ] {
+            assert_eq!(parse_gateway_uid(yaml), uid, "{yaml}");
+            assert!(is_manifest_for("edge", yaml));
+            assert!(is_manifest_for(
+                "edge",
+                &format!("{MANIFEST_HEADER}edge\n{yaml}")
+            ));
+            assert!(!is_manifest_for(
+                "edge",
+                &format!("{MANIFEST_HEADER}other\n{yaml}")
+            ));
+        }
+        assert_eq!(parse_gateway_uid("data: {}"), None);
+        assert_eq!(parse_gateway_uid("data:\n  overlordUid:\n"), None);
+        assert!(!is_manifest_for("edge", ""));
+    }
 }

@@ -1,28 +1,33 @@
 //! Private cloud gateways: asked for, checked, installed, resized, deleted.
 
-mod access;
-mod delete;
-mod guide;
-mod install;
-mod installer;
-mod named;
-mod preflight;
-mod preview;
-mod question;
-mod registration;
-mod secret;
+pub(super) mod delete;
+pub(super) mod install;
+pub(super) mod preflight;
+mod vendor_installer;
+pub(super) mod wizard;
 
 pub use self::install::InstalledGateway;
-pub use self::installer::{VendorInstaller, vendor_installers};
-pub use self::question::{AnswerKind, Choice, GatewayAnswers, GatewayQuestion, GatewayStep, Reply};
-pub use self::secret::read_secret;
+pub use self::vendor_installer::{VendorInstaller, vendor_installers};
+pub use self::wizard::{AnswerKind, Choice, GatewayAnswers, GatewayQuestion, GatewayStep, Reply};
 
-use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, Features, GatewayDocument};
+use std::path::Path;
 
+use lifecycle_core::Code;
+use lifecycle_core::spec::{
+    ClusterDocument, ControlPlaneDocument, Features, GatewayDocument, PaletteAccess, SecretSource,
+};
+use palette_client::{Client, MaasCredentials, NodePool};
+use sdk_transport::{Error, Secret, TlsOptions, environment, file};
+use url::Url;
+
+use super::driver::Driver;
+use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb};
 use crate::Problem;
+use crate::document::{decode, looks_like_path};
+use crate::problem::problems_to_error;
 
 /// The least boot disk of a gateway's machine, in GiB.
-const LEAST_DISK_GIB: u32 = 60;
+pub(crate) const MIN_DISK_GIB: u32 = 60;
 
 /// Whether a cluster is described by a gateway's document: Palette itself chooses its profile.
 pub(crate) const fn is_gateway(cluster: &ClusterDocument) -> bool {
@@ -30,7 +35,7 @@ pub(crate) const fn is_gateway(cluster: &ClusterDocument) -> bool {
 }
 
 /// Gives what is said of a gateway's cluster its place in the gateway's document, where the one pool has no level of its own.
-pub(crate) fn place(problem: &mut Problem) {
+pub(crate) fn to_gateway_path(problem: &mut Problem) {
     if let Some(path) = problem.path.strip_prefix("/control_plane") {
         problem.path = path.to_owned();
     } else if let Some(path) = problem.path.strip_prefix("/features") {
@@ -39,7 +44,7 @@ pub(crate) fn place(problem: &mut Problem) {
 }
 
 /// A gateway is placed as the cluster of one pool that it is.
-fn as_cluster(gateway: &GatewayDocument) -> ClusterDocument {
+pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument {
     let control_plane = ControlPlaneDocument {
         name: "gateway".to_owned(),
         on_no_spare: gateway.on_no_spare,
@@ -58,4 +63,158 @@ fn as_cluster(gateway: &GatewayDocument) -> ClusterDocument {
         },
         ..ClusterDocument::new(&gateway.name, &gateway.domain, control_plane)
     }
+}
+
+/// Whether a document means the key that the program has given to its client or its driver: programs can have it from elsewhere than this variable.
+pub(crate) fn refers_to_driver_key(source: &SecretSource, variable: &str) -> bool {
+    match source {
+        SecretSource::Env(name) => name == variable,
+        SecretSource::File(_) => false,
+        SecretSource::Prompt => true,
+    }
+}
+
+impl Driver {
+    /// The same driver over the Palette, and with the key, that a gateway's document names.
+    ///
+    /// # Errors
+    /// What is wrong with the document: its key is missing, or its Palette is another one than that of this driver's key.
+    pub(crate) fn named_by(&self, gateway: &GatewayDocument) -> Result<Self, Box<Problem>> {
+        let Some(access) = &gateway.palette else {
+            return Ok(self.clone());
+        };
+        let ours = self.palette.base_url();
+        let is_ours = Url::parse(&access.url).is_ok_and(|theirs| is_same_palette(&theirs, ours));
+        let key = access.api_key.as_ref();
+        let Some(key) = key.filter(|key| !refers_to_driver_key(key, "PALETTE_API_KEY")) else {
+            if is_ours {
+                return Ok(self.clone());
+            }
+            let theirs = &access.url;
+            let message = format!("the document names {theirs}, and the key is one for {ours}");
+            let hint = "correct the address, connect to that Palette, or name a variable of its own for its key";
+            let problem = Problem::new(Code::Invalid, "/palette/url", message);
+            return Err(Box::new(problem.hint(hint)));
+        };
+        let url = if is_ours { ours.as_str() } else { &access.url };
+        let palette = read_secret("palette/api_key", key).and_then(|key| {
+            Client::builder(url)
+                .api_key(key)
+                .clock(self.palette.clock().clone())
+                .tls(tls_options(access)?)
+                .build()
+        });
+        match palette {
+            Ok(palette) => Ok(Self {
+                palette,
+                ..self.clone()
+            }),
+            Err(error) => Err(Box::new(Problem::from_error(&error).at("/palette/api_key"))),
+        }
+    }
+
+    /// The same, for calls that take the name of a gateway and not its document.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document's key is missing, or names a Palette for which this driver has none.
+    pub fn for_gateway(&self, gateway: &GatewayDocument) -> Result<Self, Error> {
+        let driver = self.named_by(gateway);
+        driver.map_err(|problem| problems_to_error(&[*problem]))
+    }
+}
+
+/// Whether two addresses are those of one Palette: the vendor's has one for people and one for programs.
+fn is_same_palette(one: &Url, other: &Url) -> bool {
+    let is_vendors = |url: &Url| {
+        let hosts = ["api.spectrocloud.com", "console.spectrocloud.com"];
+        url.host_str().is_some_and(|host| hosts.contains(&host))
+    };
+    one.origin() == other.origin() || is_vendors(one) && is_vendors(other)
+}
+
+/// Whose certificates are accepted.
+fn tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
+    let options = TlsOptions::new();
+    match &access.ca_certificate {
+        Some(file) => options.ca_file(file),
+        None => Ok(options),
+    }
+}
+
+impl Driver {
+    /// How the gateway will reach MAAS: at the address and with the key that its document names.
+    pub(crate) fn gateway_credentials(
+        &self,
+        gateway: &GatewayDocument,
+    ) -> Result<MaasCredentials, Error> {
+        let Some(maas) = &gateway.maas else {
+            return self.maas_credentials();
+        };
+        let own = self.account.as_ref();
+        let key = match own.filter(|_| refers_to_driver_key(&maas.api_key, "MAAS_API_KEY")) {
+            Some((_, key)) => key.clone(),
+            None => read_secret("maas/api_key", &maas.api_key)?,
+        };
+        let subnets = maas.preferred_subnets.iter().map(ToString::to_string);
+        Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))
+    }
+}
+
+/// Reads a secret from where a document says it is; `name` is the field, for the message.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if there is nothing, and for [`SecretSource::Prompt`]: only the caller can ask
+/// a person.
+pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
+    let (text, place) = match source {
+        SecretSource::Env(variable) => (
+            environment::text(variable).ok_or_else(|| "it is not set".to_owned()),
+            // The name may be the secret itself, given by mistake.
+            match variable
+                .chars()
+                .all(|it| matches!(it, 'A'..='Z' | '0'..='9' | '_'))
+            {
+                true => format!("the variable {variable}"),
+                false => "the given variable".to_owned(),
+            },
+        ),
+        SecretSource::File(path) => (
+            file::read(path)
+                .map_err(|error| error.to_string())
+                .and_then(|text| decode(&text, path).map_err(|error| error.message().to_owned())),
+            match looks_like_path(path) || Path::new(path).exists() {
+                true => format!("the file {path}"),
+                false => "the given file".to_owned(),
+            },
+        ),
+        SecretSource::Prompt => {
+            return Err(Error::invalid_input(format!("{name} has to be asked for"))
+                .with_hint("give it to the driver, or name a variable or a file in the document"));
+        }
+    };
+    // What a shell has read from a file may begin with a byte order mark, which nobody sees.
+    let text = text.as_deref();
+    match text.map(|text| text.trim_start_matches('\u{feff}').trim()) {
+        Ok("") => Err(Error::invalid_input(format!("{name}: {place} is empty"))),
+        Ok(text) => Ok(text.to_owned().into()),
+        Err(reason) => Err(Error::invalid_input(format!(
+            "{name} cannot be read from {place}: {reason}"
+        ))),
+    }
+}
+
+/// The cluster of a gateway that was installed: what Palette chose for it is no wish of the document to change it.
+pub(crate) fn to_installed_cluster_document(
+    gateway: &GatewayDocument,
+    pool: Option<NodePool>,
+) -> ClusterDocument {
+    let mut cluster = to_cluster_document(gateway);
+    let Some(pool) = pool else { return cluster };
+    cluster.control_plane.name = pool.name;
+    cluster.control_plane.size = pool.size;
+    let machines = &mut cluster.control_plane.machines;
+    if gb_to_gib(machines.min_disk_gb) < MIN_DISK_GIB {
+        machines.min_disk_gb = gib_to_gb(pool.instance_type.min_disk_gib.unwrap_or(0));
+    }
+    cluster
 }

@@ -5,25 +5,27 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822;
-use lifecycle_core::spec::GatewayDocument;
 use lifecycle_core::spec::tree::Positions;
+use lifecycle_core::spec::{GatewayDocument, fingerprint};
 use lifecycle_core::{Code, ManagedBy};
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
 use url::Url;
 
-use super::{LEAST_DISK_GIB, as_cluster, place};
+use super::{MIN_DISK_GIB, to_cluster_document, to_gateway_path, to_installed_cluster_document};
 use crate::inventory::MaasInventory;
-use crate::palette::clusters::if_any;
-use crate::palette::facts::accepted;
-use crate::palette::part::metadata::not_for_palette;
-use crate::palette::part::pools::gb_of_gib;
+use crate::palette::cluster::optional_search_result;
+use crate::palette::driver::Driver;
+use crate::palette::inventory::describe_palette_user;
+use crate::palette::sections::node_pool_spec::gib_to_gb;
+use crate::palette::sections::settings::check_managed_by_palette;
+use crate::palette::watch::ClusterWatch;
 use crate::preflight::{access_failure_checks, is_address_code, maas};
-use crate::{Check, CheckName, Driver, Preflight, Problem};
+use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinished};
 
 /// More than this apart, certificates and signed requests begin to be refused.
-const CLOCKS_APART: Duration = Duration::from_secs(60);
+const MAX_CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 impl Driver {
     /// Looks at everything that the installation of a gateway needs, changes nothing, and says everything that it found at once.
@@ -36,9 +38,9 @@ impl Driver {
         positions: &'a Positions,
     ) -> BoxFuture<'a, Preflight> {
         Box::pin(async move {
-            let mut placed = as_cluster(gateway);
-            let machines = &mut placed.control_plane.machines;
-            machines.min_disk_gb = machines.min_disk_gb.max(gb_of_gib(LEAST_DISK_GIB));
+            let mut cluster = to_cluster_document(gateway);
+            let machines = &mut cluster.control_plane.machines;
+            machines.min_disk_gb = machines.min_disk_gb.max(gib_to_gb(MIN_DISK_GIB));
             let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
             let began = self.clock.now();
             let maas = self.maas.with_response_log(maas_log.clone());
@@ -46,22 +48,22 @@ impl Driver {
             let named = self.named_by(gateway).unwrap_or_else(|_| self.clone());
             let palette = named.palette.with_response_log(palette_log.clone());
             let (mut maas, palette, dns, elsewhere) = tokio::join!(
-                MaasInventory::fetch(&maas, &placed),
+                MaasInventory::fetch(&maas, &cluster),
                 named.existing_gateway(&palette, gateway),
                 self.names(gateway),
                 self.elsewhere(gateway),
             );
             let ended = self.clock.now();
-            let mut checks = vec![of_document(gateway)];
+            let mut checks = vec![check_gateway_document(gateway)];
             checks.extend(elsewhere);
             let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
             match &mut maas {
-                Ok(facts) => {
-                    checks.push(self.key(gateway, facts, existing));
+                Ok(inventory) => {
+                    checks.push(self.key(gateway, inventory, existing));
                     if let Some(now @ 1..) = existing.map(|it| it.size) {
-                        placed.control_plane.size = gateway.size.saturating_sub(now);
+                        cluster.control_plane.size = gateway.size.saturating_sub(now);
                         // Its nodes and its endpoint have theirs.
-                        for subnet in facts.subnets.iter_mut().flatten() {
+                        for subnet in inventory.subnets.iter_mut().flatten() {
                             subnet.free_ips += now + 1;
                         }
                     }
@@ -75,9 +77,9 @@ impl Driver {
                 }
             }
             match &palette {
-                Ok((who, existing)) => {
-                    checks.push(Check::passed(CheckName::PaletteKey, who.clone()));
-                    checks.push(name(gateway, *existing));
+                Ok((user, existing)) => {
+                    checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
+                    checks.push(check_gateway_name(gateway, *existing));
                 }
                 Err(error) => {
                     checks.extend(access_failure_checks(
@@ -92,28 +94,28 @@ impl Driver {
                 }
             }
             checks.push(dns);
-            checks.push(clocks(
+            checks.push(check_clock_skew(
                 &[("MAAS", &maas_log), ("Palette", &palette_log)],
                 began,
                 ended,
             ));
             match &maas {
-                Ok(facts) => checks.extend([
-                    maas::check_domain(&placed, facts),
-                    maas::check_placement(&placed, facts),
-                    maas::check_machines(&placed, facts, &self.policy, self.now_ms()),
+                Ok(inventory) => checks.extend([
+                    maas::check_domain(&cluster, inventory),
+                    maas::check_placement(&cluster, inventory),
+                    maas::check_machines(&cluster, inventory, &self.policy, self.now_ms()),
                 ]),
                 Err(_) => checks.extend(
                     [CheckName::Domain, CheckName::Placement, CheckName::Machines]
                         .map(|name| Check::skipped(name, "MAAS could not be asked")),
                 ),
             }
-            placed.control_plane.size = gateway.size;
+            cluster.control_plane.size = gateway.size;
             let (network, addresses) =
-                maas::check_network(&placed, maas.as_ref().ok(), &self.policy);
+                maas::check_network(&cluster, maas.as_ref().ok(), &self.policy);
             checks.push(network);
             let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
-            problems.for_each(place);
+            problems.for_each(to_gateway_path);
             Preflight::from_checks(checks, addresses).located(positions)
         })
     }
@@ -123,26 +125,26 @@ impl Driver {
         &self,
         palette: &palette_client::Client,
         gateway: &GatewayDocument,
-    ) -> Result<(String, Option<Existing>), Error> {
+    ) -> Result<(String, Option<ExistingGateway>), Error> {
         let user = palette.whoami().await?;
-        let found = if_any(palette.gateways().find(&gateway.name).await)?;
+        let found = optional_search_result(palette.gateways().find(&gateway.name).await)?;
         let existing = match found {
-            Some(found) => Some(Existing {
+            Some(found) => Some(ExistingGateway {
                 has_account: !found.spec.cloud_account_uid.is_empty(),
                 size: self.size_of(&found).await?,
             }),
             None => None,
         };
-        Ok((accepted(&user), existing))
+        Ok((describe_palette_user(&user), existing))
     }
 
     /// The number of nodes that a gateway has or is getting.
-    pub(super) async fn size_of(&self, gateway: &Gateway) -> Result<u32, Error> {
+    pub(crate) async fn size_of(&self, gateway: &Gateway) -> Result<u32, Error> {
         let cluster = &gateway.spec.spectro_cluster_uid;
         if cluster.is_empty() {
             return Ok(0);
         }
-        let pools = self.of_tenant().present(cluster).await?.pools;
+        let pools = self.of_tenant().stored(cluster).await?.pools;
         Ok(pools.iter().map(|pool| pool.size).sum())
     }
 
@@ -150,8 +152,8 @@ impl Driver {
     fn key(
         &self,
         gateway: &GatewayDocument,
-        facts: &MaasInventory,
-        existing: Option<Existing>,
+        inventory: &MaasInventory,
+        existing: Option<ExistingGateway>,
     ) -> Check {
         const NAME: CheckName = CheckName::MaasKey;
         if existing.is_some_and(|existing| existing.has_account) {
@@ -164,7 +166,7 @@ impl Driver {
             let problem = Problem::from_error(&error).at("/maas/api_key");
             return Check::failed(NAME, "the gateway has none", problem);
         }
-        Check::passed(NAME, facts.describe_user())
+        Check::passed(NAME, inventory.describe_user())
     }
 
     /// What is wrong with the servers that the document names.
@@ -228,30 +230,31 @@ impl Driver {
 
 /// What there is of a gateway.
 #[derive(Clone, Copy)]
-struct Existing {
+struct ExistingGateway {
     has_account: bool,
     /// The nodes that it has or is getting.
     size: u32,
 }
 
-fn of_document(gateway: &GatewayDocument) -> Check {
+fn check_gateway_document(gateway: &GatewayDocument) -> Check {
     let findings = gateway.check().into_iter();
     let problems = findings
         .filter(|finding| !is_address_code(finding.code))
         .map(Problem::from);
     // The document's own check names Cluster API.
     let is_for_engine = gateway.managed_by == ManagedBy::Engine;
-    let problems = problems.chain(not_for_palette(gateway.managed_by).filter(|_| is_for_engine));
+    let problems =
+        problems.chain(check_managed_by_palette(gateway.managed_by).filter(|_| is_for_engine));
     let summary = format!("{}: a gateway of {}", gateway.name, gateway.size);
     Check::new(CheckName::Document, summary, problems.collect())
 }
 
-fn name(gateway: &GatewayDocument, existing: Option<Existing>) -> Check {
+fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGateway>) -> Check {
     const NAME: CheckName = CheckName::Name;
     let name = &gateway.name;
     match existing {
         None => Check::passed(NAME, format!("{name} is free")),
-        Some(Existing { size, .. }) if size > gateway.size => {
+        Some(ExistingGateway { size, .. }) if size > gateway.size => {
             let message = format!("{name} has {size} nodes and cannot be made smaller");
             let problem = Problem::new(Code::PcgShrink, "/size", message).hint(format!(
                 "write `size: {size}`, or install a smaller one beside it, under another name"
@@ -269,9 +272,9 @@ fn name(gateway: &GatewayDocument, existing: Option<Existing>) -> Check {
 }
 
 /// The clocks of the servers beside ours, which the answers' dates tell.
-fn clocks(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) -> Check {
+fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) -> Check {
     let mut problems = Vec::new();
-    let mut asked = Vec::new();
+    let mut comparison = Vec::new();
     for (server, log) in servers {
         let date = log
             .last()
@@ -279,24 +282,117 @@ fn clocks(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) 
         let Some(date) = date.and_then(|date| rfc2822::parse(&date).ok()) else {
             continue;
         };
-        asked.push(*server);
+        comparison.push(*server);
         let date = date.timestamp();
-        let apart = date.duration_since(date.clamp(began, ended)).unsigned_abs();
-        if apart > CLOCKS_APART {
+        let skew = date.duration_since(date.clamp(began, ended)).unsigned_abs();
+        if skew > MAX_CLOCK_SKEW {
             let message = format!(
                 "{server}'s clock and this one are {} s apart",
-                apart.as_secs()
+                skew.as_secs()
             );
             let error = Error::new(ErrorKind::ClockSkew, message)
                 .with_hint("set both by NTP: certificates and signed requests depend on it");
             problems.push(Problem::from_error(&error));
         }
     }
-    match asked.as_slice() {
+    match comparison.as_slice() {
         [] => Check::skipped(CheckName::Clocks, "no server tells its time"),
-        asked => {
-            let summary = format!("this one and those of {}", asked.join(" and "));
+        comparison => {
+            let summary = format!("this one and those of {}", comparison.join(" and "));
             Check::new(CheckName::Clocks, summary, problems)
+        }
+    }
+}
+
+impl Driver {
+    /// What [`Driver::apply_gateway`] would do with this document: whether it can be done, what differs, and which nodes are replaced. Changes nothing.
+    ///
+    /// # Errors
+    /// Those of the two clients. What stands in the way is in [`ClusterPreview::blockers`].
+    pub fn preview_gateway<'a>(
+        &'a self,
+        gateway: &'a GatewayDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(async move {
+            let driver = match self.named_by(gateway) {
+                Ok(driver) => driver.of_tenant(),
+                Err(problem) => {
+                    return Ok(ClusterPreview {
+                        blockers: vec![problem.located(positions)],
+                        ..ClusterPreview::empty(&gateway.name)
+                    });
+                }
+            };
+            let found =
+                optional_search_result(driver.palette.gateways().find(&gateway.name).await)?;
+            let cluster_uid = found.as_ref().map(|it| &*it.spec.spectro_cluster_uid);
+            let cluster_uid = cluster_uid.unwrap_or_default();
+            let mut preview = ClusterPreview::empty(&gateway.name);
+            let mut size = 0;
+            if !cluster_uid.is_empty() {
+                let mut stored = driver.stored(cluster_uid).await?;
+                size = stored.pools.iter().map(|pool| pool.size).sum();
+                let mut cluster = to_installed_cluster_document(gateway, stored.pools.pop());
+                cluster.control_plane.size = gateway.size;
+                let source = (&cluster, positions).into();
+                preview = driver.preview_change(source, cluster_uid).await?;
+                let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
+                problems.for_each(to_gateway_path);
+            }
+            if size != gateway.size {
+                let preflight = driver.preflight_gateway(gateway, positions).await;
+                let problems = preflight.problems().cloned();
+                let (blockers, warnings): (Vec<Problem>, Vec<Problem>) =
+                    problems.partition(Problem::is_error);
+                preview.blockers = blockers;
+                preview.warnings.extend(warnings);
+            }
+            // A gateway without a cluster is still to be installed.
+            let required = match cluster_uid {
+                "" => Some(driver.needed_for_new(&to_cluster_document(gateway))),
+                _ => preview.agreement.take(),
+            };
+            preview.is_new = found.is_none();
+            if found.is_some_and(|found| !found.is_running()) {
+                preview.unfinished = Some(Unfinished::Creation);
+            }
+            preview.feasible = preview.blockers.is_empty();
+            let required = required.filter(|_| preview.feasible);
+            preview.agreement =
+                required.map(|required| required.with_document(fingerprint(gateway)));
+            Ok(preview)
+        })
+    }
+
+    /// The nodes and machines of a gateway as Palette and MAAS show them now; none while it is being registered.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); those of the two clients.
+    pub fn gateway_status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+        Box::pin(async move {
+            let driver = self.of_tenant();
+            let gateway = driver.palette.gateways().find(name).await?;
+            let cluster_uid = &gateway.spec.spectro_cluster_uid;
+            if cluster_uid.is_empty() {
+                return Ok(Look {
+                    at_ms: self.now_ms(),
+                    state: Some(gateway.status.state),
+                    ..Look::default()
+                });
+            }
+            let stored = driver.stored(cluster_uid).await?;
+            ClusterWatch::from_stored(&driver, name, &stored)
+                .take_baseline()
+                .await
+        })
+    }
+
+    /// A gateway and its cluster are the tenant's, not a project's.
+    pub(crate) fn of_tenant(&self) -> Self {
+        Self {
+            palette: self.palette.tenant(),
+            ..self.clone()
         }
     }
 }

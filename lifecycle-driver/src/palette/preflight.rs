@@ -1,24 +1,150 @@
-//! What is checked in Palette.
+//! Everything that can be known before a cluster is created through Palette, in one go.
 
+use futures_util::future::BoxFuture;
 use lifecycle_core::Code;
-use lifecycle_core::spec::{BackupPolicy, ClusterDocument, ClusterProfile as ProfileDocument};
-use palette_client::{ClusterProfile, Pack, PackLayer};
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Positions;
+use palette_client::{Pack, PackLayer};
+use sdk_transport::Error;
 
-use crate::palette::facts::{BackupLocation, PaletteFacts, ProfileFound, accepted};
-use crate::palette::part::pack::{of_layer, version};
-use crate::preflight::{Check, CheckName};
+use super::driver::Driver;
+use super::inventory::{
+    PaletteInventory, ProfileLookup, describe_palette_user, missing_location_problem,
+    missing_profile_problem,
+};
+use super::sections::node_pools::unstored_field_warnings;
+use super::sections::packs::{
+    find_pack_by_layer, pack_ubuntu_release, pack_version, profile_mismatches, published_packs,
+    ubuntu_release,
+};
+use super::sections::settings::check_managed_by_palette;
+use crate::Problem;
+use crate::inventory::MaasInventory;
+use crate::preflight::{Check, CheckName, Preflight, access_failure_checks, is_address_code, maas};
 use crate::problem::suggest_name;
-use crate::{Driver, Problem};
 
 impl Driver {
-    pub(super) async fn palette_checks(
+    /// Looks at everything that a creation needs, changes nothing, and says everything that it found at once.
+    ///
+    /// It never fails: what cannot be read is a finding. `positions` are those of the document's text, so that findings have a line; pass
+    /// the default for a document that never was text.
+    pub fn preflight<'a>(
+        &'a self,
+        document: &'a ClusterDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Preflight> {
+        Box::pin(async move {
+            let driver = self.for_check(&document.name).await;
+            let (maas, palette) = driver.gather(document).await;
+            driver.judge(document, positions, &maas, &palette).await
+        })
+    }
+
+    pub(crate) async fn gather(
         &self,
         document: &ClusterDocument,
-        facts: &PaletteFacts,
+    ) -> (
+        Result<MaasInventory, Error>,
+        Result<PaletteInventory, Error>,
+    ) {
+        let (maas, mut palette) = tokio::join!(
+            MaasInventory::fetch(&self.maas, document),
+            PaletteInventory::fetch(&self.palette, document),
+        );
+        if let (Ok(inventory), Some(refusal)) = (&mut palette, self.project.ambiguity_error()) {
+            inventory.accounts = Err(refusal);
+        }
+        (maas, palette)
+    }
+
+    pub(crate) async fn judge(
+        &self,
+        document: &ClusterDocument,
+        positions: &Positions,
+        maas: &Result<MaasInventory, Error>,
+        palette: &Result<PaletteInventory, Error>,
+    ) -> Preflight {
+        let mut checks = vec![check_cluster_document(document)];
+        match maas {
+            Ok(inventory) => {
+                checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user()))
+            }
+            Err(error) => {
+                checks.extend(access_failure_checks(
+                    CheckName::MaasServer,
+                    CheckName::MaasKey,
+                    error,
+                ));
+            }
+        }
+        match palette {
+            Ok(inventory) => checks.extend(self.palette_checks(document, inventory).await),
+            Err(error) => {
+                checks.extend(access_failure_checks(
+                    CheckName::PaletteServer,
+                    CheckName::PaletteKey,
+                    error,
+                ));
+                let because = "Palette could not be asked";
+                checks.extend(
+                    [
+                        CheckName::Project,
+                        CheckName::Gateway,
+                        CheckName::CloudAccount,
+                        CheckName::ClusterProfile,
+                        CheckName::Name,
+                        CheckName::Backups,
+                    ]
+                    .map(|name| Check::skipped(name, because)),
+                );
+            }
+        }
+        if let Ok(inventory) = maas {
+            checks.extend(maas::check_named_resources(document, inventory));
+            let machines = maas::check_machines(document, inventory, &self.policy, self.now_ms());
+            let known = inventory.machines.as_deref().unwrap_or_default();
+            let problems = [machines.problems, self.may_be_taken(document, known)].concat();
+            checks.push(Check::new(machines.name, machines.summary, problems));
+        } else {
+            checks.extend(maas::skipped_maas_checks());
+        }
+        let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &self.policy);
+        checks.push(check);
+        Preflight::from_checks(checks, addresses).located(positions)
+    }
+}
+
+fn check_cluster_document(document: &ClusterDocument) -> Check {
+    let problems: Vec<Problem> = document
+        .check()
+        .into_iter()
+        // The address plan is made again below, with MAAS's subnets.
+        .filter(|finding| !is_address_code(finding.code))
+        .map(Problem::from)
+        .chain(unstored_field_warnings(document))
+        .chain(check_managed_by_palette(document.managed_by))
+        .collect();
+    let nodes: u32 = document.plan().pools().map(|pool| pool.size).sum();
+    let summary = format!(
+        "{}: {nodes} nodes in {} pools",
+        document.name,
+        1 + document.workers.len()
+    );
+    Check::new(CheckName::Document, summary, problems)
+}
+
+impl Driver {
+    pub(crate) async fn palette_checks(
+        &self,
+        document: &ClusterDocument,
+        inventory: &PaletteInventory,
     ) -> Vec<Check> {
         let mut checks = vec![
-            Check::passed(CheckName::PaletteKey, accepted(&facts.user)),
-            match &facts.accounts {
+            Check::passed(
+                CheckName::PaletteKey,
+                describe_palette_user(&inventory.user),
+            ),
+            match &inventory.accounts {
                 Ok(accounts) => {
                     let place = self.project.name().map(|name| match name {
                         "" => "outside all projects; ".to_owned(),
@@ -31,13 +157,13 @@ impl Driver {
                 }
                 Err(error) => Check::from_error(CheckName::Project, "cannot be worked in", error),
             },
-            gateway(document, facts),
-            self.account(document, facts).await,
-            self.profile(document, facts).await,
-            name(document, facts),
-            backups(document, facts),
+            check_gateway_running(document, inventory),
+            self.account(document, inventory).await,
+            self.profile(document, inventory).await,
+            check_cluster_name(document, inventory),
+            check_backup_location(document, inventory),
         ];
-        if let Err(error) = &facts.accounts {
+        if let Err(error) = &inventory.accounts {
             // The same refusal again is no other finding.
             for check in &mut checks {
                 let is_same = check.problems.iter().any(|it| it.code == error.code());
@@ -65,11 +191,11 @@ impl Driver {
     }
 
     /// The profile, and what the document says of its variables.
-    async fn profile(&self, document: &ClusterDocument, facts: &PaletteFacts) -> Check {
-        let (Some(wanted), Ok(ProfileFound::Profile(found))) =
-            (&document.cluster_profile, &facts.profile)
+    async fn profile(&self, document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
+        let (Some(desired), Ok(ProfileLookup::Profile(found))) =
+            (&document.cluster_profile, &inventory.profile)
         else {
-            return profile(document, facts, Vec::new());
+            return check_profile_packs(document, inventory, Vec::new());
         };
         let handle = self.palette.cluster_profile(&found.metadata.uid);
         let variables = match handle.variables().await {
@@ -81,20 +207,20 @@ impl Driver {
         let known = variables.iter().map(|variable| variable.name.as_str());
         let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
         let mut problems = Vec::new();
-        for name in wanted.variables.keys().filter(|name| !is_known(name)) {
+        for name in desired.variables.keys().filter(|name| !is_known(name)) {
             let place = name.replace('~', "~0").replace('/', "~1");
             let message = format!("the profile has no variable named {name}");
             let place = format!("/cluster_profile/variables/{place}");
             let hint = suggest_name(name, known.clone());
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
-        let unsaid = variables.iter().filter(|variable| {
+        let missing_values = variables.iter().filter(|variable| {
             let name = &variable.name;
             variable.required
                 && variable.default_value.is_empty()
-                && !wanted.variables.contains_key(name)
+                && !desired.variables.contains_key(name)
         });
-        for variable in unsaid {
+        for variable in missing_values {
             let message = format!(
                 "the profile needs a value for its variable {}",
                 variable.name
@@ -103,27 +229,28 @@ impl Driver {
             let hint = format!("add `{}:` under `variables:`", variable.name);
             problems.push(Problem::new(Code::Required, place, message).hint(hint));
         }
-        profile(document, facts, problems)
+        check_profile_packs(document, inventory, problems)
     }
 
     /// An account that exists must lead to the same MAAS through the same gateway; otherwise the gateway tries the credentials.
-    async fn account(&self, document: &ClusterDocument, facts: &PaletteFacts) -> Check {
+    async fn account(&self, document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
         const NAME: CheckName = CheckName::CloudAccount;
-        let Some(wanted) = &document.cloud_account else {
+        let Some(desired) = &document.cloud_account else {
             return Check::skipped(NAME, "the document names none");
         };
-        if let Err(error) = &facts.accounts {
+        if let Err(error) = &inventory.accounts {
             return Check::from_error(NAME, "cannot be read", error);
         }
-        let Some(gateway) = facts.gateway(&wanted.gateway) else {
+        let Some(gateway) = inventory.gateway(&desired.gateway) else {
             return Check::skipped(NAME, "its gateway is not there");
         };
-        let name = &wanted.name;
-        if let Some(account) = facts.account(name) {
-            let Some((what, theirs)) = self.account_mismatch(account, &gateway.metadata.uid) else {
+        let name = &desired.name;
+        if let Some(account) = inventory.account(name) {
+            let Some((field, theirs)) = self.account_mismatch(account, &gateway.metadata.uid)
+            else {
                 return Check::passed(NAME, format!("{name} exists and is used"));
             };
-            let message = format!("the account {name} exists and has another {what}: {theirs}");
+            let message = format!("the account {name} exists and has another {field}: {theirs}");
             let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
                 .hint("choose another name for the account");
             return Check::failed(NAME, "is another one", problem);
@@ -144,12 +271,12 @@ impl Driver {
     }
 }
 
-fn name(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
+fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
     const NAME: CheckName = CheckName::Name;
     let name = &document.name;
     let taken = |message: String| Problem::new(Code::NameTaken, "/name", message);
-    let problem = match &facts.cluster {
-        Ok(None) if facts.gateway(name).is_none() => {
+    let problem = match &inventory.cluster {
+        Ok(None) if inventory.gateway(name).is_none() => {
             return Check::passed(NAME, format!("{name} is free"));
         }
         Ok(None) => taken(format!("there is a gateway named {name}"))
@@ -170,17 +297,17 @@ fn name(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
     Check::failed(NAME, "taken", problem)
 }
 
-fn gateway(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
+fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
     const NAME: CheckName = CheckName::Gateway;
     let Some(account) = &document.cloud_account else {
         return Check::skipped(NAME, "the document names none");
     };
-    let gateways = match &facts.gateways {
+    let gateways = match &inventory.gateways {
         Ok(gateways) => gateways,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let (path, name) = ("/cloud_account/gateway", &account.gateway);
-    let Some(gateway) = facts.gateway(name) else {
+    let Some(gateway) = inventory.gateway(name) else {
         let hint = suggest_name(name, gateways.iter().map(|it| it.metadata.name.as_str()));
         let message = format!("there is no gateway named {name}");
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
@@ -203,28 +330,32 @@ fn gateway(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
     Check::failed(NAME, "does not run", problem)
 }
 
-fn profile(document: &ClusterDocument, facts: &PaletteFacts, variables: Vec<Problem>) -> Check {
+fn check_profile_packs(
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+    variables: Vec<Problem>,
+) -> Check {
     const NAME: CheckName = CheckName::ClusterProfile;
-    let wanted = document.cluster_profile.clone().unwrap_or_default();
-    let profile = match &facts.profile {
+    let desired = document.cluster_profile.clone().unwrap_or_default();
+    let profile = match &inventory.profile {
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
-        Ok(ProfileFound::NotNamed) => return Check::skipped(NAME, "the document names none"),
-        Ok(ProfileFound::Profile(profile)) => profile,
+        Ok(ProfileLookup::Unspecified) => return Check::skipped(NAME, "the document names none"),
+        Ok(ProfileLookup::Profile(profile)) => profile,
         Ok(missing) => {
-            let problem = missing_profile(&wanted, missing);
+            let problem = missing_profile_problem(&desired, missing);
             return Check::failed(NAME, "not there", problem);
         }
     };
-    let packs = packs(profile);
-    let mut problems = profile_misfits(document, profile);
+    let packs = published_packs(profile);
+    let mut problems = profile_mismatches(document, profile);
     problems.extend(variables);
-    let os = of_layer(packs, &PackLayer::Os);
+    let os = find_pack_by_layer(packs, &PackLayer::Os);
     if let (Some(image), Some(pack)) = (&document.image, os)
-        && let (Some(wanted), Some(theirs)) = (ubuntu_release(image), pack_release(pack))
-        && wanted != theirs
+        && let (Some(desired), Some(theirs)) = (ubuntu_release(image), pack_ubuntu_release(pack))
+        && desired != theirs
     {
         let message = format!(
-            "the profile's OS pack {} is Ubuntu {theirs}, and the document's image {image} is Ubuntu {wanted}: the profile decides",
+            "the profile's OS pack {} is Ubuntu {theirs}, and the document's image {image} is Ubuntu {desired}: the profile decides",
             pack.name
         );
         problems.push(
@@ -233,148 +364,26 @@ fn profile(document: &ClusterDocument, facts: &PaletteFacts, variables: Vec<Prob
                 .into_warning(),
         );
     }
-    let layer = |pack: &Pack| format!("{} {}", pack.name, version(pack));
+    let layer = |pack: &Pack| format!("{} {}", pack.name, pack_version(pack));
     let layers: Vec<String> = packs.iter().map(layer).collect();
     let (name, layers) = (&profile.metadata.name, layers.join(", "));
     let summary = format!("{name} {}: {layers}", profile.spec.version);
     Check::new(NAME, summary, problems)
 }
 
-/// The packs that clusters get from a profile.
-pub(crate) fn packs(profile: &ClusterProfile) -> &[Pack] {
-    let published = profile.spec.published.as_ref();
-    published.map_or(&[], |published| &published.packs)
-}
-
-/// What a document says of a profile's packs and the profile does not hold.
-pub(crate) fn profile_misfits(
-    document: &ClusterDocument,
-    profile: &ClusterProfile,
-) -> Vec<Problem> {
-    let packs = packs(profile);
-    let overrides = document.cluster_profile.iter().flat_map(|p| &p.packs);
-    let mut problems = Vec::new();
-    for (index, over) in overrides.enumerate() {
-        if !packs.iter().any(|pack| pack.name == over.name) {
-            let hint = suggest_name(&over.name, packs.iter().map(|pack| pack.name.as_str()));
-            let message = format!("the profile has no pack named {}", over.name);
-            let place = format!("/cluster_profile/packs/{index}/name");
-            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
-        }
-    }
-    let kubernetes = of_layer(packs, &PackLayer::Kubernetes);
-    let unfit = |message: &str, hint: &str| {
-        Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
-    };
-    let published = profile.spec.published.as_ref();
-    match published.map_or("", |published| published.cloud_type.as_str()) {
-        _ if packs.is_empty() => problems.push(unfit(
-            "the profile has no published packs",
-            "publish it in Palette, or with `publish()`",
-        )),
-        "" | "all" | "maas" if kubernetes.is_some() => {}
-        "" | "all" | "maas" => problems.push(unfit(
-            "the profile brings no Kubernetes: it only adds to others",
-            "name one of the type cluster or infra",
-        )),
-        cloud => problems.push(unfit(
-            &format!("the profile is for the cloud {cloud}, not for MAAS"),
-            "name one for maas",
-        )),
-    }
-    if let (Some(wanted), Some(pack)) = (document.kubernetes_version, kubernetes)
-        && let Ok(theirs) = pack.version.parse::<lifecycle_core::Version>()
-        && theirs != wanted
-    {
-        let message = format!("the profile holds Kubernetes {theirs}, the document says {wanted}");
-        problems.push(
-            Problem::new(Code::Invalid, "/kubernetes_version", message).hint(format!(
-                "write \"{theirs}\", or choose another version of the profile"
-            )),
-        );
-    }
-    problems
-}
-
-/// Whether this OS pack is known to bring this image.
-pub(crate) fn runs_image(pack: &Pack, image: &str) -> bool {
-    let release = ubuntu_release(image);
-    release.is_some() && release == pack_release(pack)
-}
-
-/// The release of an image by MAAS's name for it: `ubuntu/jammy` is 22.04.
-fn ubuntu_release(image: &str) -> Option<&'static str> {
-    match image {
-        "ubuntu/focal" => Some("20.04"),
-        "ubuntu/jammy" => Some("22.04"),
-        "ubuntu/noble" => Some("24.04"),
-        _ => None,
-    }
-}
-
-/// The release in the version of an Ubuntu pack: `22.04`, `22.04.4`.
-fn pack_release(pack: &Pack) -> Option<&str> {
-    if !pack.name.contains("ubuntu") {
-        return None;
-    }
-    let version = if pack.version.is_empty() {
-        &pack.tag
-    } else {
-        &pack.version
-    };
-    version
-        .get(..5)
-        .filter(|release| release.as_bytes().get(2) == Some(&b'.'))
-}
-
-fn backups(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
+fn check_backup_location(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
     const NAME: CheckName = CheckName::Backups;
     let Some(policy) = &document.features.backup_policy else {
         return Check::skipped(NAME, "the document wants none");
     };
-    match &facts.locations {
+    match &inventory.locations {
         Err(error) => Check::from_error(NAME, "cannot be read", error),
-        Ok(_) if facts.location(&policy.location).is_some() => {
+        Ok(_) if inventory.location(&policy.location).is_some() => {
             Check::passed(NAME, format!("to {}", policy.location))
         }
         Ok(locations) => {
-            let problem = missing_location(policy, locations);
+            let problem = missing_location_problem(policy, locations);
             Check::failed(NAME, "not there", problem)
         }
     }
-}
-
-/// What to say of a profile that is not there.
-pub(crate) fn missing_profile(wanted: &ProfileDocument, found: &ProfileFound) -> Problem {
-    let called = wanted.name.as_ref().or(wanted.uid.as_ref());
-    let called = called.cloned().unwrap_or_default();
-    let (path, message, wrong, known) = match found {
-        ProfileFound::NoVersion(known) => {
-            let version = wanted.version.clone().unwrap_or_default();
-            let message = format!("the cluster profile {called} has no version {version}");
-            ("/cluster_profile/version", message, version, &**known)
-        }
-        found => {
-            let path = match wanted.uid {
-                Some(_) => "/cluster_profile/uid",
-                None => "/cluster_profile/name",
-            };
-            let known = match found {
-                ProfileFound::NoName(known) => &**known,
-                _ => &[],
-            };
-            let message = format!("there is no cluster profile {called}");
-            (path, message, called, known)
-        }
-    };
-    let known = known.iter().map(String::as_str);
-    Problem::new(Code::NotFound, path, message).hint(suggest_name(&wrong, known))
-}
-
-/// The document's backups have nowhere to go.
-pub(crate) fn missing_location(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
-    let message = format!("there is no backup location named {}", policy.location);
-    let known = known.iter().map(|location| location.name.as_str());
-    Problem::new(Code::NotFound, "/features/backup_policy/location", message)
-        .hint(suggest_name(&policy.location, known))
 }

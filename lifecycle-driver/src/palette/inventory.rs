@@ -2,7 +2,8 @@
 
 use std::cmp::Reverse;
 
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument};
+use lifecycle_core::Code;
+use lifecycle_core::spec::{BackupPolicy, ClusterDocument, ClusterProfile as ProfileDocument};
 use maas_client::Method;
 use palette_client::{
     CloudAccount, CloudAccountFilter, ClusterProfile, ClusterProfileFilter, ClusterProfileSummary,
@@ -10,27 +11,27 @@ use palette_client::{
 };
 use sdk_transport::Error;
 
-use super::clusters;
-use super::clusters::ClusterFound;
-use crate::problem::if_found;
+use super::cluster::{ClusterMatch, find_cluster};
+use crate::Problem;
+use crate::problem::{if_found, suggest_name};
 
 /// What Palette holds of the things that a document names, as far as it could be read.
 #[derive(Debug)]
-pub(crate) struct PaletteFacts {
+pub(crate) struct PaletteInventory {
     pub(crate) user: User,
     /// All gateways: the wanted one may be among them.
     pub(crate) gateways: Result<Vec<Gateway>, Error>,
     /// All MAAS accounts of the scope.
     pub(crate) accounts: Result<Vec<CloudAccount>, Error>,
-    pub(crate) profile: Result<ProfileFound, Error>,
+    pub(crate) profile: Result<ProfileLookup, Error>,
     /// Where backups can go; not asked for if the document wants none.
     pub(crate) locations: Result<Vec<BackupLocation>, Error>,
     /// A cluster of the document's name.
-    pub(crate) cluster: Result<Option<ClusterFound>, Error>,
+    pub(crate) cluster: Result<Option<ClusterMatch>, Error>,
 }
 
 /// Whose the key is, for people.
-pub(crate) fn accepted(user: &User) -> String {
+pub(crate) fn describe_palette_user(user: &User) -> String {
     match user.org_name.as_str() {
         "" => format!("accepted: user {}", user.user_uid),
         org => format!("accepted: user {} of {org}", user.user_uid),
@@ -48,30 +49,30 @@ pub(crate) struct BackupLocation {
 
 /// The outcome of looking for a profile.
 #[derive(Debug)]
-pub(crate) enum ProfileFound {
+pub(crate) enum ProfileLookup {
     /// It is there.
     Profile(Box<ClusterProfile>),
     /// There is no such profile; the names that there are.
-    NoName(Vec<String>),
+    UnknownName(Vec<String>),
     /// There is no such version; the versions that there are.
-    NoVersion(Vec<String>),
+    UnknownVersion(Vec<String>),
     /// The document names none.
-    NotNamed,
+    Unspecified,
 }
 
-impl PaletteFacts {
+impl PaletteInventory {
     /// Asks Palette. A server that does not answer, or not to this key, is the error; what else cannot be read is said in its place.
-    pub(crate) async fn gather(
+    pub(crate) async fn fetch(
         palette: &palette_client::Client,
         document: &ClusterDocument,
     ) -> Result<Self, Error> {
         let user = palette.whoami().await?;
         let (gateways, accounts, profile, locations, cluster) = tokio::join!(
-            gateways(palette),
-            accounts(palette),
-            profile(palette, document.cluster_profile.as_ref()),
-            locations(palette, document),
-            cluster(palette, &document.name),
+            list_gateways(palette),
+            list_cloud_accounts(palette),
+            find_profile(palette, document.cluster_profile.as_ref()),
+            list_backup_locations(palette, document),
+            find_cluster_or_validate_name(palette, &document.name),
         );
         Ok(Self {
             user,
@@ -100,22 +101,24 @@ impl PaletteFacts {
 }
 
 /// A cluster of this name; an error, too, if there is none and Palette does not take the name.
-async fn cluster(
+async fn find_cluster_or_validate_name(
     palette: &palette_client::Client,
     name: &str,
-) -> Result<Option<ClusterFound>, Error> {
-    let found = clusters::find(palette, name).await?;
+) -> Result<Option<ClusterMatch>, Error> {
+    let found = find_cluster(palette, name).await?;
     if found.is_none() {
         palette.clusters().validate_name(name).await?;
     }
     Ok(found)
 }
 
-pub(crate) async fn gateways(palette: &palette_client::Client) -> Result<Vec<Gateway>, Error> {
+pub(crate) async fn list_gateways(palette: &palette_client::Client) -> Result<Vec<Gateway>, Error> {
     palette.gateways().list().await?.complete()
 }
 
-pub(crate) async fn accounts(palette: &palette_client::Client) -> Result<Vec<CloudAccount>, Error> {
+pub(crate) async fn list_cloud_accounts(
+    palette: &palette_client::Client,
+) -> Result<Vec<CloudAccount>, Error> {
     palette
         .cloud_accounts()
         .list(&CloudAccountFilter::default())
@@ -125,17 +128,17 @@ pub(crate) async fn accounts(palette: &palette_client::Client) -> Result<Vec<Clo
 }
 
 /// A list that the client has no noun for yet.
-pub(crate) async fn locations(
+pub(crate) async fn list_backup_locations(
     palette: &palette_client::Client,
     document: &ClusterDocument,
 ) -> Result<Vec<BackupLocation>, Error> {
     if document.features.backup_policy.is_none() {
         return Ok(Vec::new());
     }
-    let answer = palette
+    let response = palette
         .call(Method::GET, "/v1/users/assets/locations", &[], None)
         .await?;
-    let items = answer["items"].as_array().cloned().unwrap_or_default();
+    let items = response["items"].as_array().cloned().unwrap_or_default();
     let text = |value: &serde_json::Value| value.as_str().unwrap_or_default().to_owned();
     Ok(items
         .iter()
@@ -148,40 +151,40 @@ pub(crate) async fn locations(
 }
 
 /// The profile that a document names.
-pub(crate) async fn profile(
+pub(crate) async fn find_profile(
     palette: &palette_client::Client,
-    wanted: Option<&ProfileDocument>,
-) -> Result<ProfileFound, Error> {
-    let Some(wanted) = wanted else {
-        return Ok(ProfileFound::NotNamed);
+    desired: Option<&ProfileDocument>,
+) -> Result<ProfileLookup, Error> {
+    let Some(desired) = desired else {
+        return Ok(ProfileLookup::Unspecified);
     };
-    let got = |profile| ProfileFound::Profile(Box::new(profile));
-    if let Some(uid) = &wanted.uid {
+    let got = |profile| ProfileLookup::Profile(Box::new(profile));
+    if let Some(uid) = &desired.uid {
         let found = if_found(palette.cluster_profile(uid).get().await)?;
-        return Ok(found.map_or(ProfileFound::NoName(Vec::new()), got));
+        return Ok(found.map_or(ProfileLookup::UnknownName(Vec::new()), got));
     }
-    let name = wanted.name.as_deref().unwrap_or_default();
+    let name = desired.name.as_deref().unwrap_or_default();
     let all = palette
         .cluster_profiles()
         .list(&ClusterProfileFilter::default())
         .collect_all()
         .await?
         .complete()?;
-    match pick(&all, name, wanted.version.as_deref()) {
+    match select_profile_version(&all, name, desired.version.as_deref()) {
         Ok(uid) => Ok(got(palette.cluster_profile(uid).get().await?)),
         Err(found) => Ok(found),
     }
 }
 
 /// The uid of the profile in this version, or in the latest one.
-fn pick(
+fn select_profile_version(
     all: &[ClusterProfileSummary],
     name: &str,
     version: Option<&str>,
-) -> Result<String, ProfileFound> {
+) -> Result<String, ProfileLookup> {
     if all.iter().all(|profile| profile.metadata.name != name) {
         let names = all.iter().map(|profile| profile.metadata.name.clone());
-        return Err(ProfileFound::NoName(names.collect()));
+        return Err(ProfileLookup::UnknownName(names.collect()));
     }
     // A list shows one version of a profile and names the others.
     let mut versions: Vec<(&str, &str)> = Vec::new();
@@ -191,23 +194,58 @@ fn pick(
         versions.extend(others.map(|other| (other.version.as_str(), other.uid.as_str())));
     }
     versions.retain(|(_, uid)| !uid.is_empty());
-    versions.sort_by_key(|(version, _)| Reverse(version_key(version)));
+    versions.sort_by_key(|(version, _)| Reverse(version_sort_key(version)));
     versions.dedup_by_key(|(version, _)| *version);
     let found = match version {
         Some(version) => versions.iter().find(|(other, _)| *other == version),
         None => versions.first(),
     };
     let known = || versions.iter().map(|(it, _)| (*it).to_owned()).collect();
-    let (_, uid) = found.ok_or_else(|| ProfileFound::NoVersion(known()))?;
+    let (_, uid) = found.ok_or_else(|| ProfileLookup::UnknownVersion(known()))?;
     Ok((*uid).to_owned())
 }
 
 /// Orders versions as numbers, part by part: 1.10 comes after 1.9.
-fn version_key(version: &str) -> (Vec<u64>, String) {
+fn version_sort_key(version: &str) -> (Vec<u64>, String) {
     let numbers = version
         .split(|c: char| !c.is_ascii_digit())
         .filter_map(|part| part.parse().ok());
     (numbers.collect(), version.to_owned())
+}
+
+/// What to say of a profile that is not there.
+pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &ProfileLookup) -> Problem {
+    let called = desired.name.as_ref().or(desired.uid.as_ref());
+    let called = called.cloned().unwrap_or_default();
+    let (path, message, wrong, known) = match found {
+        ProfileLookup::UnknownVersion(known) => {
+            let version = desired.version.clone().unwrap_or_default();
+            let message = format!("the cluster profile {called} has no version {version}");
+            ("/cluster_profile/version", message, version, &**known)
+        }
+        found => {
+            let path = match desired.uid {
+                Some(_) => "/cluster_profile/uid",
+                None => "/cluster_profile/name",
+            };
+            let known = match found {
+                ProfileLookup::UnknownName(known) => &**known,
+                _ => &[],
+            };
+            let message = format!("there is no cluster profile {called}");
+            (path, message, called, known)
+        }
+    };
+    let known = known.iter().map(String::as_str);
+    Problem::new(Code::NotFound, path, message).hint(suggest_name(&wrong, known))
+}
+
+/// The document's backups have nowhere to go.
+pub(crate) fn missing_location_problem(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
+    let message = format!("there is no backup location named {}", policy.location);
+    let known = known.iter().map(|location| location.name.as_str());
+    Problem::new(Code::NotFound, "/features/backup_policy/location", message)
+        .hint(suggest_name(&policy.location, known))
 }
 
 #[cfg(test)]
@@ -215,9 +253,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn versions_are_ordered_as_numbers() {
+    fn profile_versions_sort_numerically() {
         let mut versions = ["1.9.0", "1.10.0", "1.2.0"];
-        versions.sort_by_key(|version| Reverse(version_key(version)));
+        versions.sort_by_key(|version| Reverse(version_sort_key(version)));
         assert_eq!(versions, ["1.10.0", "1.9.0", "1.2.0"]);
     }
 }

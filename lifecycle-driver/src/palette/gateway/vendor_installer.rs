@@ -24,10 +24,10 @@ impl fmt::Display for VendorInstaller {
         for command in &self.commands {
             write_line!(f, "  $ {command}")?;
         }
-        let width = self.answers.iter().map(|(asked, _)| asked.len()).max();
+        let width = self.answers.iter().map(|(prompt, _)| prompt.len()).max();
         let width = width.unwrap_or_default();
-        for (asked, answer) in &self.answers {
-            write_line!(f, "    {asked:<width$}  {answer}")?;
+        for (prompt, answer) in &self.answers {
+            write_line!(f, "    {prompt:<width$}  {answer}")?;
         }
         Ok(())
     }
@@ -36,15 +36,18 @@ impl fmt::Display for VendorInstaller {
 /// What the document answers to both of the vendor's installers: the command line of today and the container of 2021.
 #[must_use]
 pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
-    [command_line(gateway), container(gateway)]
+    [cli_installer(gateway), container_installer(gateway)]
 }
 
-fn command_line(gateway: &GatewayDocument) -> VendorInstaller {
+fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
     let registry = gateway.image_registry.as_ref();
     let patching = gateway.machine_management.as_ref();
     let mut answers = vec![
         ("Management Plane Type", "Palette".to_owned()),
-        ("Enable Ubuntu Pro", yes(gateway.ubuntu_pro_token.is_some())),
+        (
+            "Enable Ubuntu Pro",
+            format_yes_no(gateway.ubuntu_pro_token.is_some()),
+        ),
         (
             "Image Registry Type",
             registry.map_or("Default", |_| "Custom").to_owned(),
@@ -56,38 +59,46 @@ fn command_line(gateway: &GatewayDocument) -> VendorInstaller {
             ("Registry Endpoint", registry.url.clone()),
             (
                 "Registry Base Content Path",
-                blank(registry.base_path.as_deref()),
+                format_optional(registry.base_path.as_deref()),
             ),
-            ("Registry Username", blank(registry.user.as_deref())),
-            ("Registry Password", place(registry.password.as_ref())),
+            (
+                "Registry Username",
+                format_optional(registry.user.as_deref()),
+            ),
+            (
+                "Registry Password",
+                format_secret_source(registry.password.as_ref()),
+            ),
         ]);
     }
     answers.extend([
         (
             "Share PCG Cloud Account across platform Projects",
-            yes(gateway
-                .maas
-                .as_ref()
-                .is_some_and(|maas| maas.share_with_projects)),
+            format_yes_no(
+                gateway
+                    .maas
+                    .as_ref()
+                    .is_some_and(|maas| maas.share_with_projects),
+            ),
         ),
         ("Cloud Type", "MAAS".to_owned()),
         ("Private Cloud Gateway Name", gateway.name.clone()),
     ]);
-    answers.extend(network(gateway));
-    answers.extend(account(gateway));
+    answers.extend(network_answers(gateway));
+    answers.extend(account_answers(gateway));
     answers.extend([
         ("MAAS Domain", gateway.domain.clone()),
         (
             "Patch OS on boot",
-            yes(patching.is_some_and(|patching| patching.patch_on_boot)),
+            format_yes_no(patching.is_some_and(|patching| patching.patch_on_boot)),
         ),
         (
             "Reboot nodes once OS patch is applied",
-            yes(patching.is_some_and(|patching| patching.reboot_if_required)),
+            format_yes_no(patching.is_some_and(|patching| patching.reboot_if_required)),
         ),
     ]);
-    answers.extend(placement(gateway));
-    answers.push(("Node Affinity", yes(gateway.node_affinity)));
+    answers.extend(placement_answers(gateway));
+    answers.push(("Node Affinity", format_yes_no(gateway.node_affinity)));
     VendorInstaller {
         title: "With Palette's command line, on Linux with Docker:",
         commands: vec!["palette login".to_owned(), "palette pcg install".to_owned()],
@@ -95,7 +106,7 @@ fn command_line(gateway: &GatewayDocument) -> VendorInstaller {
     }
 }
 
-fn container(gateway: &GatewayDocument) -> VendorInstaller {
+fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
     const RUN: &str = "docker run -it --rm --net=host -v /var/run/docker.sock:/var/run/docker.sock -v /tmp:/opt/spectrocloud gcr.io/spectro-images-public/release/spectro-installer:1.0.9";
     let palette = gateway.palette.as_ref();
     let mut answers = vec![
@@ -104,24 +115,24 @@ fn container(gateway: &GatewayDocument) -> VendorInstaller {
         ("Name", gateway.name.clone()),
         (
             "Endpoint",
-            blank(palette.map(|palette| palette.url.as_str())),
+            format_optional(palette.map(|palette| palette.url.as_str())),
         ),
         (
             "Username",
-            blank(palette.and_then(|palette| palette.user.as_deref())),
+            format_optional(palette.and_then(|palette| palette.user.as_deref())),
         ),
         (
             "Password",
-            place(palette.and_then(|palette| palette.password.as_ref())),
+            format_secret_source(palette.and_then(|palette| palette.password.as_ref())),
         ),
         (
             "Private Cloud Gateway",
             "the pairing code that Palette gives".to_owned(),
         ),
     ];
-    answers.extend(network(gateway));
-    answers.extend(account(gateway));
-    answers.extend(placement(gateway));
+    answers.extend(network_answers(gateway));
+    answers.extend(account_answers(gateway));
+    answers.extend(placement_answers(gateway));
     VendorInstaller {
         title: "With the installer of 2021, on a machine with Docker:",
         commands: vec![
@@ -132,62 +143,66 @@ fn container(gateway: &GatewayDocument) -> VendorInstaller {
     }
 }
 
-fn network(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
+fn network_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let proxy = gateway.proxy.as_ref();
-    let range =
-        |range: Option<ipnet::IpNet>| range.map_or_else(|| blank(None), |range| range.to_string());
+    let range = |range: Option<ipnet::IpNet>| {
+        range.map_or_else(|| format_optional(None), |range| range.to_string())
+    };
     vec![
         (
             "HTTPS Proxy",
-            blank(proxy.map(|proxy| proxy.https_proxy.as_str())),
+            format_optional(proxy.map(|proxy| proxy.https_proxy.as_str())),
         ),
         (
             "HTTP Proxy",
-            blank(proxy.map(|proxy| proxy.http_proxy.as_str())),
+            format_optional(proxy.map(|proxy| proxy.http_proxy.as_str())),
         ),
         (
             "No Proxy",
-            blank(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
+            format_optional(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
         ),
         ("Pod CIDR", range(gateway.network.pod_cidr)),
         ("Service IP Range", range(gateway.network.service_cidr)),
     ]
 }
 
-fn account(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
+fn account_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let maas = gateway.maas.as_ref();
     vec![
         (
             "MAAS API Endpoint",
-            blank(maas.map(|maas| maas.url.as_str())),
+            format_optional(maas.map(|maas| maas.url.as_str())),
         ),
-        ("MAAS API Key", place(maas.map(|maas| &maas.api_key))),
+        (
+            "MAAS API Key",
+            format_secret_source(maas.map(|maas| &maas.api_key)),
+        ),
     ]
 }
 
-fn placement(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
+fn placement_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let zones = gateway.machines.availability_zones.join(", ");
     vec![
-        ("Availability Zones", blank(Some(&zones))),
+        ("Availability Zones", format_optional(Some(&zones))),
         ("Resource Pool", gateway.machines.resource_pool.clone()),
         ("Number of Nodes", gateway.size.to_string()),
     ]
 }
 
-fn yes(is_so: bool) -> String {
+fn format_yes_no(is_so: bool) -> String {
     if is_so { "y" } else { "n" }.to_owned()
 }
 
-fn blank(text: Option<&str>) -> String {
+fn format_optional(text: Option<&str>) -> String {
     match text {
         None | Some("") => "(leave it blank)".to_owned(),
         Some(text) => text.to_owned(),
     }
 }
 
-fn place(source: Option<&SecretSource>) -> String {
+fn format_secret_source(source: Option<&SecretSource>) -> String {
     match source {
-        None => blank(None),
+        None => format_optional(None),
         Some(SecretSource::Env(name)) => format!("what {name} holds"),
         Some(SecretSource::File(path)) => format!("what the file {path} holds"),
         Some(SecretSource::Prompt) => "(type it)".to_owned(),

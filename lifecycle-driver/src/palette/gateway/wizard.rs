@@ -3,29 +3,28 @@
 //! The guide keeps nothing: from the answers so far follows the next question, or the document. So a caller can go back by taking an answer out, stop
 //! and go on another day, and ask in a terminal, a form or a chat alike.
 
+use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
 use lifecycle_core::{Finding, Machine, Severity};
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::Error;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
-use super::LEAST_DISK_GIB;
-use super::question::{
-    AnswerKind, Choice, Entry, GatewayAnswers, GatewayQuestion, GatewayStep, QUESTIONS, Reply,
-};
+use super::MIN_DISK_GIB;
+use crate::Problem;
 use crate::document::collect_findings;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
-use crate::palette::part::pools::gb_of_gib;
-use crate::{Driver, Problem};
+use crate::palette::driver::Driver;
+use crate::palette::sections::node_pool_spec::gib_to_gb;
 
 /// What Palette's gateways need of a machine, and what the guide does not ask.
-fn draft(palette: &str) -> Value {
+fn initial_draft(palette: &str) -> Value {
     json!({
         "schema_version": 1,
         "palette": { "url": palette, "api_key": { "env": "PALETTE_API_KEY" } },
-        "machines": { "min_cpu": 4, "min_memory_mib": 8192, "min_disk_gb": gb_of_gib(LEAST_DISK_GIB) },
+        "machines": { "min_cpu": 4, "min_memory_mib": 8192, "min_disk_gb": gib_to_gb(MIN_DISK_GIB) },
     })
 }
 
@@ -42,33 +41,34 @@ impl Driver {
         answers: &'a GatewayAnswers,
     ) -> BoxFuture<'a, Result<GatewayStep, Error>> {
         Box::pin(async move {
-            let mut document = draft(self.palette.base_url().as_str().trim_end_matches('/'));
-            let mut answered: Vec<&Entry> = Vec::new();
+            let mut document =
+                initial_draft(self.palette.base_url().as_str().trim_end_matches('/'));
+            let mut answered: Vec<&QuestionTemplate> = Vec::new();
             for entry in QUESTIONS {
-                let asked = entry
-                    .when
+                let applies = entry
+                    .requires
                     .is_none_or(|path| is_filled(document.pointer(path)));
-                if !asked {
+                if !applies {
                     continue;
                 }
                 let Some(answer) = answers.get(entry.path) else {
                     return self.question(entry, &document, &answered, Vec::new()).await;
                 };
                 if is_filled(Some(answer)) || *answer == json!(false) {
-                    put(&mut document, entry.path, answer.clone());
+                    set_at_path(&mut document, entry.path, answer.clone());
                 }
                 answered.push(entry);
                 // A later answer can make an earlier one wrong: pods, for instance, must be reached without the proxy.
-                let findings = errors(&document);
-                let blamed = answered.iter().find_map(|entry| {
+                let findings = validate_draft(&document);
+                let invalid = answered.iter().find_map(|entry| {
                     let own: Vec<Problem> = findings
                         .iter()
-                        .filter(|finding| lies_in(&finding.path, entry.path))
+                        .filter(|finding| is_within_path(&finding.path, entry.path))
                         .map(|finding| Problem::from(finding.clone()))
                         .collect();
                     (!own.is_empty()).then_some((*entry, own))
                 });
-                if let Some((entry, problems)) = blamed {
+                if let Some((entry, problems)) = invalid {
                     return self.question(entry, &document, &answered, problems).await;
                 }
             }
@@ -114,9 +114,9 @@ impl Driver {
 
     async fn question(
         &self,
-        entry: &Entry,
+        entry: &QuestionTemplate,
         document: &Value,
-        answered: &[&Entry],
+        answered: &[&QuestionTemplate],
         problems: Vec<Problem>,
     ) -> Result<GatewayStep, Error> {
         let (choices, proposal) = self.offer(entry, document).await?;
@@ -136,7 +136,11 @@ impl Driver {
     }
 
     /// What there is to choose, and what is meant if nothing is said.
-    async fn offer(&self, entry: &Entry, document: &Value) -> Result<(Vec<Choice>, Value), Error> {
+    async fn offer(
+        &self,
+        entry: &QuestionTemplate,
+        document: &Value,
+    ) -> Result<(Vec<Choice>, Value), Error> {
         let one = |value: Value, detail: String| Choice { value, detail };
         let secret = |name: &str| {
             let sources = [
@@ -160,8 +164,14 @@ impl Driver {
             "/maas/url" => (Vec::new(), json!(self.maas_address())),
             "/proxy/http_proxy" => (Vec::new(), document["proxy"]["https_proxy"].clone()),
             "/proxy/no_proxy" => (Vec::new(), self.direct().await?),
-            "/network/pod_cidr" => (Vec::new(), json!(self.free_range(PODS).await?)),
-            "/network/service_cidr" => (Vec::new(), json!(self.free_range(SERVICES).await?)),
+            "/network/pod_cidr" => (
+                Vec::new(),
+                json!(self.free_range(POD_CIDR_CANDIDATES).await?),
+            ),
+            "/network/service_cidr" => (
+                Vec::new(),
+                json!(self.free_range(SERVICE_CIDR_CANDIDATES).await?),
+            ),
             "/domain" => {
                 let domains = self.maas.domains().list().await?.complete()?;
                 let default = domains.iter().find(|domain| domain.is_default);
@@ -182,7 +192,7 @@ impl Driver {
                         .iter()
                         .filter(|machine| machine.zone == zone)
                         .count();
-                    one(json!(zone), fitting(fit))
+                    one(json!(zone), format_matching_count(fit))
                 });
                 (choices.collect(), json!([]))
             }
@@ -202,7 +212,7 @@ impl Driver {
                 let default = choices.first().map_or(Value::Null, |(_, pool)| json!(pool));
                 let choices = choices
                     .into_iter()
-                    .map(|(fit, pool)| one(json!(pool), fitting(fit)));
+                    .map(|(fit, pool)| one(json!(pool), format_matching_count(fit)));
                 (choices.collect(), default)
             }
             "/size" => {
@@ -225,16 +235,16 @@ impl Driver {
     async fn for_a_gateway(&self, document: &Value) -> Result<Vec<Machine>, Error> {
         let ready = MachineFilter::new().status(NodeStatus::Ready);
         let machines = self.maas.machines().list(&ready).await?;
-        let least = |name: &str| document["machines"][name].as_u64().unwrap_or_default();
+        let min = |name: &str| document["machines"][name].as_u64().unwrap_or_default();
         let zones = document["machines"]["availability_zones"].as_array();
         let pool = document["machines"]["resource_pool"].as_str();
         let fits = |machine: &Machine| {
-            u64::from(machine.cpu) >= least("min_cpu")
-                && u64::from(machine.mem_mib) >= least("min_memory_mib")
+            u64::from(machine.cpu) >= min("min_cpu")
+                && u64::from(machine.mem_mib) >= min("min_memory_mib")
                 && machine
                     .disk_gb
                     .first()
-                    .is_some_and(|disk| u64::from(*disk) >= least("min_disk_gb"))
+                    .is_some_and(|disk| u64::from(*disk) >= min("min_disk_gb"))
                 && zones.is_none_or(|zones| {
                     zones.is_empty() || zones.iter().any(|zone| *zone == machine.zone)
                 })
@@ -269,8 +279,8 @@ impl Driver {
         direct.extend(domains.into_iter().map(|domain| domain.name));
         let subnets = list_subnet_cidrs(&self.maas).await?;
         direct.extend(subnets.iter().map(ToString::to_string));
-        direct.push(self.free_range(PODS).await?);
-        direct.push(self.free_range(SERVICES).await?);
+        direct.push(self.free_range(POD_CIDR_CANDIDATES).await?);
+        direct.push(self.free_range(SERVICE_CIDR_CANDIDATES).await?);
         direct.retain(|entry| !entry.is_empty());
         direct.dedup();
         Ok(json!(direct))
@@ -278,16 +288,16 @@ impl Driver {
 }
 
 /// Ranges for pods, that of Palette's packs first.
-const PODS: &[&str] = &[
+const POD_CIDR_CANDIDATES: &[&str] = &[
     "192.168.0.0/16",
     "10.244.0.0/16",
     "172.20.0.0/16",
     "100.64.0.0/16",
 ];
 /// Ranges for services, that of Palette's packs first.
-const SERVICES: &[&str] = &["10.96.0.0/12", "172.24.0.0/16", "100.96.0.0/16"];
+const SERVICE_CIDR_CANDIDATES: &[&str] = &["10.96.0.0/12", "172.24.0.0/16", "100.96.0.0/16"];
 
-fn fitting(count: usize) -> String {
+fn format_matching_count(count: usize) -> String {
     match count {
         1 => "1 machine fits".to_owned(),
         count => format!("{count} machines fit"),
@@ -304,13 +314,13 @@ fn is_filled(value: Option<&Value>) -> bool {
     }
 }
 
-fn lies_in(path: &str, place: &str) -> bool {
+fn is_within_path(path: &str, place: &str) -> bool {
     path.strip_prefix(place)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// Fills a place; groups on the way are made.
-fn put(document: &mut Value, path: &str, value: Value) {
+fn set_at_path(document: &mut Value, path: &str, value: Value) {
     let mut place = document;
     for name in path.split('/').skip(1) {
         place = &mut place[name];
@@ -319,7 +329,7 @@ fn put(document: &mut Value, path: &str, value: Value) {
 }
 
 /// What is wrong with the answers so far; what was not asked yet is no mistake.
-fn errors(document: &Value) -> Vec<Finding> {
+fn validate_draft(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
     let findings = collect_findings(&root, GatewayDocument::read, GatewayDocument::check);
     findings
@@ -327,3 +337,258 @@ fn errors(document: &Value) -> Vec<Finding> {
         .filter(|finding| finding.severity == Severity::Error)
         .collect()
 }
+
+/// Answers by the place in the document that they fill, a JSON pointer: `{"/name": "edge-gateway", "/size": 3}`. An empty text, `null` or an empty
+/// list leaves the place out.
+pub type GatewayAnswers = Map<String, Value>;
+
+/// A question of the guide.
+#[plain]
+pub struct GatewayQuestion {
+    /// The place in the document that the answer fills, and its name among the answers.
+    pub path: String,
+    /// The question, in a few words.
+    pub text: String,
+    /// What the answer decides.
+    pub explanation: String,
+    /// What an answer looks like.
+    pub kind: AnswerKind,
+    /// What there is to choose from.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub choices: Vec<Choice>,
+    /// What to take if nothing else is said; `null`: nothing.
+    #[serde(default)]
+    pub proposal: Value,
+    /// The question before, by its place: taking its answer out goes back to it.
+    pub before: Option<String>,
+    /// What is wrong with the answer that was given.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub problems: Vec<Problem>,
+}
+
+/// What an answer looks like.
+#[plain(Copy, Eq)]
+pub enum AnswerKind {
+    /// Text.
+    Text,
+    /// A list of texts.
+    Texts,
+    /// `true` or `false`.
+    YesNo,
+    /// The value of one choice.
+    One,
+    /// A list of values of choices.
+    Several,
+    /// Where a secret is read from, see [`SecretSource`](lifecycle_core::spec::SecretSource): the value of a choice, or another place of this form.
+    Secret,
+}
+
+/// Something to choose.
+#[plain]
+pub struct Choice {
+    /// What to answer.
+    pub value: Value,
+    /// What is known of it, such as `5 machines fit`.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub detail: String,
+}
+
+/// What comes next.
+#[plain]
+pub enum GatewayStep {
+    /// This has to be answered.
+    Ask(Box<GatewayQuestion>),
+    /// All is said.
+    Done(Box<GatewayDocument>),
+}
+
+/// What a person says to a question.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Reply {
+    /// The answer.
+    Answer(Value),
+    /// The question before, again.
+    Back,
+}
+
+/// A question as it stands in the table; `when` tells from the answers so far whether it is asked at all.
+pub(crate) struct QuestionTemplate {
+    pub(crate) path: &'static str,
+    pub(crate) text: &'static str,
+    pub(crate) explanation: &'static str,
+    pub(crate) kind: AnswerKind,
+    pub(crate) requires: Option<&'static str>,
+}
+
+const fn question_template(
+    path: &'static str,
+    kind: AnswerKind,
+    text: &'static str,
+    explanation: &'static str,
+) -> QuestionTemplate {
+    QuestionTemplate {
+        path,
+        text,
+        explanation,
+        kind,
+        requires: None,
+    }
+}
+
+impl QuestionTemplate {
+    /// Asked only if this place was filled.
+    const fn only_if_set(mut self, path: &'static str) -> Self {
+        self.requires = Some(path);
+        self
+    }
+}
+
+/// In the order of the vendor's installer.
+pub(crate) const QUESTIONS: &[QuestionTemplate] = &[
+    question_template(
+        "/ubuntu_pro_token",
+        AnswerKind::Secret,
+        "Ubuntu Pro token",
+        "Attaches the nodes to Ubuntu Pro. Leave it empty without a subscription.",
+    ),
+    question_template(
+        "/image_registry/url",
+        AnswerKind::Text,
+        "Registry of your own for images",
+        "Empty: the images come from Palette's registry. Give an address where the nodes cannot reach that.",
+    ),
+    question_template(
+        "/image_registry/name",
+        AnswerKind::Text,
+        "Name of the registry",
+        "How Palette lists it.",
+    )
+    .only_if_set("/image_registry/url"),
+    question_template(
+        "/image_registry/base_path",
+        AnswerKind::Text,
+        "Path of the images in the registry",
+        "Empty if they lie at its root.",
+    )
+    .only_if_set("/image_registry/url"),
+    question_template(
+        "/image_registry/user",
+        AnswerKind::Text,
+        "User of the registry",
+        "Empty if it asks for none.",
+    )
+    .only_if_set("/image_registry/url"),
+    question_template(
+        "/image_registry/password",
+        AnswerKind::Secret,
+        "Password of that user",
+        "Where it is read from; the document does not hold it.",
+    )
+    .only_if_set("/image_registry/user"),
+    question_template(
+        "/maas/share_with_projects",
+        AnswerKind::YesNo,
+        "Share the cloud account with all projects",
+        "An account for MAAS is made with the gateway. Without sharing, accounts for projects are created one by one.",
+    ),
+    question_template(
+        "/name",
+        AnswerKind::Text,
+        "Name of the gateway",
+        "Lower-case letters, digits and dashes. Cluster documents name the gateway by it.",
+    ),
+    question_template(
+        "/proxy/https_proxy",
+        AnswerKind::Text,
+        "Proxy for HTTPS",
+        "Empty if the nodes reach the internet directly. The gateway and all clusters behind it use it.",
+    ),
+    question_template(
+        "/proxy/http_proxy",
+        AnswerKind::Text,
+        "Proxy for HTTP",
+        "Both are needed, and often are the same.",
+    )
+    .only_if_set("/proxy/https_proxy"),
+    question_template(
+        "/proxy/no_proxy",
+        AnswerKind::Texts,
+        "What is reached without the proxy",
+        "MAAS, the machines, pods and services must be among it: hosts, domains or ranges.",
+    )
+    .only_if_set("/proxy/https_proxy"),
+    question_template(
+        "/proxy/ca_certificate",
+        AnswerKind::Text,
+        "File with the proxy's certificate authority",
+        "Empty if the proxy does not look into encrypted connections.",
+    )
+    .only_if_set("/proxy/https_proxy"),
+    question_template(
+        "/network/pod_cidr",
+        AnswerKind::Text,
+        "Addresses of pods",
+        "A range that nothing else in the data centre uses: pods could not reach what lies in it.",
+    ),
+    question_template(
+        "/network/service_cidr",
+        AnswerKind::Text,
+        "Addresses of services",
+        "Another such range, between /28 and /12.",
+    ),
+    question_template(
+        "/maas/api_key",
+        AnswerKind::Secret,
+        "MAAS API key",
+        "Where the key is read from that the gateway will use: it deploys and releases machines with it.",
+    ),
+    question_template(
+        "/maas/url",
+        AnswerKind::Text,
+        "Address of MAAS",
+        "As the gateway's nodes see it, ending in /MAAS.",
+    ),
+    question_template(
+        "/domain",
+        AnswerKind::One,
+        "DNS domain of the machines",
+        "The names of the gateway's nodes and of its API server stand in it.",
+    ),
+    question_template(
+        "/machine_management/patch_on_boot",
+        AnswerKind::YesNo,
+        "Patch the operating system when a node first boots",
+        "Installs security updates before the node joins; it takes some minutes more.",
+    ),
+    question_template(
+        "/machine_management/reboot_if_required",
+        AnswerKind::YesNo,
+        "Reboot after patching if a patch needs it",
+        "Otherwise such patches wait for the next reboot.",
+    )
+    .only_if_set("/machine_management/patch_on_boot"),
+    question_template(
+        "/machines/availability_zones",
+        AnswerKind::Several,
+        "Availability zones",
+        "Three nodes in three zones survive the loss of one. None chosen: any zone.",
+    ),
+    question_template(
+        "/machines/resource_pool",
+        AnswerKind::One,
+        "Resource pool",
+        "Machines are taken from it only.",
+    ),
+    question_template(
+        "/size",
+        AnswerKind::One,
+        "Number of nodes",
+        "1 to try it, 3 for production: a gateway of 3 survives the loss of a node. 1 can grow to 3, 3 cannot shrink.",
+    ),
+    question_template(
+        "/node_affinity",
+        AnswerKind::YesNo,
+        "Keep Palette's own pods on control-plane nodes",
+        "Leaves the other nodes to what you run.",
+    ),
+];

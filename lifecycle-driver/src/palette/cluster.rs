@@ -2,30 +2,33 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::Version;
+use lifecycle_core::{Code, Version};
+use maas_client::Method;
 use palette_client::{
     ApplyAction, ApplyStatus, Cluster, ClusterConfig, ClusterProfileTemplate, ClusterState,
     ClusterSummary, MaasConfig, NodePool, Pack, ProfileType,
 };
 use sdk_transport::{Error, ErrorKind};
+use serde_json::Value;
 
-use super::part::pack::kubernetes_version;
-use crate::Driver;
+use super::driver::Driver;
+use super::sections::packs::kubernetes_version;
+use crate::Problem;
 use crate::status::{ConditionSeen, Look};
 
 /// The annotation of a cluster with the replacement of nodes that is approved.
-pub(crate) const APPROVED: &str = "palette-maas/approved";
+pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
 
 /// A cluster that a search by name found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ClusterFound {
+pub(crate) struct ClusterMatch {
     pub(crate) uid: String,
     pub(crate) state: String,
 }
 
-impl From<ClusterSummary> for ClusterFound {
+impl From<ClusterSummary> for ClusterMatch {
     fn from(cluster: ClusterSummary) -> Self {
-        let state = state_text(cluster.status.state.as_ref());
+        let state = format_state(cluster.status.state.as_ref());
         Self {
             uid: cluster.metadata.uid,
             state: state.unwrap_or_else(|| "unknown".to_owned()),
@@ -34,16 +37,16 @@ impl From<ClusterSummary> for ClusterFound {
 }
 
 /// The cluster of this name that is not deleted.
-pub(crate) async fn find(
+pub(crate) async fn find_cluster(
     palette: &palette_client::Client,
     name: &str,
-) -> Result<Option<ClusterFound>, Error> {
-    let found = if_any(palette.clusters().find(name).await)?;
-    Ok(found.map(ClusterFound::from))
+) -> Result<Option<ClusterMatch>, Error> {
+    let found = optional_search_result(palette.clusters().find(name).await)?;
+    Ok(found.map(ClusterMatch::from))
 }
 
 /// What a search by name found, or nothing if it came to its end without.
-pub(crate) fn if_any<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
+pub(crate) fn optional_search_result<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
     match found {
         Err(error) if error.kind() == ErrorKind::NotFound && error.status().is_none() => Ok(None),
         found => found.map(Some),
@@ -52,7 +55,7 @@ pub(crate) fn if_any<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
 
 /// What a cluster is made of at present.
 #[derive(Clone, Debug)]
-pub(crate) struct Present {
+pub(crate) struct StoredCluster {
     pub(crate) uid: String,
     pub(crate) name: String,
     pub(crate) config_uid: String,
@@ -75,15 +78,15 @@ pub(crate) struct Present {
     /// Whether Palette leaves it alone.
     pub(crate) is_paused: bool,
     /// Whether a change of its profiles was downloaded and waits until somebody has it applied.
-    pub(crate) has_profile_for_later: bool,
+    pub(crate) has_deferred_profile_change: bool,
 }
 
 impl Driver {
     /// The cluster of this name, and a driver that works where it is.
-    pub(crate) async fn cluster_named(&self, name: &str) -> Result<(Self, ClusterFound), Error> {
+    pub(crate) async fn cluster_named(&self, name: &str) -> Result<(Self, ClusterMatch), Error> {
         let (driver, found) = self.located(name).await?;
         let found = found.ok_or_else(|| {
-            let place = driver.project.in_words();
+            let place = driver.project.describe_scope();
             let place = place.map_or_else(String::new, |place| format!(" {place}"));
             Error::new(
                 ErrorKind::NotFound,
@@ -94,11 +97,11 @@ impl Driver {
         Ok((driver, found))
     }
 
-    pub(crate) async fn present(&self, uid: &str) -> Result<Present, Error> {
+    pub(crate) async fn stored(&self, uid: &str) -> Result<StoredCluster, Error> {
         let cluster = self.palette.cluster(uid).get().await?;
         let config_uid = cluster.cloud_config_uid().unwrap_or_default().to_owned();
         if config_uid.is_empty() {
-            return Err(Error::new(ErrorKind::StateConflict, IS_YOUNG)
+            return Err(Error::new(ErrorKind::StateConflict, NO_CLOUD_CONFIG)
                 .with_hint("it was created a moment ago; try again"));
         }
         let config = self.palette.cloud_config(&config_uid).get().await?;
@@ -107,15 +110,15 @@ impl Driver {
         let status = cluster.status.unwrap_or_default();
         let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
         let description = metadata.annotations.get("description");
-        Ok(Present {
-            has_profile_for_later: status.spc_apply.as_ref().is_some_and(is_for_later),
+        Ok(StoredCluster {
+            has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_deferred),
             config_uid,
             account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
             account_name: account.name,
             api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
             gateway_uid: metadata.gateway_uid().map(str::to_owned),
             description: description.cloned().unwrap_or_default(),
-            approved: metadata.annotations.get(APPROVED).cloned(),
+            approved: metadata.annotations.get(APPROVAL_ANNOTATION).cloned(),
             uid: metadata.uid,
             name: metadata.name,
             labels: metadata.labels,
@@ -128,7 +131,7 @@ impl Driver {
     }
 }
 
-impl Present {
+impl StoredCluster {
     /// The version of Kubernetes that the attached profiles bring.
     pub(crate) fn kubernetes_version(&self) -> Option<Version> {
         kubernetes_version(self.packs())
@@ -151,7 +154,7 @@ impl Present {
 }
 
 /// Whether the last change of profiles is to be applied later, and was not applied since.
-fn is_for_later(status: &ApplyStatus) -> bool {
+fn is_deferred(status: &ApplyStatus) -> bool {
     let is_applied = status.patch_applied_time.is_some_and(|applied| {
         let changed = status.last_modified_time;
         changed.is_none_or(|changed| changed <= applied)
@@ -159,32 +162,32 @@ fn is_for_later(status: &ApplyStatus) -> bool {
     status.action_type == Some(ApplyAction::Later) && !is_applied
 }
 
-const IS_YOUNG: &str = "the cluster has no cloud configuration yet";
+const NO_CLOUD_CONFIG: &str = "the cluster has no cloud configuration yet";
 
 /// Whether a cluster was created so short a time ago that Palette does not know what it is made of.
-pub(crate) fn is_young(error: &Error) -> bool {
-    error.kind() == ErrorKind::StateConflict && error.message() == IS_YOUNG
+pub(crate) fn is_cloud_config_missing(error: &Error) -> bool {
+    error.kind() == ErrorKind::StateConflict && error.message() == NO_CLOUD_CONFIG
 }
 
 /// Whether Palette itself says that there is no such object; a proxy's 404 says nothing of the kind.
-pub(crate) fn is_gone(error: &Error) -> bool {
+pub(crate) fn is_palette_not_found(error: &Error) -> bool {
     error.kind() == ErrorKind::NotFound
         && error
             .server_code()
             .is_some_and(|code| code.parse::<u16>().is_err())
 }
 
-pub(crate) fn state_text(state: Option<&ClusterState>) -> Option<String> {
+pub(crate) fn format_state(state: Option<&ClusterState>) -> Option<String> {
     state.map(|state| state.as_str().to_owned())
 }
 
 /// The record's part of a look.
-pub(crate) fn look_at(cluster: &Cluster, at_ms: i64) -> Look {
+pub(crate) fn status_from_record(cluster: &Cluster, at_ms: i64) -> Look {
     let ms = |time: jiff::Timestamp| time.as_millisecond();
     let status = cluster.status.as_ref();
     Look {
         at_ms,
-        state: state_text(cluster.state()),
+        state: format_state(cluster.state()),
         conditions: cluster
             .conditions()
             .iter()
@@ -205,7 +208,7 @@ pub(crate) fn look_at(cluster: &Cluster, at_ms: i64) -> Look {
 }
 
 /// What Palette says is not done, as a reason.
-pub(crate) fn open_conditions(look: &Look) -> String {
+pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
     let open = look.conditions.iter().filter(|it| it.status != "True");
     let open = open.map(|condition| match &*condition.message {
         "" => condition.name.clone(),
@@ -217,4 +220,75 @@ pub(crate) fn open_conditions(look: &Look) -> String {
     } else {
         open.join("; ")
     }
+}
+
+/// What Palette tells of a cluster only when it is asked for it alone.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ClusterDetails {
+    pub(crate) schedules: Schedules,
+    pub(crate) variables: Vec<Variable>,
+    /// What could not be read: whether it is as the document says is not known.
+    pub(crate) unreadable: Vec<Problem>,
+}
+
+impl ClusterDetails {
+    /// Whether the value at this place could not be read.
+    pub(crate) fn is_unreadable(&self, pointer: &str) -> bool {
+        self.unreadable
+            .iter()
+            .any(|problem| pointer.starts_with(&problem.path))
+    }
+}
+
+/// The schedules that Palette tells each by a call of its own, as the document tells them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Schedules {
+    pub(crate) backup_policy: Value,
+    pub(crate) scan_policy: Value,
+}
+
+/// A variable of a profile on a cluster.
+#[derive(Clone, Debug)]
+pub(crate) struct Variable {
+    pub(crate) name: String,
+    pub(crate) value: String,
+    /// The value that the profile gives it.
+    pub(crate) default: String,
+    /// The profile that has it.
+    pub(crate) profile_uid: String,
+    /// A secret is never told.
+    pub(crate) is_secret: bool,
+}
+
+/// The answer to a question about a field of a cluster, `Null` if it has no such thing; inside, why it cannot be told.
+pub(crate) async fn fetch_optional_field(
+    palette: &palette_client::Client,
+    field: &str,
+    path: &str,
+) -> Result<Result<Value, Problem>, Error> {
+    match palette.call(Method::GET, path, &[], None).await {
+        Ok(response) => Ok(Ok(response)),
+        Err(error)
+            if matches!(
+                error.server_code(),
+                Some("ResourceNotFound" | "BackupNotConfigured")
+            ) =>
+        {
+            Ok(Ok(Value::Null))
+        }
+        Err(error) if error.is_retryable() || error.kind() == ErrorKind::Unauthorized => Err(error),
+        Err(error) => {
+            let message = format!(
+                "what the cluster has cannot be read, so that an edit is not seen: {}",
+                error.message()
+            );
+            Ok(Err(Problem::new(Code::Unsupported, field, message)
+                .hint("look at it in Palette, at the cluster's settings")
+                .into_warning()))
+        }
+    }
+}
+
+pub(crate) fn string_or_empty(value: &Value) -> String {
+    value.as_str().unwrap_or_default().to_owned()
 }

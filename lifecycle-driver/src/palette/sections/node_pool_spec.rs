@@ -18,14 +18,14 @@ use crate::Edit;
 
 /// A node pool as a document asks for it or as Palette has it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct PoolShape {
+pub(crate) struct NodePoolSpec {
     pub(crate) is_control_plane: bool,
     pub(crate) allow_workloads: bool,
     /// A control plane is described like workers, too.
     pub(crate) document: WorkerPoolDocument,
 }
 
-impl Deref for PoolShape {
+impl Deref for NodePoolSpec {
     type Target = WorkerPoolDocument;
 
     fn deref(&self) -> &WorkerPoolDocument {
@@ -33,26 +33,26 @@ impl Deref for PoolShape {
     }
 }
 
-impl DerefMut for PoolShape {
+impl DerefMut for NodePoolSpec {
     fn deref_mut(&mut self) -> &mut WorkerPoolDocument {
         &mut self.document
     }
 }
 
 /// The pools of a document, the control plane first.
-pub(crate) fn of_document(document: &ClusterDocument) -> Vec<PoolShape> {
-    let workers = document.workers.iter().map(|pool| PoolShape {
+pub(crate) fn pools_from_document(document: &ClusterDocument) -> Vec<NodePoolSpec> {
+    let workers = document.workers.iter().map(|pool| NodePoolSpec {
         is_control_plane: false,
         allow_workloads: false,
         document: pool.clone(),
     });
-    std::iter::once(control_plane(&document.control_plane))
+    std::iter::once(pool_from_control_plane(&document.control_plane))
         .chain(workers)
         .collect()
 }
 
-pub(super) fn control_plane(pool: &ControlPlaneDocument) -> PoolShape {
-    PoolShape {
+pub(crate) fn pool_from_control_plane(pool: &ControlPlaneDocument) -> NodePoolSpec {
+    NodePoolSpec {
         is_control_plane: true,
         allow_workloads: pool.allow_workloads,
         document: WorkerPoolDocument {
@@ -66,43 +66,46 @@ pub(super) fn control_plane(pool: &ControlPlaneDocument) -> PoolShape {
 }
 
 /// Disks are counted in 10⁹ bytes by MAAS and in GiB by Palette. Rounded down: what fits by MAAS's count must fit by Palette's.
-pub(crate) fn gib_of_gb(gb: u32) -> u32 {
+pub(crate) fn gb_to_gib(gb: u32) -> u32 {
     u32::try_from(u64::from(gb) * 1_000_000_000 / (1 << 30)).unwrap_or(u32::MAX)
 }
 
-pub(crate) fn gb_of_gib(gib: u32) -> u32 {
+pub(crate) fn gib_to_gb(gib: u32) -> u32 {
     u32::try_from((u64::from(gib) << 30).div_ceil(1_000_000_000)).unwrap_or(u32::MAX)
 }
 
 /// Least and most nodes of a pool as Palette has it; without autoscaling both are missing, 0 or its size.
-pub(crate) fn bounds(pool: &NodePool) -> Option<(u32, u32)> {
-    let most = pool.max_size.filter(|most| *most > 0)?;
-    let bounds = (pool.min_size.unwrap_or(0), most);
+pub(crate) fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
+    let max = pool.max_size.filter(|max| *max > 0)?;
+    let bounds = (pool.min_size.unwrap_or(0), max);
     Some(bounds).filter(|bounds| *bounds != (pool.size, pool.size))
 }
 
 /// Least and most nodes that a pool will have: those that Palette has, unless the document speaks of them.
-pub(crate) fn future_bounds(pool: &WorkerPoolDocument, now: &NodePool) -> Option<(u32, u32)> {
+pub(crate) fn desired_autoscaling_bounds(
+    pool: &WorkerPoolDocument,
+    current: &NodePool,
+) -> Option<(u32, u32)> {
     match pool.max_size {
         Some(_) => pool.bounds(),
-        None => bounds(now),
+        None => autoscaling_bounds(current),
     }
 }
 
 /// A pool as Palette has it.
-pub(crate) fn of_palette(pool: &NodePool) -> PoolShape {
+pub(crate) fn pool_from_palette(pool: &NodePool) -> NodePoolSpec {
     let machines = MachineRequirements::new("", 0, 0);
-    described(pool, &WorkerPoolDocument::new("", 0, machines))
+    describe_pool(pool, &WorkerPoolDocument::new("", 0, machines))
 }
 
 /// What a document has to say of a pool for [`described`] to complete it: that leaves out what stays as it is unless a document speaks of it.
-pub(crate) fn outline(pool: &NodePool) -> Value {
+pub(crate) fn skeleton_pool(pool: &NodePool) -> Value {
     let machines = json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
     let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
-    if let Some((least, most)) = bounds(pool) {
-        (fields["min_size"], fields["max_size"]) = (least.into(), most.into());
+    if let Some((min, max)) = autoscaling_bounds(pool) {
+        (fields["min_size"], fields["max_size"]) = (min.into(), max.into());
     }
-    let strategy = of_palette(pool).rolling_update;
+    let strategy = pool_from_palette(pool).rolling_update;
     if let Strategy::Custom { .. } = strategy {
         fields["rolling_update"] = json!(strategy);
         fields["max_parallel"] = pool.size.max(1).into();
@@ -111,35 +114,38 @@ pub(crate) fn outline(pool: &NodePool) -> Value {
 }
 
 /// A pool as Palette has it. All else is as in `wanted`, as are the order of lists and the size of disks where both mean the same.
-pub(super) fn described(pool: &NodePool, wanted: &WorkerPoolDocument) -> PoolShape {
+pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> NodePoolSpec {
     let strategy = pool.update_strategy.clone().unwrap_or_default();
     let share = |text: &Option<String>| {
         let share = text.as_deref().and_then(|text| text.parse().ok());
         share.unwrap_or(Pct::Count(0))
     };
-    let least = &pool.instance_type;
+    let min = &pool.instance_type;
     let properties = pool.machine_pool_properties.as_ref();
     let is_arm = properties.and_then(|it| it.arch_type.as_ref()) == Some(&Architecture::Arm64);
     let machines = MachineRequirements {
         resource_pool: pool.resource_pool.clone(),
-        availability_zones: in_order(&wanted.machines.availability_zones, &sorted(&pool.azs)),
-        min_cpu: least.min_cpu.unwrap_or(0),
-        min_memory_mib: least.min_memory_mib.unwrap_or(0),
-        min_disk_gb: match (pool.use_lxd_vm, least.min_disk_gib.unwrap_or(0)) {
+        availability_zones: prefer_order(
+            &desired.machines.availability_zones,
+            &sorted_unique(&pool.azs),
+        ),
+        min_cpu: min.min_cpu.unwrap_or(0),
+        min_memory_mib: min.min_memory_mib.unwrap_or(0),
+        min_disk_gb: match (pool.use_lxd_vm, min.min_disk_gib.unwrap_or(0)) {
             // Without a size both mean the same one.
-            (true, 0 | VIRTUAL_DISK_GB) if wanted.machines.min_disk_gb == 0 => 0,
+            (true, 0 | VIRTUAL_DISK_GB) if desired.machines.min_disk_gb == 0 => 0,
             (true, gb) => gb,
-            (false, gib) => disk_gb(wanted.machines.min_disk_gb, gib),
+            (false, gib) => equivalent_disk_gb(desired.machines.min_disk_gb, gib),
         },
         arch: if is_arm { Arch::Arm64 } else { Arch::Amd64 },
-        tags: in_order(&wanted.machines.tags, &pool.tags),
-        ..wanted.machines.clone()
+        tags: prefer_order(&desired.machines.tags, &pool.tags),
+        ..desired.machines.clone()
     };
-    let (min_size, max_size) = match bounds(pool) {
+    let (min_size, max_size) = match autoscaling_bounds(pool) {
         // Neither is autoscaled, however that is said.
-        None if wanted.bounds().is_none() => (wanted.min_size, wanted.max_size),
+        None if desired.bounds().is_none() => (desired.min_size, desired.max_size),
         // Bounds that the document does not speak of stay as they are.
-        Some((least, most)) if wanted.max_size.is_some() => (Some(least), Some(most)),
+        Some((min, max)) if desired.max_size.is_some() => (Some(min), Some(max)),
         _ => (None, None),
     };
     let taints = pool.taints.iter().map(|taint| Taint {
@@ -151,8 +157,8 @@ pub(super) fn described(pool: &NodePool, wanted: &WorkerPoolDocument) -> PoolSha
             .map_or("", TaintEffect::as_str)
             .to_owned(),
     });
-    let taints = meant(&taints.collect::<Vec<_>>());
-    PoolShape {
+    let taints = normalize_taints(&taints.collect::<Vec<_>>());
+    NodePoolSpec {
         is_control_plane: pool.is_control_plane,
         allow_workloads: pool.is_control_plane && pool.workers_on_control_plane,
         document: WorkerPoolDocument {
@@ -173,73 +179,73 @@ pub(super) fn described(pool: &NodePool, wanted: &WorkerPoolDocument) -> PoolSha
             node_repave_interval_s: pool.node_repave_interval.unwrap_or(0),
             skip_update: pool.skip_kubernetes_upgrade == Some(SkipKubernetesUpgrade::Enabled),
             labels: pool.additional_labels.clone(),
-            taints: match meant(&wanted.taints) == taints {
-                true => wanted.taints.clone(),
+            taints: match normalize_taints(&desired.taints) == taints {
+                true => desired.taints.clone(),
                 false => taints,
             },
-            ..wanted.clone()
+            ..desired.clone()
         },
     }
 }
 
 /// Each once, in one order.
-fn sorted<T: Clone + Ord>(items: &[T]) -> Vec<T> {
+fn sorted_unique<T: Clone + Ord>(items: &[T]) -> Vec<T> {
     let items: BTreeSet<&T> = items.iter().collect();
     items.into_iter().cloned().collect()
 }
 
 /// Taints by their meaning: an empty value is none, and their order says nothing.
-fn meant(taints: &[Taint]) -> Vec<Taint> {
+fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
     let taints = taints.iter().cloned().map(|taint| Taint {
         value: taint.value.filter(|value| !value.is_empty()),
         ..taint
     });
-    sorted(&taints.collect::<Vec<_>>())
+    sorted_unique(&taints.collect::<Vec<_>>())
 }
 
 /// The wanted size of disks if Palette's means the same.
-fn disk_gb(wanted: u32, gib: u32) -> u32 {
-    match gib_of_gb(wanted) == gib {
-        true => wanted,
-        false => gb_of_gib(gib),
+fn equivalent_disk_gb(desired: u32, gib: u32) -> u32 {
+    match gb_to_gib(desired) == gib {
+        true => desired,
+        false => gib_to_gb(gib),
     }
 }
 
 /// The wanted list if it holds the same as the one that there is, in whatever order.
-pub(crate) fn in_order(wanted: &[String], now: &[String]) -> Vec<String> {
-    match sorted(wanted) == sorted(now) {
-        true => wanted.to_vec(),
-        false => now.to_vec(),
+pub(crate) fn prefer_order(desired: &[String], current: &[String]) -> Vec<String> {
+    match sorted_unique(desired) == sorted_unique(current) {
+        true => desired.to_vec(),
+        false => current.to_vec(),
     }
 }
 
 /// A document in which all that Palette does not hold of pools has its default, by the table of fields.
-pub(super) fn held(document: &ClusterDocument) -> ClusterDocument {
+pub(crate) fn reset_unstored_fields(document: &ClusterDocument) -> ClusterDocument {
     let mut fields = serde_json::to_value(document).unwrap_or_default();
-    let unheld = CLUSTER_FIELDS
+    let unstored = CLUSTER_FIELDS
         .iter()
         .filter(|field| matches!(field.edit, Edit::OnlyRead(_)));
-    for path in unheld.map(|field| field.path) {
+    for path in unstored.map(|field| field.path) {
         if let Some(field) = path.strip_prefix("/control_plane/") {
-            remove(&mut fields["control_plane"], field);
+            remove_field(&mut fields["control_plane"], field);
         } else if let Some(field) = path.strip_prefix("/workers/*/") {
             let workers = fields.get_mut("workers").and_then(Value::as_array_mut);
             let workers = workers.into_iter().flatten();
-            workers.for_each(|pool| remove(pool, field));
+            workers.for_each(|pool| remove_field(pool, field));
         }
     }
-    let mut held: ClusterDocument =
+    let mut normalized: ClusterDocument =
         serde_json::from_value(fields).unwrap_or_else(|_| document.clone());
-    for (pool, wanted) in held.workers.iter_mut().zip(&document.workers) {
+    for (pool, desired) in normalized.workers.iter_mut().zip(&document.workers) {
         // With numbers of its own a strategy cannot do without it.
-        if let Strategy::Custom { .. } = wanted.rolling_update {
-            pool.max_parallel = wanted.max_parallel;
+        if let Strategy::Custom { .. } = desired.rolling_update {
+            pool.max_parallel = desired.max_parallel;
         }
     }
-    held
+    normalized
 }
 
-fn remove(pool: &mut Value, field: &str) {
+fn remove_field(pool: &mut Value, field: &str) {
     let (group, name) = match field.rsplit_once('/') {
         Some((group, name)) => (pool.get_mut(group), name),
         None => (Some(pool), field),
@@ -249,7 +255,7 @@ fn remove(pool: &mut Value, field: &str) {
     }
 }
 
-impl PoolShape {
+impl NodePoolSpec {
     /// As the engine plans with it.
     pub(crate) fn to_spec(&self) -> PoolSpec {
         let role = match self.is_control_plane {
@@ -272,7 +278,7 @@ impl PoolShape {
             min_cpu: pool.machines.min_cpu.max(1),
             min_disk_gb: match pool.on_vm_hosts {
                 true => pool.machines.of_nodes(true).min_disk_gb,
-                false => disk_gb(spec.min_disk_gb, gib_of_gb(pool.machines.min_disk_gb)),
+                false => equivalent_disk_gb(spec.min_disk_gb, gb_to_gib(pool.machines.min_disk_gb)),
             },
             allow_workloads: self.allow_workloads,
             reservation: reserved_for(&pool.name, pool.on_vm_hosts),
@@ -293,21 +299,21 @@ impl PoolShape {
             .name(&pool.name)
             .size(pool.size)
             .resource_pool(&machines.resource_pool)
-            .zones(sorted(&machines.availability_zones))
+            .zones(sorted_unique(&machines.availability_zones))
             .tags(&machines.tags)
             .min_cpu(machines.min_cpu)
             .min_memory_mib(machines.min_memory_mib)
             .control_plane(self.is_control_plane)
             .workers_on_control_plane(self.allow_workloads)
             .node_labels(&pool.labels);
-        if let Some((least, most)) = pool.min_size.zip(pool.max_size).or(fixed) {
-            options = options.min_size(least).max_size(most);
+        if let Some((min, max)) = pool.min_size.zip(pool.max_size).or(fixed) {
+            options = options.min_size(min).max_size(max);
         }
         options.use_lxd_vm = pool.on_vm_hosts;
         // MAAS gives a virtual machine so many GB. Of servers Palette keeps the number only, in GiB, and the next comparison needs it.
         let disk = match pool.on_vm_hosts {
             true => machines.min_disk_gb,
-            false => gib_of_gb(machines.min_disk_gb),
+            false => gb_to_gib(machines.min_disk_gb),
         };
         options.min_disk_gib = Some(disk).filter(|size| *size > 0);
         options.architecture = (machines.arch == Arch::Arm64).then_some(Architecture::Arm64);
@@ -331,7 +337,7 @@ impl PoolShape {
                 false => SkipKubernetesUpgrade::Disabled,
             });
         }
-        let taints = meant(&pool.taints).into_iter().map(|taint| {
+        let taints = normalize_taints(&pool.taints).into_iter().map(|taint| {
             let mut options = TaintOptions::default()
                 .key(taint.key)
                 .effect(TaintEffect::from(&*taint.effect));

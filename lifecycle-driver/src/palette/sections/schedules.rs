@@ -1,64 +1,61 @@
 //! What recurs on a cluster: patching, scans, backups.
 
-use lifecycle_core::spec::BackupPolicy as BackupDocument;
-use lifecycle_core::spec::ScanPolicy as ScanDocument;
-use lifecycle_core::spec::{ClusterDocument, IncludeClusterResources, OsPatching, Scan};
+use lifecycle_core::spec::{
+    BackupPolicy as BackupDocument, ClusterDocument, IncludeClusterResources, OsPatching, Scan,
+    ScanPolicy as ScanDocument,
+};
 use palette_client::{
     BackupPolicy, ClusterOptions, ClusterResourceMode, OsPatchPolicy, ScanPolicy,
 };
 use sdk_transport::Error;
 use serde_json::{Map, Value, json};
 
-use super::answer::{answer, text};
-use super::call::Call;
-use super::compared::Compared;
-use super::details::Schedules;
-use super::sending::Sending;
-use super::sources::Sources;
 use crate::Problem;
-use crate::palette::changes::{Changes, Replaces};
-use crate::palette::facts::BackupLocation;
-use crate::palette::preflight::missing_location;
+use crate::palette::cluster::{Schedules, fetch_optional_field, string_or_empty};
+use crate::palette::diff::{
+    ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
+};
+use crate::palette::inventory::{BackupLocation, missing_location_problem};
 
 const PATCHING: &str = "/features/machine_management";
 const SCANS: &str = "/features/scan_policy";
 const BACKUPS: &str = "/features/backup_policy";
 
-pub(super) const OF_GATEWAYS: &[&str] = &[PATCHING];
+pub(crate) const GATEWAY_SCHEDULE_PATHS: &[&str] = &[PATCHING];
 
 /// The schedules of a cluster, and what of them could not be read.
-pub(super) async fn read(
+pub(crate) async fn read_schedules(
     palette: &palette_client::Client,
     uid: &str,
 ) -> Result<(Schedules, Vec<Problem>), Error> {
     let path = |part: &str| format!("/v1/spectroclusters/{uid}/features/{part}");
     let (backup, scans) = (path("backup"), path("complianceScan"));
     let (backup, scans, locations) = tokio::try_join!(
-        answer(palette, BACKUPS, &backup),
-        answer(palette, SCANS, &scans),
-        answer(
+        fetch_optional_field(palette, BACKUPS, &backup),
+        fetch_optional_field(palette, SCANS, &scans),
+        fetch_optional_field(
             palette,
             "/features/backup_policy/location",
             "/v1/users/assets/locations"
         ),
     )?;
-    let mut unread = Vec::new();
-    let mut known = |answer: Result<Value, Problem>| {
-        answer.unwrap_or_else(|problem| {
-            unread.push(problem);
+    let mut unreadable = Vec::new();
+    let mut known = |response: Result<Value, Problem>| {
+        response.unwrap_or_else(|problem| {
+            unreadable.push(problem);
             Value::Null
         })
     };
     let (backup, scans, locations) = (known(backup), known(scans), known(locations));
     let schedules = Schedules {
-        backup_policy: backup_policy(&backup["spec"]["config"], &locations["items"]),
-        scan_policy: scan_policy(&scans["spec"]["driverSpec"]),
+        backup_policy: backup_policy_to_document(&backup["spec"]["config"], &locations["items"]),
+        scan_policy: scan_policy_to_document(&scans["spec"]["driverSpec"]),
     };
-    Ok((schedules, unread))
+    Ok((schedules, unreadable))
 }
 
 /// A cron expression as a document holds it.
-fn schedule(value: &Value) -> String {
+fn normalize_cron(value: &Value) -> String {
     let fields: Vec<&str> = value
         .as_str()
         .unwrap_or_default()
@@ -68,7 +65,7 @@ fn schedule(value: &Value) -> String {
 }
 
 /// From `v1ClusterBackupConfig`.
-fn backup_policy(config: &Value, locations: &Value) -> Value {
+fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
     if config.is_null() {
         return Value::Null;
     }
@@ -81,9 +78,9 @@ fn backup_policy(config: &Value, locations: &Value) -> Value {
         .map_or(&config["backupLocationName"], |location| {
             &location["metadata"]["name"]
         });
-    let mode = text(&config["includeClusterResourceMode"]).to_lowercase();
+    let mode = string_or_empty(&config["includeClusterResourceMode"]).to_lowercase();
     json!({
-        "location": location, "schedule": schedule(&config["schedule"]["scheduledRunTime"]), "prefix": config["backupPrefix"],
+        "location": location, "schedule": normalize_cron(&config["schedule"]["scheduledRunTime"]), "prefix": config["backupPrefix"],
         "ttl_hours": config["durationInHours"], "namespaces": config["namespaces"], "include_all_disks": config["includeAllDisks"],
         // The document leaves its default out.
         "include_cluster_resources": if mode == "auto" { String::new() } else { mode },
@@ -91,12 +88,12 @@ fn backup_policy(config: &Value, locations: &Value) -> Value {
 }
 
 /// From the `driverSpec` of `v1ClusterComplianceScan`, whose keys are `kube-bench`, …
-fn scan_policy(drivers: &Value) -> Value {
+fn scan_policy_to_document(drivers: &Value) -> Value {
     let scans: Map<String, Value> = ["kube_bench", "kube_hunter", "sonobuoy"]
         .into_iter()
         .map(|name| {
             let driver = &drivers[name.replace('_', "-")];
-            let at = schedule(&driver["config"]["schedule"]["scheduledRunTime"]);
+            let at = normalize_cron(&driver["config"]["schedule"]["scheduledRunTime"]);
             (name.to_owned(), json!({ "schedule": at }))
         })
         .collect();
@@ -104,12 +101,12 @@ fn scan_policy(drivers: &Value) -> Value {
 }
 
 /// What recurs on the cluster, as the document tells it.
-pub(crate) fn describe(sources: &Sources<'_>) -> Value {
+pub(crate) fn describe_schedules(sources: &DiffSources<'_>) -> Value {
     let schedules = &sources.details.schedules;
-    let patching = sources.present.settings.os_patch_config();
+    let patching = sources.stored.settings.os_patch_config();
     let patching = patching.map(|patching| {
         json!({
-            "schedule": schedule(&json!(patching.schedule)), "patch_on_boot": patching.on_boot,
+            "schedule": normalize_cron(&json!(patching.schedule)), "patch_on_boot": patching.on_boot,
             "reboot_if_required": patching.reboot_if_required,
         })
     });
@@ -119,64 +116,81 @@ pub(crate) fn describe(sources: &Sources<'_>) -> Value {
     })
 }
 
-pub(super) fn compare(compared: &Compared<'_>, changes: &mut Changes) {
-    let backups = compared.told(&[BACKUPS]);
-    if let Some(wanted) = &compared.document.features.backup_policy
+pub(crate) fn compare_schedules(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let backups = comparison.describe_changes(&[BACKUPS]);
+    if let Some(desired) = &comparison.document.features.backup_policy
         && !backups.is_empty()
-        && location(wanted, compared.sources.locations).is_none()
+        && find_backup_location(desired, comparison.sources.locations).is_none()
     {
-        let problem = missing_location(wanted, compared.sources.locations);
+        let problem = missing_location_problem(desired, comparison.sources.locations);
         changes.problems.push(problem);
     }
-    for (call, fields) in [
-        (Call::Patching, compared.told(&[PATCHING])),
-        (Call::Scans, compared.told(&[SCANS])),
-        (Call::Backups, backups),
+    for (request, fields) in [
+        (
+            UpdateRequest::Patching,
+            comparison.describe_changes(&[PATCHING]),
+        ),
+        (UpdateRequest::Scans, comparison.describe_changes(&[SCANS])),
+        (UpdateRequest::Backups, backups),
     ] {
-        changes.settings(call, fields, Replaces::Nothing);
+        changes.add_settings_change(request, fields, ReplacedNodes::Nothing);
     }
 }
 
-fn location<'a>(policy: &BackupDocument, all: &'a [BackupLocation]) -> Option<&'a BackupLocation> {
+fn find_backup_location<'a>(
+    policy: &BackupDocument,
+    all: &'a [BackupLocation],
+) -> Option<&'a BackupLocation> {
     all.iter().find(|location| location.name == policy.location)
 }
 
 /// For a cluster that is to be created.
-pub(crate) fn create(
+pub(crate) fn with_schedules(
     document: &ClusterDocument,
     location: Option<&BackupLocation>,
     mut options: ClusterOptions,
 ) -> ClusterOptions {
     let features = &document.features;
     let backups = features.backup_policy.as_ref();
-    options.backup_policy = backups.map(|policy| backup(policy, location));
-    options.scan_policy = features.scan_policy.as_ref().map(scans);
-    options.os_patch_policy = features.machine_management.as_ref().map(patches);
+    options.backup_policy = backups.map(|policy| to_backup_policy(policy, location));
+    options.scan_policy = features.scan_policy.as_ref().map(to_scan_policy);
+    options.os_patch_policy = features.machine_management.as_ref().map(to_os_patch_policy);
     options
 }
 
-pub(super) async fn send(sending: &Sending<'_>, call: &Call) -> Result<(), Error> {
-    let (cluster, features) = (sending.cluster(), &sending.document.features);
-    match call {
-        Call::Patching => {
-            sending.begin("changing the patching of nodes".into()).await;
+pub(crate) async fn send_schedule(
+    sender: &UpdateSender<'_>,
+    request: &UpdateRequest,
+) -> Result<(), Error> {
+    let (cluster, features) = (sender.cluster(), &sender.document.features);
+    match request {
+        UpdateRequest::Patching => {
+            sender
+                .announce("changing the patching of nodes".into())
+                .await;
             let policy = features.machine_management.clone().unwrap_or_default();
-            cluster.set_os_patch_policy(&patches(&policy)).await
+            cluster
+                .set_os_patch_policy(&to_os_patch_policy(&policy))
+                .await
         }
-        Call::Scans => {
-            sending.begin("changing the schedule of scans".into()).await;
+        UpdateRequest::Scans => {
+            sender
+                .announce("changing the schedule of scans".into())
+                .await;
             let none = ScanDocument::default();
             let policy = features.scan_policy.as_ref().unwrap_or(&none);
-            cluster.set_scan_policy(&scans(policy)).await
+            cluster.set_scan_policy(&to_scan_policy(policy)).await
         }
         _ => {
-            sending
-                .begin("changing the schedule of backups".into())
+            sender
+                .announce("changing the schedule of backups".into())
                 .await;
             match &features.backup_policy {
                 Some(policy) => {
-                    let location = location(policy, &sending.planned_update.locations);
-                    cluster.set_backup_policy(&backup(policy, location)).await
+                    let location = find_backup_location(policy, &sender.diff.locations);
+                    cluster
+                        .set_backup_policy(&to_backup_policy(policy, location))
+                        .await
                 }
                 None => cluster.remove_backup_policy().await,
             }
@@ -184,7 +198,10 @@ pub(super) async fn send(sending: &Sending<'_>, call: &Call) -> Result<(), Error
     }
 }
 
-pub(crate) fn backup(policy: &BackupDocument, location: Option<&BackupLocation>) -> BackupPolicy {
+pub(crate) fn to_backup_policy(
+    policy: &BackupDocument,
+    location: Option<&BackupLocation>,
+) -> BackupPolicy {
     let mut options = BackupPolicy::default()
         .location_name(&policy.location)
         .schedule(policy.schedule.as_str())
@@ -204,7 +221,7 @@ pub(crate) fn backup(policy: &BackupDocument, location: Option<&BackupLocation>)
     options
 }
 
-pub(crate) fn scans(policy: &ScanDocument) -> ScanPolicy {
+pub(crate) fn to_scan_policy(policy: &ScanDocument) -> ScanPolicy {
     let at = |scan: &Option<Scan>| scan.as_ref().map(|scan| scan.schedule.as_str().to_owned());
     let mut options = ScanPolicy::default();
     options.kube_bench = at(&policy.kube_bench);
@@ -213,7 +230,7 @@ pub(crate) fn scans(policy: &ScanDocument) -> ScanPolicy {
     options
 }
 
-pub(crate) fn patches(policy: &OsPatching) -> OsPatchPolicy {
+pub(crate) fn to_os_patch_policy(policy: &OsPatching) -> OsPatchPolicy {
     let mut options = OsPatchPolicy::default()
         .on_boot(policy.patch_on_boot)
         .reboot_if_required(policy.reboot_if_required);

@@ -1,0 +1,128 @@
+//! The requests by which Palette takes machines or gives them back. Nobody makes one without a [`Permit`].
+#![expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
+
+use std::sync::Arc;
+
+use lifecycle_core::spec::ClusterDocument;
+use palette_client::{
+    CloudAccountHandle, CloudConfigHandle, ClusterHandle, ClusterOptions, Clusters,
+    GatewayConfigOptions, GatewayHandle, MaasConfigOptions, NodePoolHandle, NodePoolOptions,
+    ProfileValuesOptions, ProfilesOptions,
+};
+use sdk_transport::Error;
+
+use super::diff::ClusterDiff;
+use super::driver::Driver;
+use crate::plan::agreement::{Agreement, Place, Purpose, normalize_url};
+use crate::plan::limits::{Permit, PoolSize};
+use crate::status::Look;
+use crate::{Lost, Resource, ResourceKind};
+
+/// Each request with what it is sent to and what it takes.
+macro_rules! requests {
+    ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
+        impl Permit {
+            $(pub(crate) async fn $name(self, to: &$handle $(, $options: $kind)?) -> Result<$response, Error> {
+                to.$call($($options)?).await
+            })*
+        }
+    };
+}
+
+requests! {
+    create_cluster = Clusters.create(options: &ClusterOptions) -> String;
+    delete_cluster = ClusterHandle.delete() -> ();
+    force_delete_cluster = ClusterHandle.force_delete() -> ();
+    approve_repave = ClusterHandle.approve_repave() -> ();
+    update_profiles = ClusterHandle.update_profiles(options: &ProfilesOptions) -> ();
+    update_variables = ClusterHandle.update_variables(profiles: &[ProfileValuesOptions]) -> ();
+    update_config = CloudConfigHandle.update(options: &MaasConfigOptions) -> ();
+    create_pool = CloudConfigHandle.create_node_pool(options: &NodePoolOptions) -> String;
+    update_pool = NodePoolHandle.update(options: &NodePoolOptions) -> ();
+    delete_pool = NodePoolHandle.delete() -> ();
+    delete_node = NodePoolHandle.delete_machine(uid: &str) -> ();
+    delete_account = CloudAccountHandle.delete() -> ();
+    install_gateway = GatewayHandle.create_config(options: &GatewayConfigOptions) -> String;
+    reset_gateway = GatewayHandle.reset() -> ();
+    delete_gateway = GatewayHandle.delete() -> ();
+}
+
+impl ClusterDiff {
+    /// The pools as Palette was asked to have them.
+    pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
+        let pools = self.stored.pools.iter();
+        let pools = pools.map(|pool| PoolSize {
+            name: pool.name.clone(),
+            current: pool.size,
+            desired: self.target.pool(&pool.name).map_or(0, |it| it.size),
+            is_replaced: self.changes.replaces_pool(&pool.name),
+        });
+        pools.collect()
+    }
+}
+
+impl Driver {
+    pub(crate) fn place(&self) -> Place {
+        Place {
+            palette: Some(normalize_url(self.palette.base_url())),
+            project: self.project.name().map(str::to_owned),
+            ..Place::for_maas(&self.maas)
+        }
+    }
+
+    /// The same driver for the cluster of a gateway, whose document somebody has agreed to.
+    pub(crate) fn agreed_about(&self, cluster: &ClusterDocument) -> Self {
+        let mut driver = self.clone();
+        let agreed = driver.limits.agreement.as_deref().cloned();
+        let about = Agreement::for_apply(cluster, self.place()).document;
+        driver.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document(about)));
+        driver
+    }
+
+    /// What the creation of a cluster takes.
+    pub(crate) fn needed_for_new(&self, document: &ClusterDocument) -> Agreement {
+        let mut required = Agreement::for_apply(document, self.place());
+        for pool in document.plan().pools() {
+            required.add_pool(&pool.id, [].into_iter(), |_| false, pool.size);
+        }
+        required.seal()
+    }
+
+    /// What a change of a cluster takes and costs.
+    pub(crate) fn needed_for(&self, document: &ClusterDocument, update: &ClusterDiff) -> Agreement {
+        let mut required = Agreement::for_apply(document, self.place());
+        required.uid = Some(update.uid().to_owned());
+        for pool in update.changes.removed_pools() {
+            required.add_lost_nodes(update.look.pool(&pool));
+        }
+        for pool in update.target.pools() {
+            let goes = |_: &_| update.changes.replaces_pool(&pool.id);
+            required.add_pool(&pool.id, update.look.pool(&pool.id), goes, pool.size);
+        }
+        required.seal()
+    }
+
+    /// What an earlier deletion has left.
+    pub(crate) fn needed_to_tidy(&self, name: &str, account: &Resource) -> Agreement {
+        let mut required = Agreement::new(Purpose::Delete, name, self.place(), String::new());
+        let uid = account.uid.as_deref().unwrap_or_default();
+        required.lost = vec![Lost::new(account.kind, &account.name, uid)];
+        required.seal()
+    }
+
+    /// What the deletion of a cluster costs.
+    pub(crate) fn needed_to_delete(
+        &self,
+        name: &str,
+        uid: &str,
+        look: &Look,
+        account: Option<&Resource>,
+    ) -> Agreement {
+        let mut required = Agreement::for_delete(ResourceKind::Cluster, name, uid, self.place());
+        let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
+        let account = account.map(|(it, uid)| Lost::new(it.kind, &it.name, uid));
+        required.lost.extend(account);
+        required.add_lost_nodes(&look.nodes);
+        required.seal()
+    }
+}

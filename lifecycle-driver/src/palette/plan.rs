@@ -1,0 +1,501 @@
+//! What an update would do with a cluster, before anything is sent.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use call_definitions::plain;
+use lifecycle_core::spec::{ClusterDocument, document_path};
+use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit};
+use palette_client::{ClusterProfile, Gateway, RepaveReason};
+use sdk_transport::{Error, ErrorKind, write_line};
+
+use super::cluster::{ClusterDetails, StoredCluster};
+use super::diff::{ChangeSet, ClusterDiff, DiffSources};
+use super::driver::Driver;
+use super::gateway::{is_gateway, to_gateway_path};
+use super::inventory::{
+    BackupLocation, PaletteInventory, ProfileLookup, find_profile, list_backup_locations,
+    list_gateways, missing_profile_problem,
+};
+use super::maintenance::OutgoingMachines;
+use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
+use super::sections::node_pools::with_autoscaled_sizes;
+use super::sections::packs::with_cidr_overrides;
+use super::watch::ClusterWatch;
+use crate::inventory::vm_hosts::Guests;
+use crate::inventory::{MaasInventory, list_ids_in_maintenance};
+use crate::plan::plan_update;
+use crate::preflight::maas::ignored_constraint_warnings;
+use crate::problem::{plan_blockers, problems_to_error, refusal_to_error};
+use crate::status::Look;
+use crate::status::engine_input::{EngineInput, current_spec};
+use crate::{Change, DocumentRef, Problem};
+
+/// How often a cluster is looked at before it is judged, if the answers come too late.
+const MAX_PLANNING_ATTEMPTS: u32 = 3;
+
+/// A cluster beside its document, and what an update would do with it.
+pub(crate) struct UpdatePlan {
+    pub(crate) diff: ClusterDiff,
+    /// What comes before, one after the other: see [`turns`].
+    pub(crate) stages: Vec<ClusterDiff>,
+    /// Refused if it cannot be carried out.
+    pub(crate) outcome: Result<UpdatePreview, Error>,
+}
+
+impl UpdatePlan {
+    /// The cluster beside what it is to be after a turn, the last of which is the document itself.
+    pub(crate) fn into_stage(self, stage: usize) -> ClusterDiff {
+        let mut stages = self.stages.into_iter();
+        stages.nth(stage).unwrap_or(self.diff)
+    }
+}
+
+impl Driver {
+    /// The cluster as it is and what an update would do; looks again if the answers took so long that they are too old by now.
+    pub(crate) async fn check_update(
+        &self,
+        source: DocumentRef<'_>,
+        uid: &str,
+    ) -> Result<UpdatePlan, Error> {
+        let stale = Code::StaleInput.as_str();
+        let document = source.document;
+        let mut attempts = 1;
+        loop {
+            // On the heap, as what is carried out: not everybody's stack has room for it.
+            let found = Box::pin(self.found(document, uid)).await?;
+            let for_stages = (!document.update_order.is_empty()).then(|| found.clone());
+            let diff = self.beside(found, document);
+            let outcome = self.judge_update(&diff, source);
+            if attempts < MAX_PLANNING_ATTEMPTS
+                && matches!(&outcome, Err(error) if error.code() == stale)
+            {
+                attempts += 1;
+                continue;
+            }
+            let stages = intermediate_documents(document, &diff.changes).into_iter();
+            let stages = for_stages.map_or_else(Vec::new, |found| {
+                let stages = stages.map(|stage| self.beside(found.clone(), &stage));
+                stages.collect()
+            });
+            return Ok(UpdatePlan {
+                diff,
+                stages,
+                outcome,
+            });
+        }
+    }
+
+    fn judge_update(
+        &self,
+        diff: &ClusterDiff,
+        source: DocumentRef<'_>,
+    ) -> Result<UpdatePreview, Error> {
+        let located = |mut problem: Problem| {
+            if is_gateway(source.document) {
+                to_gateway_path(&mut problem);
+            }
+            source.locate(problem)
+        };
+        let problems = diff.changes.problems.iter().cloned();
+        let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) =
+            problems.map(located).partition(Problem::is_error);
+        if !errors.is_empty() {
+            return Err(problems_to_error(&errors));
+        }
+        if diff.is_being_created() && !diff.changes.steps.is_empty() {
+            // The engine corrects a cluster that is being created; Palette does not.
+            let message = format!("Palette is still creating {}", diff.stored.name);
+            return Err(
+                Error::refused(Code::UpdateWhileProvisioning.as_str(), message)
+                    .with_hint("wait until it runs, or abort it and create it as it should be"),
+            );
+        }
+        let request = Request::update(diff.target.clone());
+        let admission = admit(&request, &diff.world).map_err(refusal_to_error)?;
+        warnings.extend(admission.warnings.into_iter().map(|mut finding| {
+            finding.path = document_path(&finding.path);
+            located(finding.into())
+        }));
+        Ok(UpdatePreview {
+            changes: diff.changes.to_changes(),
+            needs_approval: false,
+            warnings,
+            plan: plan_update(&diff.world, diff.target.clone()),
+        })
+    }
+}
+
+/// Nothing, or why the plan can never end by itself.
+pub(crate) fn reject_blocked_plan(plan: &Plan) -> Result<(), Error> {
+    let blockers = plan_blockers(plan);
+    if blockers.is_empty() {
+        return Ok(());
+    }
+    Err(problems_to_error(&blockers).with_hint(
+        "nothing was changed; remove the cause, or begin with `despite_blockers` and let Palette wait",
+    ))
+}
+
+/// What the two servers have of a cluster that exists, and of what its document names.
+#[derive(Clone)]
+pub(crate) struct ObservedCluster {
+    stored: StoredCluster,
+    details: ClusterDetails,
+    profile: Option<ClusterProfile>,
+    /// That there is no such profile.
+    missing: Option<Problem>,
+    gateways: Vec<Gateway>,
+    locations: Vec<BackupLocation>,
+    machines: Vec<Machine>,
+    subnets: Vec<Subnet>,
+    look: Look,
+    /// Why Palette asks whether nodes may be replaced, if it does.
+    repave_reasons: Vec<RepaveReason>,
+    /// The system ids of machines in maintenance.
+    in_maintenance: BTreeSet<String>,
+    guests: Guests,
+}
+
+impl Driver {
+    /// The profile that a document names.
+    pub(crate) async fn profile_of(
+        &self,
+        document: &ClusterDocument,
+    ) -> Result<Option<ClusterProfile>, Error> {
+        let found = find_profile(&self.palette, document.cluster_profile.as_ref()).await?;
+        match split_profile_lookup(found, document) {
+            (profile, None) => Ok(profile),
+            (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
+        }
+    }
+
+    /// What Palette and MAAS have of a cluster, and of what its document names.
+    pub(crate) async fn found(
+        &self,
+        document: &ClusterDocument,
+        uid: &str,
+    ) -> Result<ObservedCluster, Error> {
+        let (stored, details, profile, maas, gateways, locations, in_maintenance) = tokio::try_join!(
+            self.stored(uid),
+            ClusterDetails::read(&self.palette, uid),
+            find_profile(&self.palette, document.cluster_profile.as_ref()),
+            MaasInventory::fetch(&self.maas, document),
+            list_gateways(&self.palette),
+            list_backup_locations(&self.palette, document),
+            list_ids_in_maintenance(&self.maas, &self.policy),
+        )?;
+        let look = ClusterWatch::from_stored(self, &document.name, &stored)
+            .take_baseline()
+            .await?;
+        let repave_reasons = match look.repave_pending {
+            true => self.palette.cluster(uid).repave().await?.spec.reasons,
+            false => Vec::new(),
+        };
+        let held = look
+            .unreleased_machines()
+            .map(|machine| &*machine.system_id)
+            .collect();
+        let guests = Guests::list_on_hosts(&self.maas, &maas.vm_hosts, &held).await?;
+        let (profile, missing) = split_profile_lookup(profile, document);
+        Ok(ObservedCluster {
+            stored,
+            details,
+            missing,
+            profile,
+            gateways,
+            locations,
+            machines: maas.machines?,
+            subnets: maas.subnets?,
+            look,
+            repave_reasons,
+            in_maintenance,
+            guests,
+        })
+    }
+
+    /// The cluster as it is, beside what the document wants.
+    pub(crate) fn beside(&self, found: ObservedCluster, document: &ClusterDocument) -> ClusterDiff {
+        let (stored, look, profile) = (found.stored, found.look, found.profile);
+        let sources = DiffSources {
+            stored: &stored,
+            details: &found.details,
+            gateways: &found.gateways,
+            profile: profile.as_ref(),
+            locations: &found.locations,
+            look: &look,
+        };
+        let (mut scaled, size_warnings) = with_autoscaled_sizes(document, &stored);
+        if let Some(profile) = &profile {
+            scaled = with_cidr_overrides(&scaled, profile);
+        }
+        let mut changes = ChangeSet::between(&sources, &scaled);
+        changes.problems.extend(found.missing);
+        changes.problems.extend(size_warnings);
+        if look.repave_pending {
+            let desired = scaled.cluster_profile.as_ref();
+            changes.wait_for(&found.repave_reasons, desired, profile.as_ref());
+        }
+        let named = document.cluster_profile.as_ref();
+        changes.no_way_back(&stored, named, profile.as_ref());
+        let going = OutgoingMachines::new(&changes, &stored, &scaled, &look);
+        let maintenance_warning = going.maintenance_warning(&found.in_maintenance);
+        changes
+            .problems
+            .extend(going.check_vm_guests(&found.guests, &scaled));
+        let mut pool_warnings = ignored_constraint_warnings(document, &found.machines);
+        pool_warnings.extend(self.may_be_taken(document, &found.machines));
+        pool_warnings.retain(|problem| {
+            let pool_name = problem.args.get("pool").and_then(serde_json::Value::as_str);
+            changes.changed_pools().any(|pool| Some(pool) == pool_name)
+        });
+        changes.problems.extend(pool_warnings);
+        let mut target = scaled.plan();
+        for pool in &mut target.workers {
+            // Other versions are skipped, other machines are not. Which it is has been settled.
+            pool.skip_update &= !changes.replaces_pool(&pool.id);
+        }
+        let spec = current_cluster_spec(&changes, &stored, &target);
+        // Of the others no address is used.
+        let mut subnets = found.subnets;
+        subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
+        let world = self.world(EngineInput {
+            spec: Some(&spec),
+            look: Some(&look),
+            machines: Some(found.machines),
+            subnets,
+            gateways: &found.gateways,
+        });
+        let bounds = scaled.workers.iter().filter_map(|pool| {
+            let current = stored
+                .pools
+                .iter()
+                .find(|current| current.name == pool.name);
+            let bounds = match current {
+                Some(current) => desired_autoscaling_bounds(pool, current),
+                None => pool.bounds(),
+            }?;
+            Some((pool.name.clone(), bounds))
+        });
+        changes.problems.extend(maintenance_warning.clone());
+        ClusterDiff {
+            maintenance_warning,
+            autoscaled: bounds.collect(),
+            world,
+            stored,
+            target,
+            profile,
+            desired: scaled.cluster_profile,
+            details: found.details,
+            locations: found.locations,
+            changes,
+            look,
+        }
+    }
+}
+
+/// The profile that a document names, or what to say if there is no such profile.
+fn split_profile_lookup(
+    found: ProfileLookup,
+    document: &ClusterDocument,
+) -> (Option<ClusterProfile>, Option<Problem>) {
+    match found {
+        ProfileLookup::Profile(profile) => (Some(*profile), None),
+        ProfileLookup::Unspecified => (None, None),
+        missing => {
+            let desired = document.cluster_profile.clone().unwrap_or_default();
+            let mut problem = missing_profile_problem(&desired, &missing);
+            // As the client says it.
+            ErrorKind::NotFound.code().clone_into(&mut problem.code);
+            (None, Some(problem))
+        }
+    }
+}
+
+/// The cluster as Palette has it at present, as the engine sees it.
+fn current_cluster_spec(
+    changes: &ChangeSet,
+    stored: &StoredCluster,
+    target: &ClusterSpec,
+) -> ClusterSpec {
+    let kubernetes = changes
+        .approved_version
+        .or_else(|| stored.kubernetes_version());
+    let workers = stored
+        .pools
+        .iter()
+        .filter(|current| !current.is_control_plane);
+    let workers = workers
+        .map(|current| pool_from_palette(current).to_spec())
+        .collect();
+    let is_replaced = |pool: &str| changes.replaces_pool(pool);
+    current_spec(target, workers, is_replaced, |pool| {
+        if let Some(current) = stored.pools.iter().find(|current| current.name == pool.id) {
+            let before = pool.clone();
+            pool_from_palette(current).overlay(pool);
+            if (&before.labels, &before.taints, before.allow_workloads)
+                != (&pool.labels, &pool.taints, pool.allow_workloads)
+            {
+                pool.inplace_revision = Some("present".to_owned());
+            }
+        }
+        if pool.k8s_version.is_some() && kubernetes.is_some() {
+            pool.k8s_version = kubernetes;
+        }
+    })
+}
+
+/// What comes before the document itself, in this order: the same with pools that are still to wait. Nothing if the order makes no difference.
+///
+/// Pools that wait already were left by an earlier run, whose last pool may still be at work: then a turn without them comes first.
+pub(crate) fn intermediate_documents(
+    document: &ClusterDocument,
+    changes: &ChangeSet,
+) -> Vec<ClusterDocument> {
+    let order = &document.update_order;
+    let mut groups_by_rank = BTreeMap::<usize, BTreeSet<&str>>::new();
+    let pools = document.workers.iter().filter(|pool| !pool.skip_update);
+    for pool in pools.filter(|pool| !order.is_empty() && changes.upgrades_pool(&pool.name)) {
+        let rank = order.iter().position(|name| *name == pool.name);
+        let rank = groups_by_rank
+            .entry(rank.unwrap_or(order.len()))
+            .or_default();
+        rank.insert(&pool.name);
+    }
+    let groups: Vec<_> = groups_by_rank.into_values().collect();
+    let is_held_back = |group: &BTreeSet<&str>| {
+        group
+            .iter()
+            .any(|pool| changes.currently_skips_updates(pool))
+    };
+    let begins_at = usize::from(!groups.first().is_some_and(is_held_back));
+    let stages = (begins_at..groups.len()).map(|at| {
+        let mut stage = document.clone();
+        for pool in &mut stage.workers {
+            pool.skip_update |= groups[at..].iter().any(|it| it.contains(&*pool.name));
+        }
+        stage
+    });
+    stages.collect()
+}
+
+impl Driver {
+    /// What MAAS and Palette show of the things that a document names, as the world that the engine judges: the machines of its resource
+    /// pools, its subnet, its gateway and, if it exists, the cluster.
+    ///
+    /// # Errors
+    /// Those of the two clients.
+    pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
+        let (driver, found) = self.located(&document.name).await?;
+        if let Some(found) = found {
+            let found = driver.found(document, &found.uid).await?;
+            return Ok(driver.beside(found, document).world);
+        }
+        let (maas, palette) = tokio::try_join!(
+            MaasInventory::fetch(&driver.maas, document),
+            PaletteInventory::fetch(&driver.palette, document),
+        )?;
+        driver.world_before(maas, &palette)
+    }
+
+    /// The world in which a cluster is to be created.
+    pub(crate) fn world_before(
+        &self,
+        maas: MaasInventory,
+        palette: &PaletteInventory,
+    ) -> Result<World, Error> {
+        Ok(self.world(EngineInput {
+            machines: Some(maas.machines?),
+            subnets: maas.subnets?,
+            gateways: palette.gateways.as_deref().unwrap_or_default(),
+            ..EngineInput::default()
+        }))
+    }
+
+    pub(crate) fn world(&self, parts: EngineInput<'_>) -> World {
+        parts.into_world(self.now_ms(), &self.policy)
+    }
+}
+
+/// What a preview says where nodes are replaced.
+const NEEDS_APPROVAL: &str = "An approval is needed: give it with `approve_repave`, or in Palette";
+
+/// What an update would do.
+#[plain]
+pub struct UpdatePreview {
+    /// What differs between the cluster and the document.
+    pub changes: Vec<Change>,
+    /// Whether Palette asks for an approval before it replaces nodes: see [`UpdateOptions::approve_repave`](crate::UpdateOptions::approve_repave).
+    #[serde(default)]
+    pub needs_approval: bool,
+    /// What should be known before: risks, and fields of the document that change nothing on a running cluster or cannot be compared.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+    /// Step by step, by the rules that Palette follows.
+    pub plan: Plan,
+}
+
+/// What differs, what should be known, and the plan as its table.
+impl fmt::Display for UpdatePreview {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.changes.is_empty() {
+            writeln!(f, "Nothing differs")?;
+        }
+        for change in &self.changes {
+            write_line!(f, "{change}")?;
+        }
+        if self.needs_approval {
+            write_line!(f, "{NEEDS_APPROVAL}")?;
+        }
+        for warning in &self.warnings {
+            write_line!(f, "! {warning}")?;
+        }
+        self.plan.fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Change;
+    use crate::palette::diff::{ChangeStep, ReplacedNodes, UpdateRequest};
+
+    #[test]
+    fn new_pool_is_not_held_back_by_update_order() {
+        let text = include_str!("../../../examples/cluster.yaml");
+        let (mut document, _) = crate::document::read_cluster(text).unwrap();
+        for name in ["canary", "late"] {
+            let mut pool = document.workers[0].clone();
+            pool.name = name.into();
+            document.workers.push(pool);
+        }
+        document.update_order = vec!["canary".into()];
+        let step = |change, replaces| ChangeStep {
+            request: UpdateRequest::Profile,
+            change,
+            replaces,
+            is_certain: true,
+        };
+        let late = Change::NewPool {
+            pool: "late".into(),
+            size: 2,
+        };
+        let upgrade = Change::Settings {
+            fields: Vec::new(),
+            replaces_nodes: true,
+        };
+        let changes = ChangeSet {
+            steps: vec![
+                step(upgrade, ReplacedNodes::Updated),
+                step(late, ReplacedNodes::Nothing),
+            ],
+            ..ChangeSet::default()
+        };
+        let stages = intermediate_documents(&document, &changes);
+        let skipping = stages.iter().map(|stage| {
+            let pools = stage.workers.iter().filter(|pool| pool.skip_update);
+            pools.map(|pool| pool.name.as_str()).collect::<Vec<_>>()
+        });
+        assert_eq!(skipping.collect::<Vec<_>>(), [["workers"]]);
+    }
+}

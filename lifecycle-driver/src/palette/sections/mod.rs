@@ -1,0 +1,234 @@
+//! The parts of a cluster's document. Each part knows its fields, describes what the cluster has of them, tells what differs, and sends that.
+
+pub(crate) mod node_pool_spec;
+pub(crate) mod node_pools;
+pub(crate) mod packs;
+pub(crate) mod profile;
+pub(crate) mod schedules;
+pub(crate) mod settings;
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::Code;
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument};
+use palette_client::{ClusterProfile, RepaveReason};
+use sdk_transport::Error;
+
+use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
+use self::node_pools::{
+    GATEWAY_POOL_PATHS, compare_pools_skipping_updates, compare_removed_pools,
+    compare_updating_pools, describe_pools, send_pool,
+};
+use self::packs::{kubernetes_version, published_packs};
+use self::profile::{
+    compare_profile, describe_image, pending_repave_effect, read_variables, reverts_pending_repave,
+    send_profile, send_variables,
+};
+use self::schedules::{
+    GATEWAY_SCHEDULE_PATHS, compare_schedules, describe_schedules, read_schedules, send_schedule,
+};
+use self::settings::{
+    GATEWAY_ACCESS_PATHS, GATEWAY_NETWORK_PATHS, check_managed_by_palette, compare_metadata,
+    compare_node_access, describe_metadata, describe_network, describe_node_access, send_metadata,
+    send_node_access,
+};
+use super::cluster::{ClusterDetails, StoredCluster};
+use super::diff::{
+    ChangeSet, DiffSources, FieldComparison, PendingRepave, ReplacedNodes, UpdateRequest,
+    UpdateSender,
+};
+use super::gateway::is_gateway;
+use crate::plan::diff::diff_fields;
+use crate::{Change, Edit, Problem};
+
+/// The parts in the order in which their changes are sent.
+///
+/// A pool that is to skip updates has to say so before there is one. What else brings new nodes comes after the profile has been approved: otherwise
+/// they would be made with the old versions, and once more with the new ones.
+const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
+    compare_metadata,
+    compare_schedules,
+    compare_pools_skipping_updates,
+    compare_profile,
+    compare_node_access,
+    compare_updating_pools,
+    compare_removed_pools,
+];
+
+/// Whether a gateway's document mentions this place of [`gateway::as_cluster`](crate::gateway). What else its cluster has is Palette's.
+pub(crate) fn is_gateway_field(path: &str) -> bool {
+    let mut places = [
+        GATEWAY_ACCESS_PATHS,
+        GATEWAY_SCHEDULE_PATHS,
+        GATEWAY_NETWORK_PATHS,
+        GATEWAY_POOL_PATHS,
+    ]
+    .into_iter()
+    .flatten();
+    places.any(|place| path.starts_with(place))
+}
+
+impl DiffSources<'_> {
+    /// The cluster as it is. Lists have the order of `wanted`, and what `wanted` leaves to others is left out. Its cluster profile and what
+    /// recurs on it are compared by their own parts.
+    pub(crate) fn describe(&self, desired: &ClusterDocument) -> ClusterDocument {
+        let mut current = desired.clone();
+        describe_metadata(self, &mut current);
+        describe_node_access(self, &mut current);
+        describe_image(self, &mut current);
+        describe_network(self, &mut current);
+        describe_pools(self, &mut current);
+        current.features = lifecycle_core::spec::Features::default();
+        current
+    }
+}
+
+impl ClusterDetails {
+    pub(crate) async fn read(palette: &palette_client::Client, uid: &str) -> Result<Self, Error> {
+        let ((schedules, mut unreadable), (variables, more)) =
+            tokio::try_join!(read_schedules(palette, uid), read_variables(palette, uid))?;
+        unreadable.extend(more);
+        Ok(Self {
+            schedules,
+            variables,
+            unreadable,
+        })
+    }
+}
+
+impl FieldComparison<'_> {
+    /// Lets each part say what has to be sent.
+    pub(crate) fn tell(&self, changes: &mut ChangeSet) {
+        for compare in COMPARISON_ORDER {
+            compare(self, changes);
+        }
+    }
+}
+
+impl UpdateSender<'_> {
+    /// Makes one change. Each call sets the whole of what it is about, so that it can be repeated.
+    pub(crate) async fn send(&self, request: &UpdateRequest) -> Result<(), Error> {
+        match request {
+            UpdateRequest::Metadata => send_metadata(self).await,
+            UpdateRequest::Patching | UpdateRequest::Scans | UpdateRequest::Backups => {
+                send_schedule(self, request).await
+            }
+            UpdateRequest::Access => send_node_access(self).await,
+            UpdateRequest::Pool(pool) => send_pool(self, pool).await,
+            UpdateRequest::Profile => send_profile(self).await,
+            UpdateRequest::Variables => send_variables(self).await,
+            UpdateRequest::RemovePool => Ok(()),
+        }
+    }
+}
+
+impl ChangeSet {
+    /// What has to be done so that the cluster becomes what `document` describes.
+    pub(crate) fn between(sources: &DiffSources<'_>, document: &ClusterDocument) -> Self {
+        let stored = sources.stored;
+        let findings = document.check().into_iter().map(Problem::from);
+        let skipping = |pools: &mut dyn Iterator<Item = NodePoolSpec>| -> BTreeSet<String> {
+            let skipping = pools.filter(|pool| pool.skip_update);
+            skipping.map(|pool| pool.name.clone()).collect()
+        };
+        let mut changes = Self {
+            problems: findings
+                .filter(Problem::is_error)
+                .chain(check_managed_by_palette(document.managed_by))
+                .chain(sources.details.unreadable.iter().cloned())
+                .collect(),
+            control_plane: document.control_plane.name.clone(),
+            skipping_before: skipping(&mut stored.pools.iter().map(pool_from_palette)),
+            skipping_after: skipping(&mut pools_from_document(document).into_iter()),
+            ..Self::default()
+        };
+        let described = sources.describe(document);
+        let mut current = serde_json::to_value(&described).unwrap_or_default();
+        current["features"] = describe_schedules(sources);
+        let desired = serde_json::to_value(document).unwrap_or_default();
+        let mut supported = Vec::new();
+        for field in diff_fields(&current, &desired) {
+            let is_mentioned = !is_gateway(document) || is_gateway_field(&field.path);
+            if sources.details.is_unreadable(&field.path) || !is_mentioned {
+                continue;
+            }
+            match Edit::of(&field.path) {
+                Some(Edit::CarriedOut) => supported.push(field),
+                Some(Edit::OnlyRead(reason)) => {
+                    changes.problems.push(field.no_effect_warning(reason))
+                }
+                Some(Edit::Refused(_)) | None => changes.refuse(&field.path, &field.to_string()),
+            }
+        }
+        FieldComparison::new(sources, &described, document, supported).tell(&mut changes);
+        if stored.is_paused && !changes.steps.is_empty() {
+            let message = format!("Palette leaves {} alone: it is paused", stored.name);
+            let hint = "take that back first, with `set_paused()` of the cluster";
+            changes
+                .problems
+                .push(Problem::new(Code::Unsupported, "", message).hint(hint));
+        }
+        changes
+    }
+
+    /// Takes in why Palette waits for an approval. `wanted` is what the document says of the profile.
+    pub(crate) fn wait_for(
+        &mut self,
+        reasons: &[RepaveReason],
+        desired: Option<&ProfileDocument>,
+        profile: Option<&ClusterProfile>,
+    ) {
+        let (replaces, version) = pending_repave_effect(reasons);
+        self.approved_version = version;
+        self.pending_repave = PendingRepave::AwaitsApproval(replaces);
+        let profile_step = self
+            .steps
+            .iter_mut()
+            .find(|it| it.request == UpdateRequest::Profile);
+        if let Some(step) = profile_step
+            && reverts_pending_repave(reasons, desired, profile)
+        {
+            step.replaces = ReplacedNodes::Nothing;
+            if let Change::Profile { replaces_nodes, .. } = &mut step.change {
+                *replaces_nodes = false;
+            }
+            self.pending_repave = PendingRepave::Reverted;
+            // Then nothing waits any more, and the others can be sent.
+            self.steps
+                .sort_by_key(|step| step.request != UpdateRequest::Profile);
+        }
+    }
+
+    /// Refuses a profile with an older Kubernetes than the cluster has: Palette never goes back, and would say so only when half is sent.
+    pub(crate) fn no_way_back(
+        &mut self,
+        stored: &StoredCluster,
+        document: Option<&ProfileDocument>,
+        profile: Option<&ClusterProfile>,
+    ) {
+        let running = self
+            .approved_version
+            .or_else(|| stored.kubernetes_version());
+        let desired = profile.map(published_packs).and_then(kubernetes_version);
+        let (Some(running), Some(desired)) = (running, desired) else {
+            return;
+        };
+        if (desired.major, desired.minor) >= (running.major, running.minor) {
+            return;
+        }
+        let message =
+            format!("the cluster has Kubernetes {running} and cannot go back to {desired}");
+        let hint =
+            format!("name a version of the profile with Kubernetes {running} or a later one");
+        // Advice to write down the older version would not help either.
+        self.problems
+            .retain(|problem| problem.path != "/kubernetes_version");
+        let place = match document {
+            Some(document) if document.uid.is_some() => "/cluster_profile/uid",
+            Some(document) if document.version.is_some() => "/cluster_profile/version",
+            _ => "/cluster_profile",
+        };
+        let problem = Problem::new(Code::Downgrade, place, message);
+        self.problems.push(problem.hint(hint));
+    }
+}

@@ -1,0 +1,394 @@
+//! Node pools: what differs, and how it is sent.
+
+use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
+use lifecycle_core::{ClusterSpec, Code};
+use palette_client::NodePoolOptions;
+use sdk_transport::{Error, ErrorKind};
+
+use super::node_pool_spec::{
+    NodePoolSpec, describe_pool, desired_autoscaling_bounds, pool_from_control_plane,
+    pool_from_palette, pools_from_document, prefer_order, reset_unstored_fields,
+};
+use crate::palette::cluster::StoredCluster;
+use crate::palette::diff::{
+    ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
+    UpdateSender,
+};
+use crate::palette::driver::Driver;
+use crate::plan::diff::{diff_fields, unescape_pointer};
+use crate::plan::limits::Permit;
+use crate::reconcile::operation::Reporter;
+use crate::status::{Look, NodeSeen};
+use crate::{Change, Edit, Problem};
+
+pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/control_plane/machines"];
+
+impl StoredCluster {
+    /// The cluster as the engine plans with it, as far as Palette knows it.
+    pub(crate) fn to_cluster_spec(&self) -> ClusterSpec {
+        let mut spec = ClusterSpec::new(&self.name).managed_by_palette();
+        for pool in self.pools.iter().map(pool_from_palette) {
+            if pool.is_control_plane {
+                spec.control_plane = Some(pool.to_spec());
+            } else {
+                spec.workers.push(pool.to_spec());
+            }
+        }
+        spec
+    }
+}
+
+/// The pools as they are. What Palette does not hold of them has its default; one that is new stays as it is wanted.
+pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+    let normalized = reset_unstored_fields(current);
+    let stored = &sources.stored.pools;
+    if let Some(current_pool) = stored
+        .iter()
+        .find(|current_pool| current_pool.is_control_plane)
+    {
+        let found = describe_pool(
+            current_pool,
+            &pool_from_control_plane(&normalized.control_plane).document,
+        );
+        current.control_plane = ControlPlaneDocument {
+            name: found.document.name,
+            size: found.document.size,
+            machines: found.document.machines,
+            on_vm_hosts: found.document.on_vm_hosts,
+            rolling_update: found.document.rolling_update,
+            labels: found.document.labels,
+            taints: found.document.taints,
+            allow_workloads: found.allow_workloads,
+            ..normalized.control_plane
+        };
+    }
+    for (pool, normalized) in current.workers.iter_mut().zip(&normalized.workers) {
+        if let Some(current_pool) = stored
+            .iter()
+            .find(|current_pool| current_pool.name == pool.name)
+        {
+            *pool = describe_pool(current_pool, normalized).document;
+        }
+    }
+}
+
+/// The pools that skip updates, at present or from now on.
+pub(crate) fn compare_pools_skipping_updates(
+    comparison: &FieldComparison<'_>,
+    changes: &mut ChangeSet,
+) {
+    compare_pools(comparison, true, changes);
+}
+
+/// All others.
+pub(crate) fn compare_updating_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    compare_pools(comparison, false, changes);
+}
+
+fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: &mut ChangeSet) {
+    let stored = comparison.sources.stored;
+    for (index, pool) in pools_from_document(comparison.document)
+        .into_iter()
+        .enumerate()
+    {
+        let place = match index {
+            0 => "/control_plane/".to_owned(),
+            _ => format!("/workers/{}/", index - 1),
+        };
+        let name = pool.name.clone();
+        let mut pools = stored.pools.iter();
+        let current = pools.find(|current| {
+            current.name == name || (current.is_control_plane && pool.is_control_plane)
+        });
+        let skips_now = current.is_some_and(|current| pool_from_palette(current).skip_update);
+        if (skips_now || pool.skip_update) != are_skipping {
+            continue;
+        }
+        if let Some(current) = current.filter(|it| it.is_control_plane && pool.size < it.size) {
+            let message = format!(
+                "{name} has {} nodes, and Palette never makes a control plane smaller",
+                current.size
+            );
+            let problem = Problem::new(Code::Unsupported, "/control_plane/size", message);
+            let hint = "leave its size, or create another cluster";
+            changes.problems.push(problem.hint(hint));
+        }
+        let Some(current) = current else {
+            let size = pool.size;
+            changes.steps.push(ChangeStep {
+                request: UpdateRequest::Pool(Box::new(pool)),
+                change: Change::NewPool { pool: name, size },
+                replaces: ReplacedNodes::Nothing,
+                is_certain: true,
+            });
+            continue;
+        };
+        let fields = comparison.fields.iter();
+        let fields = fields.filter_map(|field| Some((field.path.strip_prefix(&place)?, field)));
+        let fields = fields.map(|(field, field_diff)| {
+            let field = field.strip_prefix("machines/").unwrap_or(field);
+            format!(
+                "{} {}",
+                unescape_pointer(field),
+                field_diff.describe_change()
+            )
+        });
+        let mut fields: Vec<String> = fields.collect();
+        if fields.is_empty() {
+            continue;
+        }
+        let (removed, unknown) =
+            select_nodes_to_remove(&pool, current.size, pool.size, comparison.sources.look);
+        if !removed.is_empty() {
+            let names: Vec<&str> = removed.iter().map(|node| node.name.as_str()).collect();
+            fields.push(format!("without {}", names.join(", ")));
+        }
+        if !unknown.is_empty() {
+            let message = format!(
+                "{name} has no node {}: Palette chooses which one goes",
+                unknown.join(", ")
+            );
+            changes.warn(
+                &format!("{place}remove_first"),
+                message,
+                "name nodes of this pool by their host names",
+            );
+        }
+        let changes_machines =
+            comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
+        // Its nodes get what they have skipped, if there was anything.
+        let look = comparison.sources.look;
+        let catches_up =
+            skips_now && !pool.skip_update && may_have_outdated_nodes(look, &name, stored);
+        let replaces_nodes = changes_machines || catches_up;
+        changes.steps.push(ChangeStep {
+            request: UpdateRequest::Pool(Box::new(pool)),
+            change: Change::Pool {
+                pool: name.clone(),
+                fields,
+                replaces_nodes,
+            },
+            replaces: match replaces_nodes {
+                true => ReplacedNodes::Pool(name),
+                false => ReplacedNodes::Nothing,
+            },
+            is_certain: changes_machines,
+        });
+    }
+}
+
+/// Whether nodes of a pool may have an older version than the control plane, whose nodes each update replaces: some of these are newer then.
+fn may_have_outdated_nodes(look: &Look, pool: &str, stored: &StoredCluster) -> bool {
+    let control_plane = stored.pools.iter().find(|pool| pool.is_control_plane);
+    let created = |pool: &str| {
+        let nodes = look.pool(pool).map(|node| node.created_ms);
+        nodes.collect::<Option<Vec<_>>>()
+    };
+    let updated = control_plane.and_then(|pool| created(&pool.name));
+    let (Some(updated), Some(nodes)) = (updated, created(pool)) else {
+        return true;
+    };
+    let newest = updated.into_iter().max();
+    nodes.into_iter().any(|created| Some(created) < newest)
+}
+
+/// The nodes that the document lets go first, as many as the pool loses; and names that are no nodes of it, if more have to go.
+fn select_nodes_to_remove<'a>(
+    desired: &'a WorkerPoolDocument,
+    from: u32,
+    to: u32,
+    look: &'a Look,
+) -> (Vec<&'a NodeSeen>, Vec<&'a str>) {
+    let max = usize::try_from(from.saturating_sub(to)).unwrap_or(usize::MAX);
+    let (mut removed, mut unknown) = (Vec::new(), Vec::new());
+    for name in &desired.remove_first {
+        if removed.len() == max {
+            return (removed, Vec::new());
+        }
+        // MAAS shows a machine with its domain.
+        let host = name.split('.').next().unwrap_or_default();
+        match look.pool(&desired.name).find(|node| node.name == host) {
+            Some(node) => removed.push(node),
+            None => unknown.push(name.as_str()),
+        }
+    }
+    (removed, unknown)
+}
+
+/// Whether a node of this name may go with those that the pool loses: Palette chooses them unless enough others are named.
+pub(crate) fn may_be_removed_by_scale_down(
+    desired: &WorkerPoolDocument,
+    from: u32,
+    hostname: &str,
+) -> bool {
+    let surplus = from.saturating_sub(desired.size) as usize;
+    // MAAS shows a machine with its domain.
+    let named = desired.remove_first.iter().take(surplus);
+    let mut named = named.filter_map(|name| name.split('.').next());
+    surplus > desired.remove_first.len() || named.any(|name| name == hostname)
+}
+
+/// The pools that the document no longer has.
+pub(crate) fn compare_removed_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let workers = comparison.sources.stored.pools.iter();
+    for current in workers.filter(|current| !current.is_control_plane) {
+        let mut desired = comparison.document.workers.iter();
+        if desired.all(|pool| pool.name != current.name) {
+            changes.steps.push(ChangeStep {
+                request: UpdateRequest::RemovePool,
+                change: Change::RemovedPool {
+                    pool: current.name.clone(),
+                    size: current.size,
+                },
+                replaces: ReplacedNodes::Nothing,
+                is_certain: true,
+            });
+        }
+    }
+}
+
+/// What a document says of pools and Palette does not hold: nothing of the cluster will show it.
+pub(crate) fn unstored_field_warnings(document: &ClusterDocument) -> Vec<Problem> {
+    let mut normalized = reset_unstored_fields(document);
+    normalized.addons.clear();
+    let json = |document| serde_json::to_value(document).unwrap_or_default();
+    diff_fields(&json(&normalized), &json(document))
+        .iter()
+        .filter_map(|field| match Edit::of(&field.path) {
+            Some(Edit::OnlyRead(why)) => Some(field.no_effect_warning(why)),
+            _ => None,
+        })
+        .collect()
+}
+
+pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) -> Result<(), Error> {
+    let (stored, palette) = (&sender.diff.stored, &sender.driver.palette);
+    let name = &pool.name;
+    let Some(current) = stored.pools.iter().find(|current| current.name == *name) else {
+        sender.announce(format!("creating the pool {name}")).await;
+        let config = palette.cloud_config(&stored.config_uid);
+        let options = pool.to_options(NodePoolOptions::default());
+        return match sender.permit.create_pool(&config, &options).await {
+            Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
+                let pools = config.node_pools().await?;
+                let exists = pools.iter().any(|current_pool| current_pool.name == *name);
+                if exists { Ok(()) } else { Err(error) }
+            }
+            created => created.map(drop),
+        };
+    };
+    sender.announce(format!("changing the pool {name}")).await;
+    let handle = palette.node_pool(&stored.config_uid, name);
+    let mut pool = pool.clone();
+    if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
+        // The autoscaler may have been at work since the cluster was looked at.
+        pool.size = clamp_to_bounds(bounds, handle.get().await?.size);
+    }
+    // A PUT of the whole pool: repeating it does no harm, so the client has done that already.
+    let mut options = pool.to_options(current.to_options());
+    // Another order of the same would replace the nodes.
+    options.zones = prefer_order(&current.azs, &options.zones);
+    options.tags = prefer_order(&current.tags, &options.tags);
+    // Cluster API counts a node that is being deleted among those that a smaller pool loses.
+    for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
+        match sender.permit.delete_node(&handle, &node.uid).await {
+            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
+            _ => {}
+        }
+    }
+    sender.permit.update_pool(&handle, &options).await
+}
+
+/// Removes pools that nothing needs any more.
+pub(crate) async fn delete_removed_pools(
+    driver: &Driver,
+    diff: &ClusterDiff,
+    permit: Permit,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let config_uid = &diff.stored.config_uid;
+    for pool in &diff.changes.removed_pools() {
+        report.announce(format!("removing the pool {pool}")).await;
+        let pool = driver.palette.node_pool(config_uid, pool);
+        permit.delete_pool(&pool).await?;
+    }
+    Ok(())
+}
+
+/// The document with its autoscaled pools at the size that they have: an edit of another field must not set it back. What the document says
+/// otherwise is told.
+pub(crate) fn with_autoscaled_sizes(
+    document: &ClusterDocument,
+    stored: &StoredCluster,
+) -> (ClusterDocument, Vec<Problem>) {
+    let mut scaled = document.clone();
+    let mut warnings = Vec::new();
+    for (index, pool) in scaled.workers.iter_mut().enumerate() {
+        let Some(current) = stored
+            .pools
+            .iter()
+            .find(|current| current.name == pool.name)
+        else {
+            continue;
+        };
+        let Some(bounds) = desired_autoscaling_bounds(pool, current) else {
+            continue;
+        };
+        let desired = std::mem::replace(&mut pool.size, clamp_to_bounds(bounds, current.size));
+        if desired == pool.size && pool.bounds().is_some() {
+            continue;
+        }
+        let message = format!(
+            "size {desired} changes nothing: pool {} has {} nodes, and the autoscaler decides between {} and {}",
+            pool.name, current.size, bounds.0, bounds.1
+        );
+        warnings.push(
+            Problem::new(Code::Unsupported, format!("/workers/{index}/size"), message)
+                .hint("change min_size and max_size, or end autoscaling of this pool in Palette")
+                .into_warning(),
+        );
+    }
+    (scaled, warnings)
+}
+
+fn clamp_to_bounds((min, max): (u32, u32), size: u32) -> u32 {
+    size.max(min).min(max)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// An autoscaled pool may lose fewer nodes than the size in its document says.
+    #[test]
+    fn remove_first_selects_no_more_nodes_than_the_scale_down_removes() {
+        let text = include_str!("../../../../examples/cluster.yaml");
+        let (mut document, _) = crate::document::read_cluster(text).unwrap();
+        let desired = &mut document.workers[0];
+        let names = ["node01", "node02", "node03", "node04"];
+        (desired.size, desired.remove_first) = (1, names.map(str::to_owned).into());
+        let node = |name: &str| NodeSeen {
+            name: name.to_owned(),
+            pool: desired.name.clone(),
+            ..NodeSeen::default()
+        };
+        let look = Look {
+            nodes: names.map(node).into(),
+            ..Look::default()
+        };
+        let (removed, unknown) = select_nodes_to_remove(desired, 4, 3, &look);
+        let removed: Vec<&str> = removed.iter().map(|node| node.name.as_str()).collect();
+        assert_eq!((removed, unknown), (vec!["node01"], vec![]));
+    }
+
+    /// Some versions of Palette send the last one only, so whoever writes a document chooses which that is.
+    #[test]
+    fn pool_tags_are_sent_in_document_order() {
+        let text = include_str!("../../../../examples/cluster.yaml");
+        let (mut document, _) = crate::document::read_cluster(text).unwrap();
+        document.workers[0].machines.tags = vec!["ssd".into(), "gpu".into()];
+        let pool = &pools_from_document(&document)[1];
+        let sent = pool.to_options(NodePoolOptions::default());
+        assert_eq!(sent.tags, ["ssd", "gpu"]);
+    }
+}

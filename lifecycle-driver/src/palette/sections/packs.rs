@@ -1,0 +1,311 @@
+//! What packs bring, and whose nodes a change of one replaces.
+
+use lifecycle_core::spec::{
+    ClusterDocument, ClusterProfile as ProfileDocument, NetworkDocument, PackOverride,
+};
+use lifecycle_core::{Code, Version};
+use palette_client::{ClusterProfile, Pack, PackLayer};
+use serde_json::Value;
+
+use crate::Problem;
+use crate::document::{read_tree, write};
+use crate::problem::suggest_name;
+
+/// The packs that clusters get from a profile.
+pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
+    let published = profile.spec.published.as_ref();
+    published.map_or(&[], |published| &published.packs)
+}
+
+/// What a document says of a profile's packs and the profile does not hold.
+pub(crate) fn profile_mismatches(
+    document: &ClusterDocument,
+    profile: &ClusterProfile,
+) -> Vec<Problem> {
+    let packs = published_packs(profile);
+    let overrides = document.cluster_profile.iter().flat_map(|p| &p.packs);
+    let mut problems = Vec::new();
+    for (index, over) in overrides.enumerate() {
+        if !packs.iter().any(|pack| pack.name == over.name) {
+            let hint = suggest_name(&over.name, packs.iter().map(|pack| pack.name.as_str()));
+            let message = format!("the profile has no pack named {}", over.name);
+            let place = format!("/cluster_profile/packs/{index}/name");
+            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
+        }
+    }
+    let kubernetes = find_pack_by_layer(packs, &PackLayer::Kubernetes);
+    let unfit = |message: &str, hint: &str| {
+        Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
+    };
+    let published = profile.spec.published.as_ref();
+    match published.map_or("", |published| published.cloud_type.as_str()) {
+        _ if packs.is_empty() => problems.push(unfit(
+            "the profile has no published packs",
+            "publish it in Palette, or with `publish()`",
+        )),
+        "" | "all" | "maas" if kubernetes.is_some() => {}
+        "" | "all" | "maas" => problems.push(unfit(
+            "the profile brings no Kubernetes: it only adds to others",
+            "name one of the type cluster or infra",
+        )),
+        cloud => problems.push(unfit(
+            &format!("the profile is for the cloud {cloud}, not for MAAS"),
+            "name one for maas",
+        )),
+    }
+    if let (Some(desired), Some(pack)) = (document.kubernetes_version, kubernetes)
+        && let Ok(theirs) = pack.version.parse::<lifecycle_core::Version>()
+        && theirs != desired
+    {
+        let message = format!("the profile holds Kubernetes {theirs}, the document says {desired}");
+        problems.push(
+            Problem::new(Code::Invalid, "/kubernetes_version", message).hint(format!(
+                "write \"{theirs}\", or choose another version of the profile"
+            )),
+        );
+    }
+    problems
+}
+
+/// Whether this OS pack is known to bring this image.
+pub(crate) fn os_pack_provides_image(pack: &Pack, image: &str) -> bool {
+    let release = ubuntu_release(image);
+    release.is_some() && release == pack_ubuntu_release(pack)
+}
+
+/// The release of an image by MAAS's name for it: `ubuntu/jammy` is 22.04.
+pub(crate) fn ubuntu_release(image: &str) -> Option<&'static str> {
+    match image {
+        "ubuntu/focal" => Some("20.04"),
+        "ubuntu/jammy" => Some("22.04"),
+        "ubuntu/noble" => Some("24.04"),
+        _ => None,
+    }
+}
+
+/// The release in the version of an Ubuntu pack: `22.04`, `22.04.4`.
+pub(crate) fn pack_ubuntu_release(pack: &Pack) -> Option<&str> {
+    if !pack.name.contains("ubuntu") {
+        return None;
+    }
+    let version = if pack.version.is_empty() {
+        &pack.tag
+    } else {
+        &pack.version
+    };
+    version
+        .get(..5)
+        .filter(|release| release.as_bytes().get(2) == Some(&b'.'))
+}
+
+pub(crate) fn pack_version(pack: &Pack) -> &str {
+    if pack.tag.is_empty() {
+        &pack.version
+    } else {
+        &pack.tag
+    }
+}
+
+/// The first of these packs that is of this layer.
+pub(crate) fn find_pack_by_layer<'p>(
+    packs: impl IntoIterator<Item = &'p Pack>,
+    layer: &PackLayer,
+) -> Option<&'p Pack> {
+    let mut packs = packs.into_iter();
+    packs.find(|pack| pack.layer.as_ref() == Some(layer))
+}
+
+/// The version of Kubernetes that these packs bring.
+pub(crate) fn kubernetes_version<'p>(packs: impl IntoIterator<Item = &'p Pack>) -> Option<Version> {
+    let pack = find_pack_by_layer(packs, &PackLayer::Kubernetes)?;
+    pack.version.parse().ok().or_else(|| pack.tag.parse().ok())
+}
+
+/// The values that a document gives a pack, or else those that it has in its profile.
+pub(crate) fn desired_pack_values<'a>(
+    pack: &'a Pack,
+    desired: Option<&'a ProfileDocument>,
+) -> &'a str {
+    let mut overrides = desired.into_iter().flat_map(|desired| &desired.packs);
+    let own = overrides.find(|own| own.name == pack.name);
+    own.map_or(&pack.values, |own| &own.values)
+}
+
+/// The address ranges by the names that Kubernetes packs have for them.
+pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, String)> {
+    let ranges = [
+        ("podCIDR", network.pod_cidr),
+        ("serviceClusterIpRange", network.service_cidr),
+    ];
+    ranges
+        .into_iter()
+        .filter_map(|(name, range)| Some((name, range?.to_string())))
+        .collect()
+}
+
+/// The text with these values wherever it has others under their names.
+pub(crate) fn replace_value_lines(text: &str, desired: &[(&str, String)]) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for line in text.lines() {
+        let (name, value) = line.split_once(':').unwrap_or((line, ""));
+        let desired = desired
+            .iter()
+            .find(|(known, _)| *known == name.trim_start());
+        lines.push(match desired {
+            Some((_, desired)) if value.trim().trim_matches(['"', '\'']) != desired => {
+                format!("{name}: \"{desired}\"")
+            }
+            _ => line.to_owned(),
+        });
+    }
+    lines.join("\n") + if text.ends_with('\n') { "\n" } else { "" }
+}
+
+/// Whether the text gives a value this name.
+pub(crate) fn has_value_line(text: &str, name: &str) -> bool {
+    text.lines()
+        .filter_map(|line| line.split_once(':'))
+        .any(|(known, _)| known.trim_start() == name)
+}
+
+/// Whether these values have their names wherever these stand, and somewhere at least.
+fn contains_values(text: &str, desired: &[(&str, String)]) -> bool {
+    let tree = read_tree(text).map(|tree| tree.to_json());
+    let tree = tree.unwrap_or_default();
+    desired.iter().all(|(name, value)| {
+        let mut found = Vec::new();
+        collect_values_by_key(&tree, name, &mut found);
+        !found.is_empty() && found.iter().all(|it| it.as_str() == Some(value))
+    })
+}
+
+/// All values with a name, at any depth.
+fn collect_values_by_key<'v>(value: &'v Value, name: &str, found: &mut Vec<&'v Value>) {
+    match value {
+        Value::Object(fields) => {
+            found.extend(fields.get(name));
+            fields
+                .values()
+                .for_each(|it| collect_values_by_key(it, name, found));
+        }
+        Value::Array(items) => items
+            .iter()
+            .for_each(|it| collect_values_by_key(it, name, found)),
+        _ => {}
+    }
+}
+
+/// The text with these values: line by line where it is written so, and otherwise written anew.
+fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
+    let text = text.trim_start_matches('\u{feff}');
+    let tree = read_tree(text).map(|tree| tree.to_json());
+    let mut tree = tree.unwrap_or_default();
+    let mut values = replace_value_lines(text, desired);
+    for (name, range) in desired
+        .iter()
+        .filter(|(name, _)| !has_value_line(text, name))
+    {
+        let line = format!("pack:\n  {name}: \"{range}\"\n");
+        match values.find("pack:\n") {
+            Some(at) => values.replace_range(at..at + "pack:\n".len(), &line),
+            None if tree.get("pack").is_none() => values.insert_str(0, &line),
+            // It is there in another style.
+            None => {}
+        }
+    }
+    if contains_values(&values, desired) || tree.is_null() {
+        return values;
+    }
+    for (name, value) in desired {
+        let mut found = Vec::new();
+        collect_values_by_key(&tree, name, &mut found);
+        if !found.is_empty() {
+            replace_values_by_key(&mut tree, name, value);
+        } else if tree.is_object() {
+            let pack = &mut tree["pack"];
+            if pack.is_null() || pack.is_object() {
+                pack[*name] = Value::from(value.as_str());
+            }
+        }
+    }
+    write(&tree).unwrap_or(values)
+}
+
+fn replace_values_by_key(value: &mut Value, name: &str, desired: &str) {
+    match value {
+        Value::Object(fields) => {
+            for (known, value) in fields {
+                if known == name {
+                    *value = Value::from(desired);
+                } else {
+                    replace_values_by_key(value, name, desired);
+                }
+            }
+        }
+        Value::Array(items) => items
+            .iter_mut()
+            .for_each(|it| replace_values_by_key(it, name, desired)),
+        _ => {}
+    }
+}
+
+/// The document with its address ranges in the values of the profile's Kubernetes pack, which is where nodes get them from.
+pub(crate) fn with_cidr_overrides(
+    document: &ClusterDocument,
+    profile: &ClusterProfile,
+) -> ClusterDocument {
+    let mut document = document.clone();
+    let kubernetes = find_pack_by_layer(published_packs(profile), &PackLayer::Kubernetes);
+    let (Some(pack), Some(desired)) = (kubernetes, &mut document.cluster_profile) else {
+        return document;
+    };
+    let own = desired.packs.iter_mut().find(|own| own.name == pack.name);
+    let current = own.as_ref().map_or(&pack.values, |own| &own.values);
+    let ranges = cidr_pack_values(&document.network);
+    // However it is written.
+    if contains_values(current, &ranges) {
+        return document;
+    }
+    let values = set_pack_values(current, &ranges);
+    match own {
+        Some(own) => own.values = values,
+        None => desired.packs.push(PackOverride {
+            name: pack.name.clone(),
+            tag: None,
+            values,
+        }),
+    }
+    document
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn setting_pack_values_preserves_unrelated_yaml() {
+        let text = "pack:\n  # pods\n  podCIDR: \"10.1.0.0/16\"\n  other: 1\n";
+        let desired = [("podCIDR", "10.2.0.0/16".to_owned())];
+        assert_eq!(
+            replace_value_lines(text, &desired),
+            text.replace("10.1.0.0", "10.2.0.0")
+        );
+        for (yaml, is_as_before) in [
+            ("\u{feff}pack:\r\n  podCIDR: 10.2.0.0/16 # pods\r\n", true),
+            ("'pack': {'podCIDR': 10.2.0.0/16}", true),
+            ("'pack': {'podCIDR': 10.1.0.0/16, a: 1}", false),
+            ("'pack':\r\n  a: 1\r\n", false),
+            ("pack:\r\n  a: 1\r\n", false),
+            ("a: 1\n", false),
+            ("", false),
+        ] {
+            assert_eq!(contains_values(yaml, &desired), is_as_before, "{yaml}");
+            let current = set_pack_values(yaml, &desired);
+            assert!(contains_values(&current, &desired), "{yaml} → {current}");
+            assert_eq!(current.matches("pack").count(), 1, "{current}");
+            assert_eq!(current.contains("a: 1"), yaml.contains("a: 1"), "{current}");
+        }
+        let same = "pack:\n  podCIDR: 10.2.0.0/16";
+        assert_eq!(replace_value_lines(same, &desired), same);
+    }
+}

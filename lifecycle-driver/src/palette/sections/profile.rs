@@ -1,0 +1,571 @@
+//! The cluster profile: its version, the values of its packs, its variables, and what these bring to the nodes.
+
+use std::ops::ControlFlow;
+
+use lifecycle_core::spec::{
+    ClusterDocument, ClusterProfile as ProfileDocument, PackOverride, pack_values,
+};
+use lifecycle_core::{Code, Millis, Version};
+use palette_client::{
+    ApplyAction, ClusterProfile, ClusterProfileTemplate, Pack, PackLayer, PackOptions,
+    ProfileOptions, ProfileValuesOptions, ProfilesOptions, RepaveReason,
+    Variable as VariableOptions,
+};
+use sdk_transport::{Error, ErrorKind};
+use serde_json::Value;
+
+use super::packs::{
+    desired_pack_values, find_pack_by_layer, os_pack_provides_image, pack_version,
+    profile_mismatches, published_packs,
+};
+use crate::palette::cluster::{
+    StoredCluster, Variable, fetch_optional_field, status_from_record, string_or_empty,
+};
+use crate::palette::diff::{
+    ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
+    UpdateSender, nodes_replaced_by_pack, nodes_replaced_by_values,
+};
+use crate::problem::suggest_name;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
+use crate::{Change, Problem};
+
+/// So long after a change of the profile Palette may still find that it replaces nodes.
+const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
+
+/// Profile and Kubernetes stay as wanted: they are compared pack by pack. The image is the one that is wanted if the OS pack is known to bring it.
+pub(crate) fn describe_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+    let os = find_pack_by_layer(
+        sources.profile.into_iter().flat_map(published_packs),
+        &PackLayer::Os,
+    );
+    current.image = current
+        .image
+        .take()
+        .filter(|image| os.is_some_and(|os| os_pack_provides_image(os, image)));
+}
+
+pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let (sources, document) = (comparison.sources, comparison.document);
+    let mut profile_diff = None;
+    if let Some(profile) = sources.profile {
+        changes
+            .problems
+            .extend(profile_mismatches(document, profile));
+        check_pack_overrides(sources.stored, document, profile, changes);
+        profile_diff = diff_profile(sources.stored, document, profile);
+        // An exchange is applied at once, and what was downloaded before it is dropped.
+        if profile_diff.is_none() && sources.stored.has_deferred_profile_change {
+            let message = "somebody had a change of the cluster's profile downloaded to be applied later, and Palette waits for that";
+            let hint = "apply it in Palette, or with `apply_changes()` of the cluster";
+            changes.warn("/cluster_profile", message.to_owned(), hint);
+        }
+    }
+    let variables = changed_variables(comparison, profile_diff.is_some(), changes);
+    let in_nodes = variables
+        .iter()
+        .any(|name| variable_affects_nodes(comparison, name));
+    let by_variable = match in_nodes {
+        true => ReplacedNodes::Updated,
+        false => ReplacedNodes::Nothing,
+    };
+    let variables = variables.iter().map(|name| format!("variable {name}"));
+    let Some(mut profile_diff) = profile_diff else {
+        changes.add_settings_change(UpdateRequest::Variables, variables.collect(), by_variable);
+        return;
+    };
+    // They go to Palette together with the profile.
+    profile_diff.packs.extend(variables);
+    let replaces = profile_diff.replaces.clone().max(by_variable);
+    changes.steps.push(ChangeStep {
+        request: UpdateRequest::Profile,
+        change: Change::Profile {
+            from: profile_diff.from,
+            to: profile_diff.to,
+            packs: profile_diff.packs,
+            replaces_nodes: replaces != ReplacedNodes::Nothing,
+        },
+        is_certain: replaces == profile_diff.replaces,
+        replaces,
+    });
+}
+
+/// What becomes of the profile that a cluster has.
+struct ProfileDiff {
+    from: String,
+    to: String,
+    packs: Vec<String>,
+    replaces: ReplacedNodes,
+}
+
+fn diff_profile(
+    stored: &StoredCluster,
+    document: &ClusterDocument,
+    desired: &ClusterProfile,
+) -> Option<ProfileDiff> {
+    let to = format!("{} {}", desired.metadata.name, desired.spec.version);
+    let packs = published_packs(desired);
+    let Some(current) = find_attached_profile(stored, desired) else {
+        let new = packs.iter();
+        return Some(ProfileDiff {
+            from: "none".to_owned(),
+            to,
+            packs: new
+                .map(|pack| format!("{} {}", pack.name, pack_version(pack)))
+                .collect(),
+            replaces: packs
+                .iter()
+                .map(nodes_replaced_by_pack)
+                .max()
+                .unwrap_or_default(),
+        });
+    };
+    let mut differing = Vec::new();
+    let mut replaces = ReplacedNodes::Nothing;
+    for pack in packs {
+        let values = desired_pack_values(pack, document.cluster_profile.as_ref());
+        let (difference, nodes) = match current.packs.iter().find(|other| other.name == pack.name) {
+            None => (
+                format!("new {} {}", pack.name, pack_version(pack)),
+                nodes_replaced_by_pack(pack),
+            ),
+            Some(other) if pack_version(other) != pack_version(pack) => (
+                format!(
+                    "{} {} → {}",
+                    pack.name,
+                    pack_version(other),
+                    pack_version(pack)
+                ),
+                nodes_replaced_by_pack(pack),
+            ),
+            // Some answers leave the values out: that says nothing.
+            Some(other)
+                if !other.values.is_empty()
+                    && !values.is_empty()
+                    && pack_values(&other.values) != pack_values(values) =>
+            {
+                let nodes = nodes_replaced_by_values(pack, &other.values, values);
+                (format!("values of {}", pack.name), nodes)
+            }
+            Some(_) => continue,
+        };
+        differing.push(difference);
+        replaces = replaces.max(nodes);
+    }
+    let is_gone = |other: &&Pack| !packs.iter().any(|pack| pack.name == other.name);
+    for other in current.packs.iter().filter(is_gone) {
+        differing.push(format!("without {}", other.name));
+        replaces = replaces.max(nodes_replaced_by_pack(other));
+    }
+    if current.uid == desired.metadata.uid && differing.is_empty() {
+        return None;
+    }
+    Some(ProfileDiff {
+        from: format!("{} {}", current.name, current.profile_version),
+        to,
+        packs: differing,
+        replaces,
+    })
+}
+
+/// Overrides of packs that cannot be carried out or compared.
+fn check_pack_overrides(
+    stored: &StoredCluster,
+    document: &ClusterDocument,
+    profile: &ClusterProfile,
+    changes: &mut ChangeSet,
+) {
+    let packs = published_packs(profile);
+    let current = find_attached_profile(stored, profile);
+    let is_same = current.is_some_and(|current| current.uid == profile.metadata.uid);
+    let overrides = document.cluster_profile.iter().flat_map(|p| &p.packs);
+    for (index, over) in overrides.enumerate() {
+        let place = format!("/cluster_profile/packs/{index}");
+        let other =
+            current.and_then(|current| current.packs.iter().find(|pack| pack.name == over.name));
+        let theirs = packs.iter().find(|pack| pack.name == over.name);
+        if let (Some(tag), Some(theirs)) = (&over.tag, theirs)
+            && tag != pack_version(theirs)
+            && !(is_same && other.is_some_and(|other| tag == pack_version(other)))
+        {
+            let message = format!(
+                "the profile holds {} {}, the document says {tag}",
+                over.name,
+                pack_version(theirs)
+            );
+            changes.refuse(&format!("{place}/tag"), &message);
+        }
+        if is_same && other.is_some_and(|other| other.values.is_empty()) {
+            let message = format!(
+                "Palette does not tell the values that {} has on the cluster, so that an edit is not seen",
+                over.name
+            );
+            let hint = "compare them in Palette, at the cluster's profile";
+            changes.warn(&format!("{place}/values"), message, hint);
+        }
+    }
+}
+
+/// Whether the document gives back to the cluster what it had before the change that waits for an approval, for these reasons.
+pub(crate) fn reverts_pending_repave(
+    reasons: &[RepaveReason],
+    desired: Option<&ProfileDocument>,
+    profile: Option<&ClusterProfile>,
+) -> bool {
+    let is_as_before = |reason: &RepaveReason| {
+        let reason = reason.pack.as_ref();
+        let before = reason.and_then(|pack| pack.current.as_ref());
+        let after = reason.and_then(|pack| pack.target.as_ref());
+        let mut packs = profile.into_iter().flat_map(published_packs);
+        let Some((before, pack)) =
+            before.and_then(|before| Some((before, packs.find(|pack| pack.name == before.name)?)))
+        else {
+            return false;
+        };
+        let values = desired_pack_values(pack, desired);
+        let is_by_variable = after.is_some_and(|after| {
+            pack_version(before) == pack_version(after) && !differs_only_in_values(before, after)
+        });
+        !is_by_variable
+            && pack_version(before) == pack_version(pack)
+            && pack_values(&before.values) == pack_values(values)
+    };
+    !reasons.is_empty() && reasons.iter().all(is_as_before)
+}
+
+/// Whether two packs differ by what is written in their values, and not by a version or a variable.
+fn differs_only_in_values(before: &Pack, after: &Pack) -> bool {
+    pack_version(before) == pack_version(after)
+        && pack_values(&before.values) != pack_values(&after.values)
+}
+
+/// Whose nodes the change replaces that waits for an approval, for these reasons; and the version of Kubernetes that nodes have until then.
+pub(crate) fn pending_repave_effect(reasons: &[RepaveReason]) -> (ReplacedNodes, Option<Version>) {
+    let packs = reasons.iter().filter_map(|reason| reason.pack.as_ref());
+    let replaces = packs
+        .clone()
+        .map(|pack| match (&pack.current, &pack.target) {
+            (Some(before), Some(after)) if differs_only_in_values(before, after) => {
+                nodes_replaced_by_values(after, &before.values, &after.values)
+            }
+            _ => ReplacedNodes::Updated,
+        });
+    let before = packs.filter_map(|pack| pack.current.as_ref());
+    let kubernetes = find_pack_by_layer(before, &PackLayer::Kubernetes);
+    (
+        replaces.max().unwrap_or(ReplacedNodes::Updated),
+        kubernetes.and_then(|pack| pack_version(pack).parse().ok()),
+    )
+}
+
+pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error> {
+    let diff = sender.diff;
+    let (Some(options), Some(profile)) = (diff.profiles(), &diff.profile) else {
+        return Ok(());
+    };
+    let (name, version) = (&profile.metadata.name, &profile.spec.version);
+    sender
+        .announce(format!("changing the profile to {name} {version}"))
+        .await;
+    let cluster = sender.cluster();
+    match sender.permit.update_profiles(&cluster, &options).await {
+        Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
+            let stored = sender.driver.stored(diff.uid()).await?;
+            let mut attached = stored.profiles.iter();
+            if !attached.any(|attached| attached.uid == profile.metadata.uid) {
+                return Err(
+                    error.with_hint("the cluster does not show the change; repeat the update")
+                );
+            }
+        }
+        sent => sent?,
+    }
+    wait_for_profile_download(sender).await
+}
+
+/// Waits until the cluster's agent has what was changed, and Palette asks for an approval if it replaces nodes: before that, the cluster looks as if nothing
+/// were to be done. What waits for an approval, or a cluster that does not run, is left to whoever watches it.
+async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Error> {
+    let (driver, report) = (sender.driver, sender.report);
+    let (name, start_ms) = (&sender.document.name, driver.now_ms());
+    let mut steps = sender.diff.changes.steps.iter();
+    let replaces_nodes = steps.any(|step| {
+        step.request == UpdateRequest::Profile && step.replaces != ReplacedNodes::Nothing
+    });
+    let look = async || {
+        let cluster = sender.cluster().get().await?;
+        let waited_ms = driver.now_ms().saturating_sub(start_ms);
+        let may_request_repave = replaces_nodes && waited_ms < REPAVE_REQUEST_DELAY_MS;
+        let status = cluster.status.as_ref();
+        let apply = status.and_then(|status| status.spc_apply.as_ref());
+        let look = status_from_record(&cluster, start_ms);
+        let is_downloaded = apply.is_none_or(|apply| apply.can_be_applied);
+        if !look.is("Running") || look.repave_pending || (is_downloaded && !may_request_repave) {
+            return Ok(ControlFlow::Break(Ok(())));
+        }
+        if report.is_timed_out(&driver.watch) {
+            let message = format!("the agent of {name} does not have the change");
+            let error = Error::new(ErrorKind::Timeout, message).with_hint(
+                "look in Palette whether the cluster still reports; Palette goes on by itself: repeat the call to wait for it",
+            );
+            return Ok(ControlFlow::Break(Err(error)));
+        }
+        let message = format!("waiting until the agent of {name} has the change");
+        Ok(ControlFlow::Continue(message))
+    };
+    poll_until(&driver.clock, &without_timeout(&driver.watch), report, look).await?
+}
+
+/// The attached profile that this one would replace.
+pub(crate) fn find_attached_profile<'a>(
+    stored: &'a StoredCluster,
+    desired: &ClusterProfile,
+) -> Option<&'a ClusterProfileTemplate> {
+    let profiles = || stored.profiles.iter();
+    let same = profiles().find(|profile| profile.uid == desired.metadata.uid);
+    same.or_else(|| profiles().find(|profile| profile.name == desired.metadata.name))
+        .or_else(|| stored.infra_profile())
+}
+
+/// The wanted profile as it is sent to a cluster. Values that mean the same as those on the cluster keep their spelling, so that nothing is replaced for
+/// it. Packs that have others there than the profile get the profile's: where an override was taken away, leaving the pack out could leave them as they are.
+pub(crate) fn normalize_pack_overrides(
+    stored: &StoredCluster,
+    desired: &ProfileDocument,
+    profile: &ClusterProfile,
+) -> ProfileDocument {
+    let mut desired = desired.clone();
+    let Some(current) = find_attached_profile(stored, profile)
+        .filter(|current| current.uid == profile.metadata.uid)
+    else {
+        return desired;
+    };
+    for over in &mut desired.packs {
+        let same = current.packs.iter().find(|other| {
+            other.name == over.name && pack_values(&other.values) == pack_values(&over.values)
+        });
+        if let Some(same) = same {
+            over.values.clone_from(&same.values);
+        }
+    }
+    for pack in published_packs(profile) {
+        let other = current.packs.iter().find(|other| other.name == pack.name);
+        if other.is_some_and(|other| pack_values(&other.values) != pack_values(&pack.values))
+            && !desired.packs.iter().any(|over| over.name == pack.name)
+        {
+            desired.packs.push(PackOverride {
+                name: pack.name.clone(),
+                tag: None,
+                values: pack.values.clone(),
+            });
+        }
+    }
+    desired
+}
+
+/// A profile with the document's pack overrides and variables.
+pub(crate) fn to_profile_options(desired: &ProfileDocument, uid: &str) -> ProfileOptions {
+    let packs = desired.packs.iter().map(|pack| {
+        let options = PackOptions::new(&pack.name, &pack.values);
+        match &pack.tag {
+            Some(tag) => options.tag(tag),
+            None => options,
+        }
+    });
+    let variables = desired
+        .variables
+        .iter()
+        .map(|(name, value)| VariableOptions::default().name(name).value(value));
+    ProfileOptions::new(uid).packs(packs).variables(variables)
+}
+
+/// The exchange of an attached profile for this one, or for other values of the same.
+pub(crate) fn profile_swap_options(
+    desired: &ProfileDocument,
+    profile: Option<&ClusterProfile>,
+    attached: Option<&str>,
+) -> ProfilesOptions {
+    let uid = profile.map_or("", |profile| profile.metadata.uid.as_str());
+    let mut options = to_profile_options(desired, uid);
+    for pack in &mut options.packs {
+        // Palette's own clients name the pack by these, too.
+        let mut theirs = profile.into_iter().flat_map(published_packs);
+        if let Some(theirs) = theirs.find(|theirs| theirs.name == pack.name) {
+            pack.tag = Some(pack_version(theirs).to_owned()).filter(|tag| !tag.is_empty());
+            pack.kind.clone_from(&theirs.kind);
+        }
+    }
+    let options = match attached.filter(|attached| *attached != uid && !attached.is_empty()) {
+        Some(attached) => options.replaces(attached),
+        None => options,
+    };
+    ProfilesOptions::new(options)
+        .apply(ApplyAction::Now)
+        .resolve_notification(true)
+}
+
+impl ClusterDiff {
+    /// The wanted profile as Palette takes it; none if the document names none.
+    pub(crate) fn profiles(&self) -> Option<ProfilesOptions> {
+        let (desired, profile) = (self.desired.as_ref()?, self.profile.as_ref()?);
+        let attached =
+            find_attached_profile(&self.stored, profile).map(|current| current.uid.as_str());
+        let desired = normalize_pack_overrides(&self.stored, desired, profile);
+        Some(profile_swap_options(&desired, Some(profile), attached))
+    }
+}
+
+const VARIABLES: &str = "/cluster_profile/variables";
+
+/// The variables of a cluster, and why they could not be read.
+pub(crate) async fn read_variables(
+    palette: &palette_client::Client,
+    uid: &str,
+) -> Result<(Vec<Variable>, Vec<Problem>), Error> {
+    let path = format!("/v1/spectroclusters/{uid}/variables");
+    let profiles = match fetch_optional_field(palette, VARIABLES, &path).await? {
+        Ok(profiles) => profiles,
+        Err(problem) => return Ok((Vec::new(), vec![problem])),
+    };
+    let profiles = profiles.as_array().into_iter().flatten();
+    let variables = profiles.flat_map(|profile| {
+        let variables = profile["variables"].as_array().into_iter().flatten();
+        variables.map(|variable| (&profile["profileUid"], variable))
+    });
+    let variables = variables.map(|(profile_uid, variable): (&Value, &Value)| Variable {
+        name: string_or_empty(&variable["name"]),
+        value: string_or_empty(&variable["value"]),
+        default: string_or_empty(&variable["defaultValue"]),
+        profile_uid: string_or_empty(profile_uid),
+        is_secret: variable["isSensitive"] == true,
+    });
+    Ok((variables.collect(), Vec::new()))
+}
+
+/// Whether a variable stands in the values of a pack that nodes are made from.
+pub(crate) fn variable_affects_nodes(comparison: &FieldComparison<'_>, name: &str) -> bool {
+    let desired = comparison.document.cluster_profile.as_ref();
+    let packs = comparison
+        .sources
+        .profile
+        .into_iter()
+        .flat_map(published_packs);
+    let mut packs = packs.filter(|pack| nodes_replaced_by_pack(pack) != ReplacedNodes::Nothing);
+    packs.any(|pack| references_variable(desired_pack_values(pack, desired), name))
+}
+
+/// Whether a text has `{{.spectro.var.NAME}}` in it.
+fn references_variable(values: &str, name: &str) -> bool {
+    let mut references = values.split(".spectro.var.").skip(1);
+    references.any(|rest| {
+        let rest = rest.strip_prefix(name);
+        rest.is_some_and(|rest| rest.trim_start().starts_with(['}', '|', ')']))
+    })
+}
+
+/// The variables that have other values on the cluster. Their values may be secrets, and are not told.
+pub(crate) fn changed_variables(
+    comparison: &FieldComparison<'_>,
+    has_new_profile: bool,
+    changes: &mut ChangeSet,
+) -> Vec<String> {
+    let details = comparison.sources.details;
+    let desired = comparison.document.cluster_profile.as_ref();
+    let Some(desired) = desired.filter(|_| !details.is_unreadable(VARIABLES)) else {
+        return Vec::new();
+    };
+    let desired = &desired.variables;
+    let mut differing: Vec<String> = Vec::new();
+    for (name, value) in desired {
+        match details
+            .variables
+            .iter()
+            .find(|current| current.name == *name)
+        {
+            Some(current) if current.is_secret => {
+                let message = format!(
+                    "Palette does not tell the value of {name}, so that an edit is not seen"
+                );
+                let hint = "set it in Palette, at the cluster's profile";
+                changes.warn(VARIABLES, message, hint);
+            }
+            Some(current) if current.value == *value => {}
+            None if !has_new_profile => {
+                let name = name.replace('~', "~0").replace('/', "~1");
+                let message = "the cluster's profile has no such variable";
+                let known = details
+                    .variables
+                    .iter()
+                    .map(|current| current.name.as_str());
+                let hint = suggest_name(&name, known);
+                let place = format!("{VARIABLES}/{name}");
+                let problem = Problem::new(Code::NotFound, place, message).hint(hint);
+                changes.problems.push(problem);
+            }
+            _ => differing.push(name.clone()),
+        }
+    }
+    let left_out = details.variables.iter().filter(|current| {
+        current.value != current.default
+            && !current.is_secret
+            && !desired.contains_key(&current.name)
+    });
+    differing.extend(left_out.map(|current| current.name.clone()));
+    differing
+}
+
+pub(crate) async fn send_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
+    sender
+        .announce("changing the profile's variables".to_owned())
+        .await;
+    let profile = sender.document.cluster_profile.as_ref();
+    let desired = profile.map(|profile| &profile.variables);
+    let mut profiles: Vec<ProfileValuesOptions> = Vec::new();
+    for variable in &sender.diff.details.variables {
+        let value = desired.and_then(|desired| desired.get(&variable.name));
+        // A secret that the document does not give stays what it is.
+        let value = match value {
+            Some(value) => value,
+            None if variable.is_secret => continue,
+            None => &variable.default,
+        };
+        // Some may never change, and are refused also with the value that they have.
+        if *value == variable.value {
+            continue;
+        }
+        let value = VariableOptions::default().name(&variable.name).value(value);
+        match profiles
+            .iter_mut()
+            .find(|profile| profile.profile_uid == variable.profile_uid)
+        {
+            Some(profile) => profile.variables.push(value),
+            None => profiles.push(
+                ProfileValuesOptions::new()
+                    .profile_uid(&variable.profile_uid)
+                    .variables([value]),
+            ),
+        }
+    }
+    sender
+        .permit
+        .update_variables(&sender.cluster(), &profiles)
+        .await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn variable_reference_must_match_the_whole_name() {
+        for (values, is_there) in [
+            ("a: {{.spectro.var.region}}", true),
+            ("a: \"{{ .spectro.var.region }}\"", true),
+            ("a: {{.spectro.var.region | quote}}", true),
+            ("a: {{.spectro.var.region_two}}", false),
+            ("region: 1", false),
+        ] {
+            assert_eq!(references_variable(values, "region"), is_there, "{values}");
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! The name of a cluster, its description and its tags.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+use lifecycle_core::spec::{CloudAccount, ClusterDocument, NetworkDocument, ssh_key};
+use lifecycle_core::{Code, ManagedBy};
+use palette_client::{ClusterOptions, Metadata, PackLayer, labels_from_tags};
+use sdk_transport::Error;
+
+use super::node_pool_spec::prefer_order;
+use super::packs::find_pack_by_layer;
+use crate::palette::diff::{
+    ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
+};
+use crate::{Problem, document};
+
+/// A document for somebody else: through Palette it would make a cluster that nobody meant.
+pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem> {
+    let (message, hint) = match managed_by {
+        ManagedBy::Palette => return None,
+        ManagedBy::ClusterApi => (
+            "this cluster is carried out by Cluster API, not by Palette",
+            "`palette-maas manifests` writes what Cluster API needs; for Palette leave managed_by out",
+        ),
+        ManagedBy::Engine => (
+            "the engine plans clusters, and nothing here carries them out straight on MAAS",
+            "for Palette leave managed_by out; without Palette write `managed_by: cluster_api`, or describe pools of machines, which need MAAS alone",
+        ),
+    };
+    Some(Problem::new(Code::Unsupported, "/managed_by", message).hint(hint))
+}
+
+pub(crate) fn describe_metadata(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+    let stored = sources.stored;
+    current.name.clone_from(&stored.name);
+    current.description = Some(stored.description.clone());
+    current.addons.clear();
+    // Nothing else is said of a document that is not for Palette at all.
+    if check_managed_by_palette(current.managed_by).is_none() {
+        current.managed_by = ManagedBy::Palette;
+    }
+    if labels_from_tags(&current.tags) != stored.labels {
+        let mut metadata = Metadata::default();
+        metadata.labels.clone_from(&stored.labels);
+        current.tags = metadata.tags();
+    }
+}
+
+pub(crate) fn compare_metadata(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let fields = comparison.describe_changes(&["/description", "/tags"]);
+    changes.add_settings_change(UpdateRequest::Metadata, fields, ReplacedNodes::Nothing);
+}
+
+/// For a cluster that is to be created.
+pub(crate) fn with_metadata(document: &ClusterDocument, options: ClusterOptions) -> ClusterOptions {
+    let mut options = options.tags(&document.tags);
+    if let Some(description) = &document.description {
+        options
+            .annotations
+            .insert("description".to_owned(), description.clone());
+    }
+    options
+}
+
+pub(crate) async fn send_metadata(sender: &UpdateSender<'_>) -> Result<(), Error> {
+    let document = sender.document;
+    sender
+        .announce("changing tags and description".to_owned())
+        .await;
+    let cluster = sender.cluster();
+    cluster.set_tags(&document.tags).await?;
+    let description = document.description.as_deref().unwrap_or_default();
+    cluster.set_description(description).await
+}
+
+const ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers", "/vm_hosts"];
+
+pub(crate) const GATEWAY_ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers"];
+
+pub(crate) fn describe_node_access(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+    let stored = sources.stored;
+    let normalized =
+        |keys: &[String]| -> BTreeSet<String> { keys.iter().map(|key| ssh_key(key)).collect() };
+    // Keys that let the same people in are the same: sending others would replace every node.
+    if normalized(&current.ssh_keys) != normalized(&stored.config.ssh_keys) {
+        current.ssh_keys.clone_from(&stored.config.ssh_keys);
+    }
+    current.ntp_servers = prefer_order(&current.ntp_servers, &stored.config.ntp_servers);
+    current.vm_hosts = stored.config.enable_lxd_vm;
+}
+
+pub(crate) fn compare_node_access(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let replaces = match comparison.replaces_nodes(|_| true, ACCESS_PATHS) {
+        true => ReplacedNodes::All,
+        false => ReplacedNodes::Nothing,
+    };
+    changes.add_settings_change(
+        UpdateRequest::Access,
+        comparison.describe_changes(ACCESS_PATHS),
+        replaces,
+    );
+}
+
+/// For a cluster that is to be created.
+pub(crate) fn with_node_access(
+    document: &ClusterDocument,
+    options: ClusterOptions,
+) -> ClusterOptions {
+    options
+        .ssh_keys(&document.ssh_keys)
+        .ntp_servers(&document.ntp_servers)
+        .enable_lxd_vm(document.vm_hosts)
+}
+
+/// In one call: keys and time servers replace all nodes.
+pub(crate) async fn send_node_access(sender: &UpdateSender<'_>) -> Result<(), Error> {
+    let document = sender.document;
+    let palette = &sender.driver.palette;
+    let config = palette.cloud_config(&sender.diff.stored.config_uid);
+    let current = config.get().await?.spec.cluster_config;
+    let message = match (current.enable_lxd_vm, document.vm_hosts) {
+        (false, true) => "having VM hosts made of the servers",
+        (true, false) => "having no more VM hosts made of the servers",
+        _ => "changing SSH keys and NTP servers",
+    };
+    sender.announce(message.to_owned()).await;
+    let options = current.to_options();
+    let options = options
+        .ssh_keys(&document.ssh_keys)
+        .ntp_servers(&document.ntp_servers)
+        .enable_lxd_vm(document.vm_hosts);
+    sender.permit.update_config(&config, &options).await
+}
+
+pub(crate) const GATEWAY_NETWORK_PATHS: &[&str] = &["/domain", "/network"];
+
+pub(crate) fn describe_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+    let stored = sources.stored;
+    current.domain.clone_from(&stored.config.domain);
+    let uid = stored.gateway_uid.clone().unwrap_or_default();
+    let mut gateways = sources.gateways.iter();
+    let gateway = gateways.find(|gateway| gateway.metadata.uid == uid);
+    current.cloud_account = Some(CloudAccount {
+        name: stored.account_name.clone(),
+        gateway: gateway.map_or(uid, |gateway| gateway.metadata.name.clone()),
+    });
+    let ranges = current_cidrs(sources);
+    let nodes = sources.look.nodes.iter();
+    let addresses: Vec<IpAddr> = nodes
+        .flat_map(|node| &node.addresses)
+        .filter_map(|address| address.parse().ok())
+        .collect();
+    current.network = NetworkDocument {
+        machine_subnet: current.network.machine_subnet.map(|subnet| {
+            let elsewhere = addresses
+                .first()
+                .filter(|_| !addresses.iter().any(|address| subnet.contains(address)));
+            elsewhere.map_or(subnet, |address| (*address).into())
+        }),
+        // A range that the document does not give is the profile's business.
+        pod_cidr: current.network.pod_cidr.and(ranges.pod_cidr),
+        service_cidr: current.network.service_cidr.and(ranges.service_cidr),
+        vip: None,
+        node_mask: None,
+        routable_pods: false,
+    };
+}
+
+/// Those of pods and of services, by the values of the Kubernetes pack.
+pub(crate) fn current_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
+    let values = find_pack_by_layer(sources.stored.packs(), &PackLayer::Kubernetes)
+        .and_then(|pack| document::read_tree(&pack.values).ok())
+        .map(|tree| tree.to_json())
+        .unwrap_or_default();
+    let range = |name: &str| values["pack"][name].as_str()?.parse().ok();
+    NetworkDocument {
+        pod_cidr: range("podCIDR"),
+        service_cidr: range("serviceClusterIpRange"),
+        ..NetworkDocument::default()
+    }
+}
