@@ -187,7 +187,7 @@ const ABOVE_BACK_ENDS: &[&str] = &[
     "ffi",
     "lib.rs",
     "manifests.rs",
-    "palette/interop.rs",
+    "palette/driver.rs",
 ];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {

@@ -53,7 +53,7 @@ impl AnyDriver {
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {
         let watch = match &mut self {
-            Self::Clusters(driver) => &mut driver.watch,
+            Self::Clusters(driver) => &mut driver.context.watch,
             Self::ClusterApi(driver) => &mut driver.watch,
             Self::Pools(driver) => &mut driver.watch,
         };
@@ -66,7 +66,7 @@ impl AnyDriver {
     #[must_use]
     pub fn with_limits(mut self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
         let limits = match &mut self {
-            Self::Clusters(driver) => &mut driver.limits,
+            Self::Clusters(driver) => &mut driver.context.limits,
             Self::ClusterApi(driver) => &mut driver.limits,
             Self::Pools(driver) => &mut driver.limits,
         };

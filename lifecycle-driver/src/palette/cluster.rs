@@ -2,22 +2,52 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Code, Version};
+use lifecycle_core::{ClusterSpec, Code, Version};
 use maas_client::Method;
 use palette_client::{
-    ApplyAction, ApplyStatus, Cluster, ClusterConfig, ClusterProfileTemplate, ClusterState,
-    ClusterSummary, MaasConfig, NodePool, Pack, ProfileType,
+    ApplyAction, ApplyStatus, Cluster, ClusterConfig, ClusterProfileTemplate, ClusterSummary,
+    MaasConfig, NodePool, Pack, ProfileType,
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
-use super::driver::Driver;
+use super::context::Context;
+use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
 use crate::Problem;
 use crate::status::{ConditionSeen, Look};
 
 /// The annotation of a cluster with the replacement of nodes that is approved.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
+
+/// The cluster states that the driver tells apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ClusterState {
+    /// Pending, Provisioning or Importing.
+    Creating,
+    Running,
+    Deleting,
+    Deleted,
+    Error,
+    Other,
+}
+
+impl ClusterState {
+    pub(crate) fn parse(state: &str) -> Self {
+        match state.to_ascii_lowercase().as_str() {
+            "pending" | "provisioning" | "importing" => Self::Creating,
+            "running" => Self::Running,
+            "deleting" => Self::Deleting,
+            "deleted" => Self::Deleted,
+            "error" => Self::Error,
+            _ => Self::Other,
+        }
+    }
+
+    pub(crate) fn from_status(status: &Look) -> Self {
+        status.state.as_deref().map_or(Self::Other, Self::parse)
+    }
+}
 
 /// A cluster that a search by name found.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,54 +111,37 @@ pub(crate) struct StoredCluster {
     pub(crate) has_deferred_profile_change: bool,
 }
 
-impl Driver {
-    /// The cluster of this name, and a driver that works where it is.
-    pub(crate) async fn cluster_named(&self, name: &str) -> Result<(Self, ClusterMatch), Error> {
-        let (driver, found) = self.located(name).await?;
-        let found = found.ok_or_else(|| {
-            let place = driver.project.describe_scope();
-            let place = place.map_or_else(String::new, |place| format!(" {place}"));
-            Error::new(
-                ErrorKind::NotFound,
-                format!("there is no cluster named {name}{place}"),
-            )
-            .with_hint("look at its name and at the project, or create it first")
-        })?;
-        Ok((driver, found))
+pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<StoredCluster, Error> {
+    let cluster = context.palette.cluster(uid).get().await?;
+    let config_uid = cluster.cloud_config_uid().unwrap_or_default().to_owned();
+    if config_uid.is_empty() {
+        return Err(Error::new(ErrorKind::StateConflict, NO_CLOUD_CONFIG)
+            .with_hint("it was created a moment ago; try again"));
     }
-
-    pub(crate) async fn stored(&self, uid: &str) -> Result<StoredCluster, Error> {
-        let cluster = self.palette.cluster(uid).get().await?;
-        let config_uid = cluster.cloud_config_uid().unwrap_or_default().to_owned();
-        if config_uid.is_empty() {
-            return Err(Error::new(ErrorKind::StateConflict, NO_CLOUD_CONFIG)
-                .with_hint("it was created a moment ago; try again"));
-        }
-        let config = self.palette.cloud_config(&config_uid).get().await?;
-        let account = config.spec.cloud_account_ref.unwrap_or_default();
-        let metadata = cluster.metadata;
-        let status = cluster.status.unwrap_or_default();
-        let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
-        let description = metadata.annotations.get("description");
-        Ok(StoredCluster {
-            has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_deferred),
-            config_uid,
-            account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
-            account_name: account.name,
-            api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
-            gateway_uid: metadata.gateway_uid().map(str::to_owned),
-            description: description.cloned().unwrap_or_default(),
-            approved: metadata.annotations.get(APPROVAL_ANNOTATION).cloned(),
-            uid: metadata.uid,
-            name: metadata.name,
-            labels: metadata.labels,
-            is_paused: lifecycle.is_some_and(|lifecycle| lifecycle.is_paused),
-            settings: cluster.spec.cluster_config,
-            profiles: cluster.spec.profiles,
-            pools: config.spec.node_pools,
-            config: config.spec.cluster_config,
-        })
-    }
+    let config = context.palette.cloud_config(&config_uid).get().await?;
+    let account = config.spec.cloud_account_ref.unwrap_or_default();
+    let metadata = cluster.metadata;
+    let status = cluster.status.unwrap_or_default();
+    let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
+    let description = metadata.annotations.get("description");
+    Ok(StoredCluster {
+        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_deferred),
+        config_uid,
+        account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
+        account_name: account.name,
+        api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
+        gateway_uid: metadata.gateway_uid().map(str::to_owned),
+        description: description.cloned().unwrap_or_default(),
+        approved: metadata.annotations.get(APPROVAL_ANNOTATION).cloned(),
+        uid: metadata.uid,
+        name: metadata.name,
+        labels: metadata.labels,
+        is_paused: lifecycle.is_some_and(|lifecycle| lifecycle.is_paused),
+        settings: cluster.spec.cluster_config,
+        profiles: cluster.spec.profiles,
+        pools: config.spec.node_pools,
+        config: config.spec.cluster_config,
+    })
 }
 
 impl StoredCluster {
@@ -150,6 +163,19 @@ impl StoredCluster {
 
     pub(crate) fn pool_names(&self) -> Vec<String> {
         self.pools.iter().map(|pool| pool.name.clone()).collect()
+    }
+
+    /// The cluster as the engine plans with it, as far as Palette knows it.
+    pub(crate) fn to_cluster_spec(&self) -> ClusterSpec {
+        let mut spec = ClusterSpec::new(&self.name).managed_by_palette();
+        for pool in self.pools.iter().map(pool_from_palette) {
+            if pool.is_control_plane {
+                spec.control_plane = Some(pool.to_spec());
+            } else {
+                spec.workers.push(pool.to_spec());
+            }
+        }
+        spec
     }
 }
 
@@ -177,7 +203,7 @@ pub(crate) fn is_palette_not_found(error: &Error) -> bool {
             .is_some_and(|code| code.parse::<u16>().is_err())
 }
 
-pub(crate) fn format_state(state: Option<&ClusterState>) -> Option<String> {
+pub(crate) fn format_state(state: Option<&palette_client::ClusterState>) -> Option<String> {
     state.map(|state| state.as_str().to_owned())
 }
 
@@ -291,4 +317,9 @@ pub(crate) async fn fetch_optional_field(
 
 pub(crate) fn string_or_empty(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
+}
+
+/// Returns whether Palette has started to delete or abort the cluster.
+pub(crate) fn is_deletion_started(look: &Look) -> bool {
+    look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
 }

@@ -1,8 +1,14 @@
 //! Where a driver works in Palette.
 
-use sdk_transport::{Error, ErrorKind};
+use lifecycle_core::{Millis, Policy, World};
+use palette_client::{CloudAccount, MaasCredentials};
+use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
+use crate::WatchOptions;
+use crate::plan::agreement::{Place, normalize_url};
+use crate::plan::limits::OperationLimits;
 use crate::plan::preview::describe_project;
+use crate::status::engine_input::EngineInput;
 
 /// Where a driver works in Palette.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,5 +48,140 @@ impl Project {
         let message = format!("Palette has several projects, and none is named: {names}");
         let hint = "set PALETTE_PROJECT to one of them, or give it to the client as `project`";
         Some(Error::new(ErrorKind::Scope, message).with_hint(hint))
+    }
+}
+
+/// The clients, clock and settings that every function of this back end reads.
+#[derive(Clone, Debug)]
+pub(crate) struct Context {
+    pub(crate) maas: maas_client::Client,
+    pub(crate) palette: palette_client::Client,
+    pub(crate) project: Project,
+    pub(crate) clock: Clock,
+    pub(crate) account: Option<(String, Secret)>,
+    pub(crate) policy: Policy,
+    pub(crate) watch: WatchOptions,
+    pub(crate) limits: OperationLimits,
+}
+
+impl Context {
+    pub(crate) fn new(maas: maas_client::Client, palette: palette_client::Client) -> Self {
+        Self {
+            clock: maas.clock().clone(),
+            maas,
+            palette,
+            project: Project::default(),
+            account: None,
+            policy: Policy::default(),
+            watch: WatchOptions::default(),
+            limits: OperationLimits::default(),
+        }
+    }
+
+    pub(crate) fn now_ms(&self) -> Millis {
+        self.clock.now().as_millisecond()
+    }
+
+    /// MAAS's own address as this driver knows it.
+    pub(crate) fn maas_address(&self) -> String {
+        let base = self.maas.base_url().as_str().trim_end_matches('/');
+        base.trim_end_matches("/api/2.0").to_owned()
+    }
+
+    pub(crate) fn maas_credentials(&self) -> Result<MaasCredentials, Error> {
+        match &self.account {
+            Some((endpoint, key)) => Ok(MaasCredentials::new(endpoint.clone(), key.clone())),
+            None => Err(Error::invalid_input("the cloud account has to be created, and how the gateway reaches MAAS is not known")
+                .with_hint("give the driver the API key with which the gateway is to reach MAAS, or create the account in Palette")),
+        }
+    }
+
+    /// In what an account differs from the one that would be created: its gateway or its MAAS.
+    pub(crate) fn account_mismatch(
+        &self,
+        account: &CloudAccount,
+        gateway_uid: &str,
+    ) -> Option<(&'static str, String)> {
+        let endpoint = match &self.account {
+            Some((endpoint, _)) => endpoint.clone(),
+            None => self.maas.base_url().to_string(),
+        };
+        let theirs = &account.spec.api_endpoint;
+        if normalize_maas_endpoint(theirs) != normalize_maas_endpoint(&endpoint) {
+            return Some(("MAAS", theirs.clone()));
+        }
+        match account.gateway_uid() {
+            Some(uid) if uid == gateway_uid => None,
+            Some(uid) => Some(("gateway", uid.to_owned())),
+            None => Some(("gateway", "none".to_owned())),
+        }
+    }
+
+    pub(crate) fn endpoints(&self) -> Place {
+        Place {
+            palette: Some(normalize_url(self.palette.base_url())),
+            project: self.project.name().map(str::to_owned),
+            ..Place::for_maas(&self.maas)
+        }
+    }
+
+    pub(crate) fn engine_world(&self, parts: EngineInput<'_>) -> World {
+        parts.into_world(self.now_ms(), &self.policy)
+    }
+
+    /// A gateway and its cluster are the tenant's, not a project's.
+    pub(crate) fn for_tenant(&self) -> Self {
+        Self {
+            palette: self.palette.tenant(),
+            ..self.clone()
+        }
+    }
+
+    pub(crate) fn with_project(&self, project: Project) -> Self {
+        Self {
+            project,
+            ..self.clone()
+        }
+    }
+
+    pub(crate) fn in_project(&self, uid: String, name: String) -> Self {
+        Self {
+            palette: self.palette.project(uid),
+            ..self.with_project(Project::Named(name))
+        }
+    }
+
+    pub(crate) fn outside_projects(&self) -> Self {
+        Self {
+            palette: self.palette.tenant(),
+            ..self.with_project(Project::None)
+        }
+    }
+}
+
+/// Two ways to write one endpoint are one endpoint.
+fn normalize_maas_endpoint(endpoint: &str) -> String {
+    let endpoint = endpoint.trim().trim_end_matches('/');
+    let root = endpoint.strip_suffix("/api/2.0").unwrap_or(endpoint);
+    root.trim_end_matches('/').to_ascii_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn equivalent_maas_endpoints_normalize_to_the_same_url() {
+        for text in [
+            "http://h:5240/MAAS",
+            "http://H:5240/MAAS/",
+            "http://h:5240/MAAS/api/2.0/",
+        ] {
+            assert_eq!(normalize_maas_endpoint(text), "http://h:5240/maas");
+        }
+        assert_ne!(
+            normalize_maas_endpoint("http://h:5240/MAAS"),
+            normalize_maas_endpoint("http://h:5241/MAAS")
+        );
     }
 }

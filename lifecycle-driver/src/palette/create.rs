@@ -10,9 +10,12 @@ use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePool
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::cluster::{find_cluster, optional_search_result};
-use super::driver::Driver;
+use super::context::Context;
+use super::guard::agreement_for_create;
 use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
-use super::plan::reject_blocked_plan;
+use super::plan::{reject_blocked_plan, world_before_creation};
+use super::preflight::{fetch_inventories, run_preflight_checks};
+use super::project::locate_cluster;
 use super::reconciler::UpdateReconciler;
 use super::sections::node_pool_spec::pools_from_document;
 use super::sections::packs::with_cidr_overrides;
@@ -20,11 +23,11 @@ use super::sections::profile::to_profile_options;
 use super::sections::schedules::with_schedules;
 use super::sections::settings::{with_metadata, with_node_access};
 use crate::plan::limits::Permit;
-use crate::problem::refusal_to_error;
+use crate::problem::{plan_blockers, problems_from_error, refusal_to_error};
 use crate::reconcile::operation::{Operation, Reporter};
 use crate::reconcile::poll::retry;
 use crate::status::Look;
-use crate::{Created, EventKind, Preflight, Resource, ResourceKind};
+use crate::{ClusterPreview, Created, EventKind, Preflight, Problem, Resource, ResourceKind};
 
 /// The label of an account that the driver created, with the cluster for which it did: by it the account is found, and removed, when the
 /// cluster is deleted.
@@ -73,263 +76,271 @@ impl CreationPlan {
             (None, plan, palette) => Ok((plan, palette)),
         }
     }
+
+    /// The same for those who ask.
+    pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
+        let (refusal, plan, _) = self.planned?;
+        let problems = self.preflight.problems().cloned();
+        let (mut blockers, warnings): (Vec<Problem>, Vec<Problem>) =
+            problems.partition(Problem::is_error);
+        if let Some(refusal) = refusal.filter(|_| blockers.is_empty()) {
+            blockers = problems_from_error(&refusal);
+        }
+        if blockers.is_empty() {
+            blockers = plan_blockers(&plan);
+        }
+        Ok(ClusterPreview {
+            is_new: true,
+            feasible: blockers.is_empty(),
+            blockers,
+            warnings,
+            plan,
+            ..ClusterPreview::empty(name)
+        })
+    }
 }
 
-impl Driver {
-    /// Creates the cluster that a document describes, and watches it until it is running, healthy and all of its nodes are ready.
-    ///
-    /// First everything of [`Driver::preflight`] is looked at, then the request is judged; nothing is sent unless both agree. A cloud account
-    /// of the document's name that leads to the same MAAS through the same gateway is used; otherwise the gateway tries the credentials, and
-    /// the account is created. If the answer to a creation gets lost, the thing is looked for by its name and never asked for twice.
-    ///
-    /// # Errors
-    /// [`Refused`](ErrorKind::Refused) with all findings in its details; [`FailedState`](ErrorKind::FailedState),
-    /// [`Timeout`](ErrorKind::Timeout); [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if something may exist that cannot be found; and those
-    /// of the two clients. Whatever exists then is what [`Operation::created`] says.
-    pub fn create(
-        &self,
-        document: &ClusterDocument,
-        positions: &Positions,
-    ) -> Operation<CreatedCluster> {
-        let (driver, document, positions) = (self.clone(), document.clone(), positions.clone());
-        Operation::start(self.clock.clone(), |report| async move {
-            let (driver, _) = driver.located(&document.name).await?;
-            let uid = driver
-                .submit_reporting(&document, &positions, true, &report)
-                .await?;
-            let look = driver.watch_creation(&document, &uid, &report).await?;
-            Ok(CreatedCluster {
-                name: document.name,
-                uid,
-                duration_s: report.duration_s(),
-                look,
-                created: report.created(),
-            })
+pub(crate) fn start_create(
+    context: &Context,
+    document: &ClusterDocument,
+    positions: &Positions,
+) -> Operation<CreatedCluster> {
+    let (context, document, positions) = (context.clone(), document.clone(), positions.clone());
+    Operation::start(context.clock.clone(), |report| async move {
+        let (context, _) = locate_cluster(&context, &document.name).await?;
+        let uid = submit_cluster(&context, &document, &positions, true, &report).await?;
+        let look = wait_for_creation(&context, &document, &uid, &report).await?;
+        Ok(CreatedCluster {
+            name: document.name,
+            uid,
+            duration_s: report.duration_s(),
+            look,
+            created: report.created(),
         })
-    }
+    })
+}
 
-    /// The first half of [`Driver::create`]: judges the request, creates the account if need be and asks for the cluster, without watching
-    /// it. The result is the cluster's uid.
-    ///
-    /// # Errors
-    /// As [`Driver::create`].
-    pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
-        let (driver, document, positions) = (self.clone(), document.clone(), positions.clone());
-        Operation::start(self.clock.clone(), |report| async move {
-            let (driver, _) = driver.located(&document.name).await?;
-            driver
-                .submit_reporting(&document, &positions, true, &report)
-                .await
-        })
-    }
+pub(crate) fn start_submit(
+    context: &Context,
+    document: &ClusterDocument,
+    positions: &Positions,
+) -> Operation<String> {
+    let (context, document, positions) = (context.clone(), document.clone(), positions.clone());
+    Operation::start(context.clock.clone(), |report| async move {
+        let (context, _) = locate_cluster(&context, &document.name).await?;
+        submit_cluster(&context, &document, &positions, true, &report).await
+    })
+}
 
-    /// What is known before a cluster is created, for those who ask and for those who do it.
-    pub(crate) async fn creation(
-        &self,
-        document: &ClusterDocument,
-        positions: &Positions,
-    ) -> CreationPlan {
-        let (maas, palette) = self.gather(document).await;
-        let preflight = self.judge(document, positions, &maas, &palette).await;
-        let planned = maas.and_then(|maas| {
-            let palette = palette?;
-            let world = self.world_before(maas, &palette)?;
-            let request = Request::create(document.plan());
-            let refusal = admit(&request, &world).err().map(refusal_to_error);
-            let plan = preview(&world, Some(&request), &PreviewOptions::default());
-            Ok((refusal, plan, palette))
-        });
-        CreationPlan { preflight, planned }
-    }
+/// What is known before a cluster is created, for those who ask and for those who do it.
+pub(crate) async fn plan_creation(
+    context: &Context,
+    document: &ClusterDocument,
+    positions: &Positions,
+) -> CreationPlan {
+    let (maas, palette) = fetch_inventories(context, document).await;
+    let preflight = run_preflight_checks(context, document, positions, &maas, &palette).await;
+    let planned = maas.and_then(|maas| {
+        let palette = palette?;
+        let world = world_before_creation(context, maas, &palette)?;
+        let request = Request::create(document.plan());
+        let refusal = admit(&request, &world).err().map(refusal_to_error);
+        let plan = preview(&world, Some(&request), &PreviewOptions::default());
+        Ok((refusal, plan, palette))
+    });
+    CreationPlan { preflight, planned }
+}
 
-    pub(crate) async fn submit_reporting(
-        &self,
-        document: &ClusterDocument,
-        positions: &Positions,
-        despite_blockers: bool,
-        report: &Reporter,
-    ) -> Result<String, Error> {
-        report.step("looking at what MAAS and Palette hold");
-        let creation = self.creation(document, positions).await;
-        for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
-            report.warn(problem.clone());
-        }
-        let (plan, mut palette) = creation.into_plan()?;
-        let required = self.needed_for_new(document);
-        self.limits.check(&required, 0, None)?;
-        let permit = self.limits.permit(&required, None)?;
-        if !despite_blockers {
-            reject_blocked_plan(&plan)?;
-        }
-        report.set_eta(plan.duration_p50_s);
-        let account = self.account_for(document, &palette, report).await?;
-        let options = cluster_create_options(document, &account, &palette);
-        let name = &document.name;
-        let result = self.ask_for_cluster(name, &options, permit, report).await;
-        if !matches!(&result, Err(error) if error.kind() == ErrorKind::NotFound) {
-            return result;
-        }
-        let accounts = list_cloud_accounts(&self.palette).await?;
-        if accounts.iter().any(|it| it.metadata.uid == account) {
-            return result;
-        }
-        // It went with another cluster that used it.
-        palette.accounts = Ok(accounts);
-        let account = self.account_for(document, &palette, report).await?;
-        let options = cluster_create_options(document, &account, &palette);
-        self.ask_for_cluster(name, &options, permit, report).await
+pub(crate) async fn submit_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    positions: &Positions,
+    despite_blockers: bool,
+    report: &Reporter,
+) -> Result<String, Error> {
+    report.step("looking at what MAAS and Palette hold");
+    let creation = plan_creation(context, document, positions).await;
+    for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
+        report.warn(problem.clone());
     }
+    let (plan, mut palette) = creation.into_plan()?;
+    let required = agreement_for_create(context, document);
+    context.limits.check(&required, 0, None)?;
+    let permit = context.limits.permit(&required, None)?;
+    if !despite_blockers {
+        reject_blocked_plan(&plan)?;
+    }
+    report.set_eta(plan.duration_p50_s);
+    let account = ensure_cloud_account(context, document, &palette, report).await?;
+    let options = cluster_create_options(document, &account, &palette);
+    let name = &document.name;
+    let result = send_create_cluster(context, name, &options, permit, report).await;
+    if !matches!(&result, Err(error) if error.kind() == ErrorKind::NotFound) {
+        return result;
+    }
+    let accounts = list_cloud_accounts(&context.palette).await?;
+    if accounts.iter().any(|it| it.metadata.uid == account) {
+        return result;
+    }
+    // It went with another cluster that used it.
+    palette.accounts = Ok(accounts);
+    let account = ensure_cloud_account(context, document, &palette, report).await?;
+    let options = cluster_create_options(document, &account, &palette);
+    send_create_cluster(context, name, &options, permit, report).await
+}
 
-    /// The uid of the document's account, which is created if there is none.
-    async fn account_for(
-        &self,
-        document: &ClusterDocument,
-        inventory: &PaletteInventory,
-        report: &Reporter,
-    ) -> Result<String, Error> {
-        let missing = |what: &str| Error::invalid_input(format!("the document names no {what}"));
-        let desired = document
-            .cloud_account
-            .as_ref()
-            .ok_or_else(|| missing("cloud account"))?;
-        let reused = |account: &CloudAccount| {
-            let uid = account.metadata.uid.clone();
-            report.report_reused(Resource::cloud_account(&desired.name, Some(uid.clone())));
-            Ok(uid)
-        };
-        if let Some(account) = inventory.account(&desired.name) {
-            return reused(account);
-        }
-        let gateway = inventory
-            .gateway(&desired.gateway)
-            .ok_or_else(|| missing("gateway that exists"))?;
-        let options = CloudAccountOptions::new(
-            &desired.name,
-            &gateway.metadata.uid,
-            self.maas_credentials()?,
-        )
-        .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
-        let resource = Resource::cloud_account(&desired.name, None);
-        report
-            .announce(format!("creating the cloud account {}", desired.name))
-            .await;
-        report.record_pending(&resource);
-        let outcome = self.palette.cloud_accounts().create(&options).await;
-        if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
-            // Who creates another cluster at the same time was quicker.
-            let accounts = list_cloud_accounts(&self.palette).await?;
-            let same = accounts.into_iter().find(|account| {
-                let mismatch = self.account_mismatch(account, &gateway.metadata.uid);
-                account.metadata.name == desired.name && mismatch.is_none()
-            });
-            if let Some(account) = same {
-                report.discard_pending(&resource);
-                return reused(&account);
-            }
-        }
-        let uid = self.created_or_found(outcome, &resource, report).await?;
-        report.record_created(Resource::cloud_account(&desired.name, Some(uid.clone())));
+/// The uid of the document's account, which is created if there is none.
+async fn ensure_cloud_account(
+    context: &Context,
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+    report: &Reporter,
+) -> Result<String, Error> {
+    let missing = |what: &str| Error::invalid_input(format!("the document names no {what}"));
+    let desired = document
+        .cloud_account
+        .as_ref()
+        .ok_or_else(|| missing("cloud account"))?;
+    let reused = |account: &CloudAccount| {
+        let uid = account.metadata.uid.clone();
+        report.report_reused(Resource::cloud_account(&desired.name, Some(uid.clone())));
         Ok(uid)
+    };
+    if let Some(account) = inventory.account(&desired.name) {
+        return reused(account);
     }
-
-    async fn ask_for_cluster(
-        &self,
-        name: &str,
-        options: &ClusterOptions,
-        permit: Permit,
-        report: &Reporter,
-    ) -> Result<String, Error> {
-        let (clusters, resource) = (self.palette.clusters(), Resource::cluster(name, None));
-        report
-            .announce(format!("creating the cluster {name}"))
-            .await;
-        report.record_pending(&resource);
-        let outcome = permit.create_cluster(&clusters, options).await;
-        let uid = self.created_or_found(outcome, &resource, report).await?;
-        report.record_created(Resource::cluster(name, Some(uid.clone())));
-        report.set_resume_hint(format!(
-            "Palette goes on creating {name}: `update` with the same document waits for it"
-        ));
-        Ok(uid)
-    }
-
-    /// What a creation answered; if the answer got lost, what is found under the name.
-    async fn created_or_found(
-        &self,
-        outcome: Result<String, Error>,
-        resource: &Resource,
-        report: &Reporter,
-    ) -> Result<String, Error> {
-        let error = match outcome {
-            Ok(uid) => return Ok(uid),
-            Err(error) if error.kind() == ErrorKind::OutcomeUnknown => error,
-            Err(error) => {
-                report.discard_pending(resource);
-                return Err(error);
-            }
-        };
-        report.emit(EventKind::LookFailed {
-            code: error.code().to_owned(),
-            message: format!(
-                "the answer got lost; looking for the {} {} by name",
-                resource.kind, resource.name
-            ),
+    let gateway = inventory
+        .gateway(&desired.gateway)
+        .ok_or_else(|| missing("gateway that exists"))?;
+    let options = CloudAccountOptions::new(
+        &desired.name,
+        &gateway.metadata.uid,
+        context.maas_credentials()?,
+    )
+    .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
+    let resource = Resource::cloud_account(&desired.name, None);
+    report
+        .announce(format!("creating the cloud account {}", desired.name))
+        .await;
+    report.record_pending(&resource);
+    let outcome = context.palette.cloud_accounts().create(&options).await;
+    if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
+        // Who creates another cluster at the same time was quicker.
+        let accounts = list_cloud_accounts(&context.palette).await?;
+        let same = accounts.into_iter().find(|account| {
+            let mismatch = context.account_mismatch(account, &gateway.metadata.uid);
+            account.metadata.name == desired.name && mismatch.is_none()
         });
-        // The server may still be at work on it.
-        let should_retry = |found: &Result<Option<String>, Error>| match found {
-            Ok(found) => found.is_none(),
-            Err(error) => error.is_retryable(),
-        };
-        let find = || self.find(resource);
-        match retry(&self.clock, &self.watch, None, should_retry, find).await {
-            Ok(Some(uid)) => return Ok(uid),
-            Ok(None) => {}
-            Err(error) if error.is_retryable() => {}
-            Err(error) => return Err(error),
+        if let Some(account) = same {
+            report.discard_pending(&resource);
+            return reused(&account);
         }
-        Err(error.with_hint(format!(
-            "no {} {} was found since, but it may still appear: {}",
-            resource.kind,
-            resource.name,
-            resource.how_to_remove()
-        )))
     }
+    let uid = resolve_created_uid(context, outcome, &resource, report).await?;
+    report.record_created(Resource::cloud_account(&desired.name, Some(uid.clone())));
+    Ok(uid)
+}
 
-    /// The uid of what has this name.
-    pub(crate) async fn find(&self, resource: &Resource) -> Result<Option<String>, Error> {
-        Ok(match resource.kind {
-            ResourceKind::Cluster => find_cluster(&self.palette, &resource.name)
-                .await?
-                .map(|found| found.uid),
-            ResourceKind::CloudAccount => {
-                let accounts = list_cloud_accounts(&self.palette).await?;
-                accounts
-                    .into_iter()
-                    .find(|account| account.metadata.name == resource.name)
-                    .map(|account| account.metadata.uid)
-            }
-            ResourceKind::Gateway => {
-                let found =
-                    optional_search_result(self.palette.gateways().find(&resource.name).await)?;
-                found.map(|gateway| gateway.metadata.uid)
-            }
-            ResourceKind::Machine | ResourceKind::DnsName | ResourceKind::Object => {
-                resource.uid.clone()
-            }
-        })
-    }
+async fn send_create_cluster(
+    context: &Context,
+    name: &str,
+    options: &ClusterOptions,
+    permit: Permit,
+    report: &Reporter,
+) -> Result<String, Error> {
+    let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
+    report
+        .announce(format!("creating the cluster {name}"))
+        .await;
+    report.record_pending(&resource);
+    let outcome = permit.create_cluster(&clusters, options).await;
+    let uid = resolve_created_uid(context, outcome, &resource, report).await?;
+    report.record_created(Resource::cluster(name, Some(uid.clone())));
+    report.set_resume_hint(format!(
+        "Palette goes on creating {name}: `update` with the same document waits for it"
+    ));
+    Ok(uid)
+}
 
-    /// Follows a cluster that was asked for until it is running and healthy, with all of its nodes.
-    pub(crate) async fn watch_creation(
-        &self,
-        document: &ClusterDocument,
-        uid: &str,
-        report: &Reporter,
-    ) -> Result<Look, Error> {
-        let mut reconciler = UpdateReconciler::for_new_cluster(self, document.into(), uid);
-        reconciler.run(report).await?;
-        Ok(reconciler.watch.last)
+/// What a creation answered; if the answer got lost, what is found under the name.
+async fn resolve_created_uid(
+    context: &Context,
+    outcome: Result<String, Error>,
+    resource: &Resource,
+    report: &Reporter,
+) -> Result<String, Error> {
+    let error = match outcome {
+        Ok(uid) => return Ok(uid),
+        Err(error) if error.kind() == ErrorKind::OutcomeUnknown => error,
+        Err(error) => {
+            report.discard_pending(resource);
+            return Err(error);
+        }
+    };
+    report.emit(EventKind::LookFailed {
+        code: error.code().to_owned(),
+        message: format!(
+            "the answer got lost; looking for the {} {} by name",
+            resource.kind, resource.name
+        ),
+    });
+    // The server may still be at work on it.
+    let should_retry = |found: &Result<Option<String>, Error>| match found {
+        Ok(found) => found.is_none(),
+        Err(error) => error.is_retryable(),
+    };
+    let find = || find_resource_uid(context, resource);
+    match retry(&context.clock, &context.watch, None, should_retry, find).await {
+        Ok(Some(uid)) => return Ok(uid),
+        Ok(None) => {}
+        Err(error) if error.is_retryable() => {}
+        Err(error) => return Err(error),
     }
+    Err(error.with_hint(format!(
+        "no {} {} was found since, but it may still appear: {}",
+        resource.kind,
+        resource.name,
+        resource.how_to_remove()
+    )))
+}
+
+/// The uid of what has this name.
+pub(crate) async fn find_resource_uid(
+    context: &Context,
+    resource: &Resource,
+) -> Result<Option<String>, Error> {
+    Ok(match resource.kind {
+        ResourceKind::Cluster => find_cluster(&context.palette, &resource.name)
+            .await?
+            .map(|found| found.uid),
+        ResourceKind::CloudAccount => {
+            let accounts = list_cloud_accounts(&context.palette).await?;
+            accounts
+                .into_iter()
+                .find(|account| account.metadata.name == resource.name)
+                .map(|account| account.metadata.uid)
+        }
+        ResourceKind::Gateway => {
+            let found =
+                optional_search_result(context.palette.gateways().find(&resource.name).await)?;
+            found.map(|gateway| gateway.metadata.uid)
+        }
+        ResourceKind::Machine | ResourceKind::DnsName | ResourceKind::Object => {
+            resource.uid.clone()
+        }
+    })
+}
+
+/// Follows a cluster that was asked for until it is running and healthy, with all of its nodes.
+pub(crate) async fn wait_for_creation(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+    report: &Reporter,
+) -> Result<Look, Error> {
+    let mut reconciler = UpdateReconciler::for_new_cluster(context, document.into(), uid);
+    reconciler.run(report).await?;
+    Ok(reconciler.watch.last)
 }
 
 /// `facts` has what Palette knows by other names than a document does.

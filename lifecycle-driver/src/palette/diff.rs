@@ -8,13 +8,14 @@ use lifecycle_core::spec::{
 use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
 use palette_client::{ClusterHandle, ClusterProfile, Gateway, Pack, PackLayer};
 
-use super::cluster::{ClusterDetails, StoredCluster};
-use super::driver::Driver;
+use super::cluster::{ClusterDetails, ClusterState, StoredCluster};
+use super::context::Context;
 use super::gateway::is_gateway;
 use super::inventory::BackupLocation;
 use super::sections::node_pool_spec::NodePoolSpec;
+use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
-use crate::plan::limits::Permit;
+use crate::plan::limits::{Permit, PoolSize};
 use crate::reconcile::operation::Reporter;
 use crate::status::{Look, count};
 use crate::{Change, Edit, Problem};
@@ -50,8 +51,7 @@ impl ClusterDiff {
 
     /// Whether Palette is still creating it.
     pub(crate) fn is_being_created(&self) -> bool {
-        let states = ["Pending", "Provisioning", "Importing"];
-        states.iter().any(|state| self.look.is(state))
+        ClusterState::from_status(&self.look) == ClusterState::Creating
     }
 
     /// Why [`Driver::apply`](crate::Driver::apply) does not begin: somebody works on a machine that Palette would give back. What was begun Palette finishes, whoever waits for it.
@@ -64,6 +64,47 @@ impl ClusterDiff {
             severity: Severity::Error,
             ..problem
         })
+    }
+
+    /// The pools as Palette was asked to have them.
+    pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
+        let pools = self.stored.pools.iter();
+        let pools = pools.map(|pool| PoolSize {
+            name: pool.name.clone(),
+            current: pool.size,
+            desired: self.target.pool(&pool.name).map_or(0, |it| it.size),
+            is_replaced: self.changes.replaces_pool(&pool.name),
+        });
+        pools.collect()
+    }
+
+    /// The host names of the nodes that are replaced.
+    pub(crate) fn replaced_nodes(&self) -> Vec<String> {
+        let nodes = self.look.nodes.iter();
+        nodes
+            .filter(|node| self.changes.replaces_pool(&node.pool) && !node.name.is_empty())
+            .map(|node| node.name.clone())
+            .collect()
+    }
+
+    pub(crate) fn replacement_targets(&self) -> ReplacementTargets {
+        let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
+        // A cluster that is being created has its nodes by the time it can be changed.
+        let is_being_created = self.is_being_created();
+        ReplacementTargets::new(&self.target, profile, |pool| {
+            let mut nodes = self.look.pool(pool);
+            let has_nodes = is_being_created || nodes.any(|node| !node.name.is_empty());
+            self.changes.replaces_pool(pool) && has_nodes
+        })
+    }
+
+    /// Whether an operation that was approved has left some of this to do.
+    pub(crate) fn resumes_approved_repave(&self) -> bool {
+        self.is_approved(&self.replacement_targets())
+    }
+
+    pub(crate) fn is_approved(&self, replacement: &ReplacementTargets) -> bool {
+        replacement.is_approved_by(self.stored.approved.as_deref())
     }
 }
 
@@ -321,7 +362,7 @@ impl<'a> FieldComparison<'a> {
 
 /// What a change is sent with.
 pub(crate) struct UpdateSender<'a> {
-    pub(crate) driver: &'a Driver,
+    pub(crate) context: &'a Context,
     pub(crate) document: &'a ClusterDocument,
     pub(crate) diff: &'a ClusterDiff,
     pub(crate) report: &'a Reporter,
@@ -330,7 +371,7 @@ pub(crate) struct UpdateSender<'a> {
 
 impl UpdateSender<'_> {
     pub(crate) fn cluster(&self) -> ClusterHandle {
-        self.driver.palette.cluster(self.diff.uid())
+        self.context.palette.cluster(self.diff.uid())
     }
 
     /// Tells what is sent next, and that Palette goes on with it by itself.

@@ -11,10 +11,10 @@ use palette_client::{
 };
 use sdk_transport::Error;
 
+use super::context::Context;
 use super::diff::ClusterDiff;
-use super::driver::Driver;
-use crate::plan::agreement::{Agreement, Place, Purpose, normalize_url};
-use crate::plan::limits::{Permit, PoolSize};
+use crate::plan::agreement::{Agreement, Purpose};
+use crate::plan::limits::Permit;
 use crate::status::Look;
 use crate::{Lost, Resource, ResourceKind};
 
@@ -47,82 +47,66 @@ requests! {
     delete_gateway = GatewayHandle.delete() -> ();
 }
 
-impl ClusterDiff {
-    /// The pools as Palette was asked to have them.
-    pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
-        let pools = self.stored.pools.iter();
-        let pools = pools.map(|pool| PoolSize {
-            name: pool.name.clone(),
-            current: pool.size,
-            desired: self.target.pool(&pool.name).map_or(0, |it| it.size),
-            is_replaced: self.changes.replaces_pool(&pool.name),
-        });
-        pools.collect()
-    }
+/// The same driver for the cluster of a gateway, whose document somebody has agreed to.
+pub(crate) fn with_agreement_for_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
+    let mut scoped = context.clone();
+    let agreed = scoped.limits.agreement.as_deref().cloned();
+    let about = Agreement::for_apply(cluster, context.endpoints()).document;
+    scoped.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document(about)));
+    scoped
 }
 
-impl Driver {
-    pub(crate) fn place(&self) -> Place {
-        Place {
-            palette: Some(normalize_url(self.palette.base_url())),
-            project: self.project.name().map(str::to_owned),
-            ..Place::for_maas(&self.maas)
-        }
+/// What the creation of a cluster takes.
+pub(crate) fn agreement_for_create(context: &Context, document: &ClusterDocument) -> Agreement {
+    let mut required = Agreement::for_apply(document, context.endpoints());
+    for pool in document.plan().pools() {
+        required.add_pool(&pool.id, [].into_iter(), |_| false, pool.size);
     }
+    required.seal()
+}
 
-    /// The same driver for the cluster of a gateway, whose document somebody has agreed to.
-    pub(crate) fn agreed_about(&self, cluster: &ClusterDocument) -> Self {
-        let mut driver = self.clone();
-        let agreed = driver.limits.agreement.as_deref().cloned();
-        let about = Agreement::for_apply(cluster, self.place()).document;
-        driver.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document(about)));
-        driver
+/// What a change of a cluster takes and costs.
+pub(crate) fn agreement_for_update(
+    context: &Context,
+    document: &ClusterDocument,
+    update: &ClusterDiff,
+) -> Agreement {
+    let mut required = Agreement::for_apply(document, context.endpoints());
+    required.uid = Some(update.uid().to_owned());
+    for pool in update.changes.removed_pools() {
+        required.add_lost_nodes(update.look.pool(&pool));
     }
+    for pool in update.target.pools() {
+        let goes = |_: &_| update.changes.replaces_pool(&pool.id);
+        required.add_pool(&pool.id, update.look.pool(&pool.id), goes, pool.size);
+    }
+    required.seal()
+}
 
-    /// What the creation of a cluster takes.
-    pub(crate) fn needed_for_new(&self, document: &ClusterDocument) -> Agreement {
-        let mut required = Agreement::for_apply(document, self.place());
-        for pool in document.plan().pools() {
-            required.add_pool(&pool.id, [].into_iter(), |_| false, pool.size);
-        }
-        required.seal()
-    }
+/// What an earlier deletion has left.
+pub(crate) fn agreement_for_orphaned_account(
+    context: &Context,
+    name: &str,
+    account: &Resource,
+) -> Agreement {
+    let mut required = Agreement::new(Purpose::Delete, name, context.endpoints(), String::new());
+    let uid = account.uid.as_deref().unwrap_or_default();
+    required.lost = vec![Lost::new(account.kind, &account.name, uid)];
+    required.seal()
+}
 
-    /// What a change of a cluster takes and costs.
-    pub(crate) fn needed_for(&self, document: &ClusterDocument, update: &ClusterDiff) -> Agreement {
-        let mut required = Agreement::for_apply(document, self.place());
-        required.uid = Some(update.uid().to_owned());
-        for pool in update.changes.removed_pools() {
-            required.add_lost_nodes(update.look.pool(&pool));
-        }
-        for pool in update.target.pools() {
-            let goes = |_: &_| update.changes.replaces_pool(&pool.id);
-            required.add_pool(&pool.id, update.look.pool(&pool.id), goes, pool.size);
-        }
-        required.seal()
-    }
-
-    /// What an earlier deletion has left.
-    pub(crate) fn needed_to_tidy(&self, name: &str, account: &Resource) -> Agreement {
-        let mut required = Agreement::new(Purpose::Delete, name, self.place(), String::new());
-        let uid = account.uid.as_deref().unwrap_or_default();
-        required.lost = vec![Lost::new(account.kind, &account.name, uid)];
-        required.seal()
-    }
-
-    /// What the deletion of a cluster costs.
-    pub(crate) fn needed_to_delete(
-        &self,
-        name: &str,
-        uid: &str,
-        look: &Look,
-        account: Option<&Resource>,
-    ) -> Agreement {
-        let mut required = Agreement::for_delete(ResourceKind::Cluster, name, uid, self.place());
-        let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
-        let account = account.map(|(it, uid)| Lost::new(it.kind, &it.name, uid));
-        required.lost.extend(account);
-        required.add_lost_nodes(&look.nodes);
-        required.seal()
-    }
+/// What the deletion of a cluster costs.
+pub(crate) fn agreement_for_delete(
+    context: &Context,
+    name: &str,
+    uid: &str,
+    look: &Look,
+    account: Option<&Resource>,
+) -> Agreement {
+    let mut required = Agreement::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
+    let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
+    let account = account.map(|(it, uid)| Lost::new(it.kind, &it.name, uid));
+    required.lost.extend(account);
+    required.add_lost_nodes(&look.nodes);
+    required.seal()
 }

@@ -9,9 +9,11 @@ use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
 use sdk_transport::Error;
 use serde_json::Value;
 
-use super::cluster::StoredCluster;
+use super::cluster::{ClusterState, StoredCluster, fetch_cluster, is_deletion_started};
+use super::context::Context;
+use super::describe::fetch_kubeconfig;
 use super::diff::ChangeSet;
-use super::driver::Driver;
+use super::project::require_cluster;
 use super::sections::node_pools::may_be_removed_by_scale_down;
 use super::watch::ClusterWatch;
 use crate::Problem;
@@ -22,63 +24,60 @@ use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
 use crate::status::{Look, MachineSeen};
 
-impl Driver {
-    /// Whether nobody works on a machine of a cluster, before all of them are given back.
-    ///
-    /// # Errors
-    /// [`Refused`](ErrorKind::Refused) with their host names.
-    pub(crate) async fn check_maintenance(
-        &self,
-        look: &Look,
-        consequence: &str,
-    ) -> Result<(), Error> {
-        // Palette goes on with a deletion, whoever refuses to wait for it.
-        if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
-            return Ok(());
-        }
-        let in_maintenance = list_ids_in_maintenance(&self.maas, &self.policy).await?;
-        let held = look
-            .unreleased_machines()
-            .filter(|it| in_maintenance.contains(&it.system_id));
-        reject_machines_in_maintenance(
-            held.map(|machine| &*machine.hostname).collect(),
-            consequence,
-        )
+/// Whether nobody works on a machine of a cluster, before all of them are given back.
+///
+/// # Errors
+/// [`Refused`](ErrorKind::Refused) with their host names.
+pub(crate) async fn check_not_in_maintenance(
+    context: &Context,
+    look: &Look,
+    consequence: &str,
+) -> Result<(), Error> {
+    // Palette goes on with a deletion, whoever refuses to wait for it.
+    if is_deletion_started(look) {
+        return Ok(());
     }
+    let in_maintenance = list_ids_in_maintenance(&context.maas, &context.policy).await?;
+    let held = look
+        .unreleased_machines()
+        .filter(|it| in_maintenance.contains(&it.system_id));
+    reject_machines_in_maintenance(
+        held.map(|machine| &*machine.hostname).collect(),
+        consequence,
+    )
+}
 
-    /// Warns of free machines in maintenance that Palette may take for the pools of a document.
-    pub(crate) fn may_be_taken(
-        &self,
-        document: &ClusterDocument,
-        machines: &[Machine],
-    ) -> Vec<Problem> {
-        let tag = &self.policy.maintenance_tag;
-        let is_free = |machine: &&Machine| machine.status == MachineStatus::Ready;
-        let in_maintenance = machines.iter().filter(is_free);
-        let in_maintenance: Vec<&Machine> =
-            in_maintenance.filter(|it| it.tags.contains(tag)).collect();
-        let plan = document.plan();
-        let pools = pool_paths(&plan).into_iter().filter_map(|(path, pool)| {
-            // Palette asks MAAS for neither.
-            let mut constraints = pool.clone();
-            (constraints.min_disk_gb, constraints.arch) = (0, None);
-            let fitting = in_maintenance.iter().filter(|machine| machine.fits(&constraints));
-            let names: Vec<&str> = fitting.map(|machine| &*machine.hostname).collect();
-            let first = names.first()?;
-            let message = format!(
-                "pool {} may get {}, though in maintenance: Palette chooses among all free machines",
-                pool.id,
-                names.join(" or ")
-            );
-            let hint = format!(
-                "`palette-maas maas machine mark-broken {first}` keeps it from everybody until `mark-fixed`"
-            );
-            let place = format!("{path}/machines");
-            let problem = Problem::new(Code::WouldWait, place, message).hint(hint);
-            Some(problem.arg("pool", pool.id.clone()))
-        });
-        pools.collect()
-    }
+/// Warns of free machines in maintenance that Palette may take for the pools of a document.
+pub(crate) fn maintenance_allocation_warnings(
+    context: &Context,
+    document: &ClusterDocument,
+    machines: &[Machine],
+) -> Vec<Problem> {
+    let tag = &context.policy.maintenance_tag;
+    let is_free = |machine: &&Machine| machine.status == MachineStatus::Ready;
+    let in_maintenance = machines.iter().filter(is_free);
+    let in_maintenance: Vec<&Machine> = in_maintenance.filter(|it| it.tags.contains(tag)).collect();
+    let plan = document.plan();
+    let pools = pool_paths(&plan).into_iter().filter_map(|(path, pool)| {
+        // Palette asks MAAS for neither.
+        let mut constraints = pool.clone();
+        (constraints.min_disk_gb, constraints.arch) = (0, None);
+        let fitting = in_maintenance.iter().filter(|machine| machine.fits(&constraints));
+        let names: Vec<&str> = fitting.map(|machine| &*machine.hostname).collect();
+        let first = names.first()?;
+        let message = format!(
+            "pool {} may get {}, though in maintenance: Palette chooses among all free machines",
+            pool.id,
+            names.join(" or ")
+        );
+        let hint = format!(
+            "`palette-maas maas machine mark-broken {first}` keeps it from everybody until `mark-fixed`"
+        );
+        let place = format!("{path}/machines");
+        let problem = Problem::new(Code::WouldWait, place, message).hint(hint);
+        Some(problem.arg("pool", pool.id.clone()))
+    });
+    pools.collect()
 }
 
 /// Each machine, and whether it may leave without another one in its place.
@@ -175,15 +174,15 @@ fn format_per_pool(values: &[(&str, String)]) -> String {
 }
 
 #[async_trait]
-impl ClusterManager for Driver {
+impl ClusterManager for Context {
     async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
-        self.kubeconfig(cluster).await
+        fetch_kubeconfig(self, cluster).await
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let (driver, found) = self.cluster_named(cluster).await?;
-        let stored = driver.stored(&found.uid).await?;
-        let look = ClusterWatch::from_stored(&driver, cluster, &stored)
+        let (context, found) = require_cluster(self, cluster).await?;
+        let stored = fetch_cluster(&context, &found.uid).await?;
+        let look = ClusterWatch::from_stored(&context, cluster, &stored)
             .take_baseline()
             .await?;
         let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
@@ -199,7 +198,7 @@ impl ClusterManager for Driver {
         let health = stored.settings.machine_health.as_ref();
         managed.remediation_warning = health.map(|health| remediation_warning(workers, health));
         let state = look.state.unwrap_or_default();
-        if state != "Running" {
+        if ClusterState::parse(&state) != ClusterState::Running {
             managed.busy_reason = Some(format!("the cluster is {state}"));
         }
         let mut leaving = look.nodes;

@@ -9,7 +9,6 @@ mod diff;
 mod driver;
 pub mod gateway;
 mod guard;
-mod interop;
 mod inventory;
 mod maintenance;
 mod plan;
@@ -23,7 +22,51 @@ mod update;
 mod watch;
 
 pub use self::create::CreatedCluster;
-pub use self::driver::Driver;
 pub use self::plan::UpdatePreview;
 pub use self::repave::UpdateOptions;
 pub use self::update::UpdatedCluster;
+
+use self::context::Context;
+
+/// Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
+///
+/// Describe the cluster in a document and read it with [`ClusterFile`](crate::ClusterFile). Then call
+/// [`check`](Self::check) to validate it, [`preview`](Self::preview) to see the plan, and [`apply`](Self::apply) to
+/// make the changes. Methods that make changes return an [`Operation`](crate::Operation).
+///
+/// The driver is cheap to clone, prints nothing, and is stateless: each call reads the current state from MAAS and
+/// Palette.
+///
+/// ```
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, palette_client as palette, sdk_transport::Error}; }
+/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+/// use palette_maas::{Error, maas, palette};
+///
+/// async fn create_cluster(maas: maas::Client, palette: palette::Client, maas_api_key: &str) -> Result<(), Error> {
+///     // Palette stores this key in the cloud account that the driver creates.
+///     let driver = Driver::new(maas, palette).account_api_key(maas_api_key);
+///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     println!("{}", driver.preview(&cluster).await?);
+///     println!("{}", driver.apply(&cluster, &ApplyOptions::new()).await?);
+///     Ok(())
+/// }
+/// # #[tokio::main]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// #     std::env::set_current_dir("../examples")?;
+/// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
+/// #     let (now, timer) = (bed.clock(), bed.clock());
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
+/// #         let timer = timer.clone();
+/// #         async move { timer.sleep(duration).await }
+/// #     });
+/// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
+/// #     let palette = palette_client::Client::builder(bed.palette_url()).api_key(bed.palette_api_key());
+/// #     let palette = palette.project("Default").clock(clock.clone()).build()?;
+/// #     let maas = maas.clock(clock).build()?;
+/// #     Ok(create_cluster(maas, palette, bed.maas_api_key()).await?)
+/// # }
+/// ```
+#[derive(Clone, Debug)]
+pub struct Driver {
+    pub(crate) context: Context,
+}

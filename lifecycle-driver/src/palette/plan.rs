@@ -9,18 +9,22 @@ use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, a
 use palette_client::{ClusterProfile, Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, write_line};
 
-use super::cluster::{ClusterDetails, StoredCluster};
+use super::cluster::{ClusterDetails, StoredCluster, fetch_cluster};
+use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources};
-use super::driver::Driver;
 use super::gateway::{is_gateway, to_gateway_path};
 use super::inventory::{
     BackupLocation, PaletteInventory, ProfileLookup, find_profile, list_backup_locations,
     list_gateways, missing_profile_problem,
 };
-use super::maintenance::OutgoingMachines;
+use super::maintenance::{OutgoingMachines, maintenance_allocation_warnings};
+use super::project::locate_cluster;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::with_autoscaled_sizes;
 use super::sections::packs::with_cidr_overrides;
+use super::sections::{
+    account_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
+};
 use super::watch::ClusterWatch;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, list_ids_in_maintenance};
@@ -51,79 +55,73 @@ impl UpdatePlan {
     }
 }
 
-impl Driver {
-    /// The cluster as it is and what an update would do; looks again if the answers took so long that they are too old by now.
-    pub(crate) async fn check_update(
-        &self,
-        source: DocumentRef<'_>,
-        uid: &str,
-    ) -> Result<UpdatePlan, Error> {
-        let stale = Code::StaleInput.as_str();
-        let document = source.document;
-        let mut attempts = 1;
-        loop {
-            // On the heap, as what is carried out: not everybody's stack has room for it.
-            let found = Box::pin(self.found(document, uid)).await?;
-            let for_stages = (!document.update_order.is_empty()).then(|| found.clone());
-            let diff = self.beside(found, document);
-            let outcome = self.judge_update(&diff, source);
-            if attempts < MAX_PLANNING_ATTEMPTS
-                && matches!(&outcome, Err(error) if error.code() == stale)
-            {
-                attempts += 1;
-                continue;
-            }
-            let stages = intermediate_documents(document, &diff.changes).into_iter();
-            let stages = for_stages.map_or_else(Vec::new, |found| {
-                let stages = stages.map(|stage| self.beside(found.clone(), &stage));
-                stages.collect()
-            });
-            return Ok(UpdatePlan {
-                diff,
-                stages,
-                outcome,
-            });
+/// The cluster as it is and what an update would do; looks again if the answers took so long that they are too old by now.
+pub(crate) async fn build_update_plan(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+) -> Result<UpdatePlan, Error> {
+    let stale = Code::StaleInput.as_str();
+    let document = source.document;
+    let mut attempts = 1;
+    loop {
+        // On the heap, as what is carried out: not everybody's stack has room for it.
+        let found = Box::pin(observe_cluster(context, document, uid)).await?;
+        let for_stages = (!document.update_order.is_empty()).then(|| found.clone());
+        let diff = diff_cluster(context, found, document);
+        let outcome = validate_update(&diff, source);
+        if attempts < MAX_PLANNING_ATTEMPTS
+            && matches!(&outcome, Err(error) if error.code() == stale)
+        {
+            attempts += 1;
+            continue;
         }
+        let stages = intermediate_documents(document, &diff.changes).into_iter();
+        let stages = for_stages.map_or_else(Vec::new, |found| {
+            let stages = stages.map(|stage| diff_cluster(context, found.clone(), &stage));
+            stages.collect()
+        });
+        return Ok(UpdatePlan {
+            diff,
+            stages,
+            outcome,
+        });
     }
+}
 
-    fn judge_update(
-        &self,
-        diff: &ClusterDiff,
-        source: DocumentRef<'_>,
-    ) -> Result<UpdatePreview, Error> {
-        let located = |mut problem: Problem| {
-            if is_gateway(source.document) {
-                to_gateway_path(&mut problem);
-            }
-            source.locate(problem)
-        };
-        let problems = diff.changes.problems.iter().cloned();
-        let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) =
-            problems.map(located).partition(Problem::is_error);
-        if !errors.is_empty() {
-            return Err(problems_to_error(&errors));
+fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
+    let located = |mut problem: Problem| {
+        if is_gateway(source.document) {
+            to_gateway_path(&mut problem);
         }
-        if diff.is_being_created() && !diff.changes.steps.is_empty() {
-            // The engine corrects a cluster that is being created; Palette does not.
-            let message = format!("Palette is still creating {}", diff.stored.name);
-            return Err(
-                Error::refused(Code::UpdateWhileProvisioning.as_str(), message)
-                    .with_hint("wait until it runs, or abort it and create it as it should be"),
-            );
-        }
-        let request = Request::update(diff.target.clone());
-        let admission = admit(&request, &diff.world).map_err(refusal_to_error)?;
-        warnings.extend(admission.warnings.into_iter().map(|mut finding| {
-            finding.path = document_path(&finding.path);
-            located(finding.into())
-        }));
-        Ok(UpdatePreview {
-            changes: diff.changes.to_changes(),
-            needs_approval: false,
-            warnings,
-            plan: plan_update(&diff.world, diff.target.clone()),
-        })
+        source.locate(problem)
+    };
+    let problems = diff.changes.problems.iter().cloned();
+    let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) =
+        problems.map(located).partition(Problem::is_error);
+    if !errors.is_empty() {
+        return Err(problems_to_error(&errors));
     }
+    if diff.is_being_created() && !diff.changes.steps.is_empty() {
+        // The engine corrects a cluster that is being created; Palette does not.
+        let message = format!("Palette is still creating {}", diff.stored.name);
+        return Err(
+            Error::refused(Code::UpdateWhileProvisioning.as_str(), message)
+                .with_hint("wait until it runs, or abort it and create it as it should be"),
+        );
+    }
+    let request = Request::update(diff.target.clone());
+    let admission = admit(&request, &diff.world).map_err(refusal_to_error)?;
+    warnings.extend(admission.warnings.into_iter().map(|mut finding| {
+        finding.path = document_path(&finding.path);
+        located(finding.into())
+    }));
+    Ok(UpdatePreview {
+        changes: diff.changes.to_changes(),
+        needs_approval: false,
+        warnings,
+        plan: plan_update(&diff.world, diff.target.clone()),
+    })
 }
 
 /// Nothing, or why the plan can never end by itself.
@@ -157,140 +155,151 @@ pub(crate) struct ObservedCluster {
     guests: Guests,
 }
 
-impl Driver {
-    /// The profile that a document names.
-    pub(crate) async fn profile_of(
-        &self,
-        document: &ClusterDocument,
-    ) -> Result<Option<ClusterProfile>, Error> {
-        let found = find_profile(&self.palette, document.cluster_profile.as_ref()).await?;
-        match split_profile_lookup(found, document) {
-            (profile, None) => Ok(profile),
-            (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
-        }
+/// The profile that a document names.
+pub(crate) async fn require_profile(
+    context: &Context,
+    document: &ClusterDocument,
+) -> Result<Option<ClusterProfile>, Error> {
+    let found = find_profile(&context.palette, document.cluster_profile.as_ref()).await?;
+    match split_profile_lookup(found, document) {
+        (profile, None) => Ok(profile),
+        (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
     }
+}
 
-    /// What Palette and MAAS have of a cluster, and of what its document names.
-    pub(crate) async fn found(
-        &self,
-        document: &ClusterDocument,
-        uid: &str,
-    ) -> Result<ObservedCluster, Error> {
-        let (stored, details, profile, maas, gateways, locations, in_maintenance) = tokio::try_join!(
-            self.stored(uid),
-            ClusterDetails::read(&self.palette, uid),
-            find_profile(&self.palette, document.cluster_profile.as_ref()),
-            MaasInventory::fetch(&self.maas, document),
-            list_gateways(&self.palette),
-            list_backup_locations(&self.palette, document),
-            list_ids_in_maintenance(&self.maas, &self.policy),
-        )?;
-        let look = ClusterWatch::from_stored(self, &document.name, &stored)
-            .take_baseline()
-            .await?;
-        let repave_reasons = match look.repave_pending {
-            true => self.palette.cluster(uid).repave().await?.spec.reasons,
-            false => Vec::new(),
-        };
-        let held = look
-            .unreleased_machines()
-            .map(|machine| &*machine.system_id)
-            .collect();
-        let guests = Guests::list_on_hosts(&self.maas, &maas.vm_hosts, &held).await?;
-        let (profile, missing) = split_profile_lookup(profile, document);
-        Ok(ObservedCluster {
-            stored,
-            details,
-            missing,
-            profile,
-            gateways,
-            locations,
-            machines: maas.machines?,
-            subnets: maas.subnets?,
-            look,
-            repave_reasons,
-            in_maintenance,
-            guests,
-        })
+/// What Palette and MAAS have of a cluster, and of what its document names.
+pub(crate) async fn observe_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+) -> Result<ObservedCluster, Error> {
+    let (stored, details, profile, maas, gateways, locations, in_maintenance) = tokio::try_join!(
+        fetch_cluster(context, uid),
+        fetch_cluster_details(&context.palette, uid),
+        find_profile(&context.palette, document.cluster_profile.as_ref()),
+        MaasInventory::fetch(&context.maas, document),
+        list_gateways(&context.palette),
+        list_backup_locations(&context.palette, document),
+        list_ids_in_maintenance(&context.maas, &context.policy),
+    )?;
+    let look = ClusterWatch::from_stored(context, &document.name, &stored)
+        .take_baseline()
+        .await?;
+    let repave_reasons = match look.repave_pending {
+        true => context.palette.cluster(uid).repave().await?.spec.reasons,
+        false => Vec::new(),
+    };
+    let held = look
+        .unreleased_machines()
+        .map(|machine| &*machine.system_id)
+        .collect();
+    let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &held).await?;
+    let (profile, missing) = split_profile_lookup(profile, document);
+    Ok(ObservedCluster {
+        stored,
+        details,
+        missing,
+        profile,
+        gateways,
+        locations,
+        machines: maas.machines?,
+        subnets: maas.subnets?,
+        look,
+        repave_reasons,
+        in_maintenance,
+        guests,
+    })
+}
+
+/// The cluster as it is, beside what the document wants.
+pub(crate) fn diff_cluster(
+    context: &Context,
+    found: ObservedCluster,
+    document: &ClusterDocument,
+) -> ClusterDiff {
+    let (stored, look, profile) = (found.stored, found.look, found.profile);
+    let sources = DiffSources {
+        stored: &stored,
+        details: &found.details,
+        gateways: &found.gateways,
+        profile: profile.as_ref(),
+        locations: &found.locations,
+        look: &look,
+    };
+    let (mut scaled, size_warnings) = with_autoscaled_sizes(document, &stored);
+    if let Some(profile) = &profile {
+        scaled = with_cidr_overrides(&scaled, profile);
     }
-
-    /// The cluster as it is, beside what the document wants.
-    pub(crate) fn beside(&self, found: ObservedCluster, document: &ClusterDocument) -> ClusterDiff {
-        let (stored, look, profile) = (found.stored, found.look, found.profile);
-        let sources = DiffSources {
-            stored: &stored,
-            details: &found.details,
-            gateways: &found.gateways,
-            profile: profile.as_ref(),
-            locations: &found.locations,
-            look: &look,
-        };
-        let (mut scaled, size_warnings) = with_autoscaled_sizes(document, &stored);
-        if let Some(profile) = &profile {
-            scaled = with_cidr_overrides(&scaled, profile);
-        }
-        let mut changes = ChangeSet::between(&sources, &scaled);
-        changes.problems.extend(found.missing);
-        changes.problems.extend(size_warnings);
-        if look.repave_pending {
-            let desired = scaled.cluster_profile.as_ref();
-            changes.wait_for(&found.repave_reasons, desired, profile.as_ref());
-        }
-        let named = document.cluster_profile.as_ref();
-        changes.no_way_back(&stored, named, profile.as_ref());
-        let going = OutgoingMachines::new(&changes, &stored, &scaled, &look);
-        let maintenance_warning = going.maintenance_warning(&found.in_maintenance);
-        changes
-            .problems
-            .extend(going.check_vm_guests(&found.guests, &scaled));
-        let mut pool_warnings = ignored_constraint_warnings(document, &found.machines);
-        pool_warnings.extend(self.may_be_taken(document, &found.machines));
-        pool_warnings.retain(|problem| {
-            let pool_name = problem.args.get("pool").and_then(serde_json::Value::as_str);
-            changes.changed_pools().any(|pool| Some(pool) == pool_name)
-        });
-        changes.problems.extend(pool_warnings);
-        let mut target = scaled.plan();
-        for pool in &mut target.workers {
-            // Other versions are skipped, other machines are not. Which it is has been settled.
-            pool.skip_update &= !changes.replaces_pool(&pool.id);
-        }
-        let spec = current_cluster_spec(&changes, &stored, &target);
-        // Of the others no address is used.
-        let mut subnets = found.subnets;
-        subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
-        let world = self.world(EngineInput {
-            spec: Some(&spec),
-            look: Some(&look),
-            machines: Some(found.machines),
-            subnets,
-            gateways: &found.gateways,
-        });
-        let bounds = scaled.workers.iter().filter_map(|pool| {
-            let current = stored
-                .pools
-                .iter()
-                .find(|current| current.name == pool.name);
-            let bounds = match current {
-                Some(current) => desired_autoscaling_bounds(pool, current),
-                None => pool.bounds(),
-            }?;
-            Some((pool.name.clone(), bounds))
-        });
-        changes.problems.extend(maintenance_warning.clone());
-        ClusterDiff {
-            maintenance_warning,
-            autoscaled: bounds.collect(),
-            world,
-            stored,
-            target,
-            profile,
-            desired: scaled.cluster_profile,
-            details: found.details,
-            locations: found.locations,
-            changes,
-            look,
-        }
+    let mut changes = compute_changes(&sources, &scaled);
+    changes.problems.extend(found.missing);
+    changes.problems.extend(size_warnings);
+    if look.repave_pending {
+        let desired = scaled.cluster_profile.as_ref();
+        account_for_pending_repave(
+            &mut changes,
+            &found.repave_reasons,
+            desired,
+            profile.as_ref(),
+        );
+    }
+    let named = document.cluster_profile.as_ref();
+    reject_kubernetes_downgrade(&mut changes, &stored, named, profile.as_ref());
+    let going = OutgoingMachines::new(&changes, &stored, &scaled, &look);
+    let maintenance_warning = going.maintenance_warning(&found.in_maintenance);
+    changes
+        .problems
+        .extend(going.check_vm_guests(&found.guests, &scaled));
+    let mut pool_warnings = ignored_constraint_warnings(document, &found.machines);
+    pool_warnings.extend(maintenance_allocation_warnings(
+        context,
+        document,
+        &found.machines,
+    ));
+    pool_warnings.retain(|problem| {
+        let pool_name = problem.args.get("pool").and_then(serde_json::Value::as_str);
+        changes.changed_pools().any(|pool| Some(pool) == pool_name)
+    });
+    changes.problems.extend(pool_warnings);
+    let mut target = scaled.plan();
+    for pool in &mut target.workers {
+        // Other versions are skipped, other machines are not. Which it is has been settled.
+        pool.skip_update &= !changes.replaces_pool(&pool.id);
+    }
+    let spec = current_cluster_spec(&changes, &stored, &target);
+    // Of the others no address is used.
+    let mut subnets = found.subnets;
+    subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
+    let world = context.engine_world(EngineInput {
+        spec: Some(&spec),
+        look: Some(&look),
+        machines: Some(found.machines),
+        subnets,
+        gateways: &found.gateways,
+    });
+    let bounds = scaled.workers.iter().filter_map(|pool| {
+        let current = stored
+            .pools
+            .iter()
+            .find(|current| current.name == pool.name);
+        let bounds = match current {
+            Some(current) => desired_autoscaling_bounds(pool, current),
+            None => pool.bounds(),
+        }?;
+        Some((pool.name.clone(), bounds))
+    });
+    changes.problems.extend(maintenance_warning.clone());
+    ClusterDiff {
+        maintenance_warning,
+        autoscaled: bounds.collect(),
+        world,
+        stored,
+        target,
+        profile,
+        desired: scaled.cluster_profile,
+        details: found.details,
+        locations: found.locations,
+        changes,
+        look,
     }
 }
 
@@ -379,42 +388,34 @@ pub(crate) fn intermediate_documents(
     stages.collect()
 }
 
-impl Driver {
-    /// What MAAS and Palette show of the things that a document names, as the world that the engine judges: the machines of its resource
-    /// pools, its subnet, its gateway and, if it exists, the cluster.
-    ///
-    /// # Errors
-    /// Those of the two clients.
-    pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
-        let (driver, found) = self.located(&document.name).await?;
-        if let Some(found) = found {
-            let found = driver.found(document, &found.uid).await?;
-            return Ok(driver.beside(found, document).world);
-        }
-        let (maas, palette) = tokio::try_join!(
-            MaasInventory::fetch(&driver.maas, document),
-            PaletteInventory::fetch(&driver.palette, document),
-        )?;
-        driver.world_before(maas, &palette)
+pub(crate) async fn observe_world(
+    context: &Context,
+    document: &ClusterDocument,
+) -> Result<World, Error> {
+    let (scoped, found) = locate_cluster(context, &document.name).await?;
+    if let Some(found) = found {
+        let found = observe_cluster(&scoped, document, &found.uid).await?;
+        return Ok(diff_cluster(&scoped, found, document).world);
     }
+    let (maas, palette) = tokio::try_join!(
+        MaasInventory::fetch(&scoped.maas, document),
+        PaletteInventory::fetch(&scoped.palette, document),
+    )?;
+    world_before_creation(&scoped, maas, &palette)
+}
 
-    /// The world in which a cluster is to be created.
-    pub(crate) fn world_before(
-        &self,
-        maas: MaasInventory,
-        palette: &PaletteInventory,
-    ) -> Result<World, Error> {
-        Ok(self.world(EngineInput {
-            machines: Some(maas.machines?),
-            subnets: maas.subnets?,
-            gateways: palette.gateways.as_deref().unwrap_or_default(),
-            ..EngineInput::default()
-        }))
-    }
-
-    pub(crate) fn world(&self, parts: EngineInput<'_>) -> World {
-        parts.into_world(self.now_ms(), &self.policy)
-    }
+/// The world in which a cluster is to be created.
+pub(crate) fn world_before_creation(
+    context: &Context,
+    maas: MaasInventory,
+    palette: &PaletteInventory,
+) -> Result<World, Error> {
+    Ok(context.engine_world(EngineInput {
+        machines: Some(maas.machines?),
+        subnets: maas.subnets?,
+        gateways: palette.gateways.as_deref().unwrap_or_default(),
+        ..EngineInput::default()
+    }))
 }
 
 /// What a preview says where nodes are replaced.

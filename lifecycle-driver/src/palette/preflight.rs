@@ -1,17 +1,18 @@
 //! Everything that can be known before a cluster is created through Palette, in one go.
 
-use futures_util::future::BoxFuture;
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use palette_client::{Pack, PackLayer};
 use sdk_transport::Error;
 
-use super::driver::Driver;
+use super::context::Context;
 use super::inventory::{
     PaletteInventory, ProfileLookup, describe_palette_user, missing_location_problem,
     missing_profile_problem,
 };
+use super::maintenance::maintenance_allocation_warnings;
+use super::project::locate_context_or_default;
 use super::sections::node_pools::unstored_field_warnings;
 use super::sections::packs::{
     find_pack_by_layer, pack_ubuntu_release, pack_version, profile_mismatches, published_packs,
@@ -23,95 +24,89 @@ use crate::inventory::MaasInventory;
 use crate::preflight::{Check, CheckName, Preflight, access_failure_checks, is_address_code, maas};
 use crate::problem::suggest_name;
 
-impl Driver {
-    /// Looks at everything that a creation needs, changes nothing, and says everything that it found at once.
-    ///
-    /// It never fails: what cannot be read is a finding. `positions` are those of the document's text, so that findings have a line; pass
-    /// the default for a document that never was text.
-    pub fn preflight<'a>(
-        &'a self,
-        document: &'a ClusterDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(async move {
-            let driver = self.for_check(&document.name).await;
-            let (maas, palette) = driver.gather(document).await;
-            driver.judge(document, positions, &maas, &palette).await
-        })
-    }
+pub(crate) async fn preflight_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    positions: &Positions,
+) -> Preflight {
+    let scoped = locate_context_or_default(context, &document.name).await;
+    let (maas, palette) = fetch_inventories(&scoped, document).await;
+    run_preflight_checks(&scoped, document, positions, &maas, &palette).await
+}
 
-    pub(crate) async fn gather(
-        &self,
-        document: &ClusterDocument,
-    ) -> (
-        Result<MaasInventory, Error>,
-        Result<PaletteInventory, Error>,
-    ) {
-        let (maas, mut palette) = tokio::join!(
-            MaasInventory::fetch(&self.maas, document),
-            PaletteInventory::fetch(&self.palette, document),
-        );
-        if let (Ok(inventory), Some(refusal)) = (&mut palette, self.project.ambiguity_error()) {
-            inventory.accounts = Err(refusal);
-        }
-        (maas, palette)
+pub(crate) async fn fetch_inventories(
+    context: &Context,
+    document: &ClusterDocument,
+) -> (
+    Result<MaasInventory, Error>,
+    Result<PaletteInventory, Error>,
+) {
+    let (maas, mut palette) = tokio::join!(
+        MaasInventory::fetch(&context.maas, document),
+        PaletteInventory::fetch(&context.palette, document),
+    );
+    if let (Ok(inventory), Some(refusal)) = (&mut palette, context.project.ambiguity_error()) {
+        inventory.accounts = Err(refusal);
     }
+    (maas, palette)
+}
 
-    pub(crate) async fn judge(
-        &self,
-        document: &ClusterDocument,
-        positions: &Positions,
-        maas: &Result<MaasInventory, Error>,
-        palette: &Result<PaletteInventory, Error>,
-    ) -> Preflight {
-        let mut checks = vec![check_cluster_document(document)];
-        match maas {
-            Ok(inventory) => {
-                checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user()))
-            }
-            Err(error) => {
-                checks.extend(access_failure_checks(
-                    CheckName::MaasServer,
-                    CheckName::MaasKey,
-                    error,
-                ));
-            }
+pub(crate) async fn run_preflight_checks(
+    context: &Context,
+    document: &ClusterDocument,
+    positions: &Positions,
+    maas: &Result<MaasInventory, Error>,
+    palette: &Result<PaletteInventory, Error>,
+) -> Preflight {
+    let mut checks = vec![check_cluster_document(document)];
+    match maas {
+        Ok(inventory) => checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user())),
+        Err(error) => {
+            checks.extend(access_failure_checks(
+                CheckName::MaasServer,
+                CheckName::MaasKey,
+                error,
+            ));
         }
-        match palette {
-            Ok(inventory) => checks.extend(self.palette_checks(document, inventory).await),
-            Err(error) => {
-                checks.extend(access_failure_checks(
-                    CheckName::PaletteServer,
-                    CheckName::PaletteKey,
-                    error,
-                ));
-                let because = "Palette could not be asked";
-                checks.extend(
-                    [
-                        CheckName::Project,
-                        CheckName::Gateway,
-                        CheckName::CloudAccount,
-                        CheckName::ClusterProfile,
-                        CheckName::Name,
-                        CheckName::Backups,
-                    ]
-                    .map(|name| Check::skipped(name, because)),
-                );
-            }
-        }
-        if let Ok(inventory) = maas {
-            checks.extend(maas::check_named_resources(document, inventory));
-            let machines = maas::check_machines(document, inventory, &self.policy, self.now_ms());
-            let known = inventory.machines.as_deref().unwrap_or_default();
-            let problems = [machines.problems, self.may_be_taken(document, known)].concat();
-            checks.push(Check::new(machines.name, machines.summary, problems));
-        } else {
-            checks.extend(maas::skipped_maas_checks());
-        }
-        let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &self.policy);
-        checks.push(check);
-        Preflight::from_checks(checks, addresses).located(positions)
     }
+    match palette {
+        Ok(inventory) => checks.extend(run_palette_checks(context, document, inventory).await),
+        Err(error) => {
+            checks.extend(access_failure_checks(
+                CheckName::PaletteServer,
+                CheckName::PaletteKey,
+                error,
+            ));
+            let because = "Palette could not be asked";
+            checks.extend(
+                [
+                    CheckName::Project,
+                    CheckName::Gateway,
+                    CheckName::CloudAccount,
+                    CheckName::ClusterProfile,
+                    CheckName::Name,
+                    CheckName::Backups,
+                ]
+                .map(|name| Check::skipped(name, because)),
+            );
+        }
+    }
+    if let Ok(inventory) = maas {
+        checks.extend(maas::check_named_resources(document, inventory));
+        let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
+        let known = inventory.machines.as_deref().unwrap_or_default();
+        let problems = [
+            machines.problems,
+            maintenance_allocation_warnings(context, document, known),
+        ]
+        .concat();
+        checks.push(Check::new(machines.name, machines.summary, problems));
+    } else {
+        checks.extend(maas::skipped_maas_checks());
+    }
+    let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &context.policy);
+    checks.push(check);
+    Preflight::from_checks(checks, addresses).located(positions)
 }
 
 fn check_cluster_document(document: &ClusterDocument) -> Check {
@@ -133,142 +128,151 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
     Check::new(CheckName::Document, summary, problems)
 }
 
-impl Driver {
-    pub(crate) async fn palette_checks(
-        &self,
-        document: &ClusterDocument,
-        inventory: &PaletteInventory,
-    ) -> Vec<Check> {
-        let mut checks = vec![
-            Check::passed(
-                CheckName::PaletteKey,
-                describe_palette_user(&inventory.user),
-            ),
-            match &inventory.accounts {
-                Ok(accounts) => {
-                    let place = self.project.name().map(|name| match name {
-                        "" => "outside all projects; ".to_owned(),
-                        name => format!("{name}; "),
-                    });
-                    let place = place.unwrap_or_default();
-                    let count = accounts.len();
-                    let summary = format!("{place}MAAS cloud accounts that are visible: {count}");
-                    Check::passed(CheckName::Project, summary)
-                }
-                Err(error) => Check::from_error(CheckName::Project, "cannot be worked in", error),
-            },
-            check_gateway_running(document, inventory),
-            self.account(document, inventory).await,
-            self.profile(document, inventory).await,
-            check_cluster_name(document, inventory),
-            check_backup_location(document, inventory),
-        ];
-        if let Err(error) = &inventory.accounts {
-            // The same refusal again is no other finding.
-            for check in &mut checks {
-                let is_same = check.problems.iter().any(|it| it.code == error.code());
-                if is_same && check.name != CheckName::Project {
-                    *check = Check::skipped(check.name, "the project cannot be worked in");
-                }
+pub(crate) async fn run_palette_checks(
+    context: &Context,
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+) -> Vec<Check> {
+    let mut checks = vec![
+        Check::passed(
+            CheckName::PaletteKey,
+            describe_palette_user(&inventory.user),
+        ),
+        match &inventory.accounts {
+            Ok(accounts) => {
+                let place = context.project.name().map(|name| match name {
+                    "" => "outside all projects; ".to_owned(),
+                    name => format!("{name}; "),
+                });
+                let place = place.unwrap_or_default();
+                let count = accounts.len();
+                let summary = format!("{place}MAAS cloud accounts that are visible: {count}");
+                Check::passed(CheckName::Project, summary)
+            }
+            Err(error) => Check::from_error(CheckName::Project, "cannot be worked in", error),
+        },
+        check_gateway_running(document, inventory),
+        check_cloud_account(context, document, inventory).await,
+        check_profile(context, document, inventory).await,
+        check_cluster_name(document, inventory),
+        check_backup_location(document, inventory),
+    ];
+    if let Err(error) = &inventory.accounts {
+        // The same refusal again is no other finding.
+        for check in &mut checks {
+            let is_same = check.problems.iter().any(|it| it.code == error.code());
+            if is_same && check.name != CheckName::Project {
+                *check = Check::skipped(check.name, "the project cannot be worked in");
             }
         }
-        checks
     }
+    checks
+}
 
-    /// An account of the tenant's with this name, which the project does not see.
-    async fn namesake(&self, name: &str) -> Option<Problem> {
-        let accounts = self.palette.tenant().cloud_accounts();
-        // Who may not look at the tenant's accounts is not told.
-        accounts.find(name).await.ok()?;
+/// An account of the tenant's with this name, which the project does not see.
+async fn unshared_account_warning(context: &Context, name: &str) -> Option<Problem> {
+    let accounts = context.palette.tenant().cloud_accounts();
+    // Who may not look at the tenant's accounts is not told.
+    accounts.find(name).await.ok()?;
+    let message = format!(
+        "the tenant has an account {name}, which it does not share with projects: another one is made"
+    );
+    Some(
+        Problem::new(Code::NameTaken, "/cloud_account/name", message)
+            .hint("share that one in Palette, or choose another name")
+            .into_warning(),
+    )
+}
+
+/// The profile, and what the document says of its variables.
+async fn check_profile(
+    context: &Context,
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+) -> Check {
+    let (Some(desired), Ok(ProfileLookup::Profile(found))) =
+        (&document.cluster_profile, &inventory.profile)
+    else {
+        return check_profile_packs(document, inventory, Vec::new());
+    };
+    let handle = context.palette.cluster_profile(&found.metadata.uid);
+    let variables = match handle.variables().await {
+        Ok(variables) => variables,
+        Err(error) => {
+            return Check::from_error(CheckName::ClusterProfile, "cannot be read", &error);
+        }
+    };
+    let known = variables.iter().map(|variable| variable.name.as_str());
+    let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
+    let mut problems = Vec::new();
+    for name in desired.variables.keys().filter(|name| !is_known(name)) {
+        let place = name.replace('~', "~0").replace('/', "~1");
+        let message = format!("the profile has no variable named {name}");
+        let place = format!("/cluster_profile/variables/{place}");
+        let hint = suggest_name(name, known.clone());
+        problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
+    }
+    let missing_values = variables.iter().filter(|variable| {
+        let name = &variable.name;
+        variable.required
+            && variable.default_value.is_empty()
+            && !desired.variables.contains_key(name)
+    });
+    for variable in missing_values {
         let message = format!(
-            "the tenant has an account {name}, which it does not share with projects: another one is made"
+            "the profile needs a value for its variable {}",
+            variable.name
         );
-        Some(
-            Problem::new(Code::NameTaken, "/cloud_account/name", message)
-                .hint("share that one in Palette, or choose another name")
-                .into_warning(),
-        )
+        let place = "/cluster_profile/variables";
+        let hint = format!("add `{}:` under `variables:`", variable.name);
+        problems.push(Problem::new(Code::Required, place, message).hint(hint));
     }
+    check_profile_packs(document, inventory, problems)
+}
 
-    /// The profile, and what the document says of its variables.
-    async fn profile(&self, document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
-        let (Some(desired), Ok(ProfileLookup::Profile(found))) =
-            (&document.cluster_profile, &inventory.profile)
-        else {
-            return check_profile_packs(document, inventory, Vec::new());
-        };
-        let handle = self.palette.cluster_profile(&found.metadata.uid);
-        let variables = match handle.variables().await {
-            Ok(variables) => variables,
-            Err(error) => {
-                return Check::from_error(CheckName::ClusterProfile, "cannot be read", &error);
-            }
-        };
-        let known = variables.iter().map(|variable| variable.name.as_str());
-        let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
-        let mut problems = Vec::new();
-        for name in desired.variables.keys().filter(|name| !is_known(name)) {
-            let place = name.replace('~', "~0").replace('/', "~1");
-            let message = format!("the profile has no variable named {name}");
-            let place = format!("/cluster_profile/variables/{place}");
-            let hint = suggest_name(name, known.clone());
-            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
-        }
-        let missing_values = variables.iter().filter(|variable| {
-            let name = &variable.name;
-            variable.required
-                && variable.default_value.is_empty()
-                && !desired.variables.contains_key(name)
-        });
-        for variable in missing_values {
-            let message = format!(
-                "the profile needs a value for its variable {}",
-                variable.name
-            );
-            let place = "/cluster_profile/variables";
-            let hint = format!("add `{}:` under `variables:`", variable.name);
-            problems.push(Problem::new(Code::Required, place, message).hint(hint));
-        }
-        check_profile_packs(document, inventory, problems)
+/// An account that exists must lead to the same MAAS through the same gateway; otherwise the gateway tries the credentials.
+async fn check_cloud_account(
+    context: &Context,
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+) -> Check {
+    const NAME: CheckName = CheckName::CloudAccount;
+    let Some(desired) = &document.cloud_account else {
+        return Check::skipped(NAME, "the document names none");
+    };
+    if let Err(error) = &inventory.accounts {
+        return Check::from_error(NAME, "cannot be read", error);
     }
-
-    /// An account that exists must lead to the same MAAS through the same gateway; otherwise the gateway tries the credentials.
-    async fn account(&self, document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
-        const NAME: CheckName = CheckName::CloudAccount;
-        let Some(desired) = &document.cloud_account else {
-            return Check::skipped(NAME, "the document names none");
+    let Some(gateway) = inventory.gateway(&desired.gateway) else {
+        return Check::skipped(NAME, "its gateway is not there");
+    };
+    let name = &desired.name;
+    if let Some(account) = inventory.account(name) {
+        let Some((field, theirs)) = context.account_mismatch(account, &gateway.metadata.uid) else {
+            return Check::passed(NAME, format!("{name} exists and is used"));
         };
-        if let Err(error) = &inventory.accounts {
-            return Check::from_error(NAME, "cannot be read", error);
-        }
-        let Some(gateway) = inventory.gateway(&desired.gateway) else {
-            return Check::skipped(NAME, "its gateway is not there");
-        };
-        let name = &desired.name;
-        if let Some(account) = inventory.account(name) {
-            let Some((field, theirs)) = self.account_mismatch(account, &gateway.metadata.uid)
-            else {
-                return Check::passed(NAME, format!("{name} exists and is used"));
-            };
-            let message = format!("the account {name} exists and has another {field}: {theirs}");
-            let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
-                .hint("choose another name for the account");
-            return Check::failed(NAME, "is another one", problem);
-        }
-        if !gateway.is_running() {
-            return Check::skipped(NAME, "its gateway does not run");
-        }
-        let credentials = match self.maas_credentials() {
-            Ok(credentials) => credentials,
-            Err(error) => return Check::from_error(NAME, "cannot be created", &error),
-        };
-        let gateway = self.palette.gateway(&gateway.metadata.uid);
-        if let Err(error) = gateway.validate_account(&credentials).await {
-            return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
-        }
-        let summary = format!("{name} will be created; the gateway reaches MAAS");
-        Check::new(NAME, summary, Vec::from_iter(self.namesake(name).await))
+        let message = format!("the account {name} exists and has another {field}: {theirs}");
+        let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
+            .hint("choose another name for the account");
+        return Check::failed(NAME, "is another one", problem);
     }
+    if !gateway.is_running() {
+        return Check::skipped(NAME, "its gateway does not run");
+    }
+    let credentials = match context.maas_credentials() {
+        Ok(credentials) => credentials,
+        Err(error) => return Check::from_error(NAME, "cannot be created", &error),
+    };
+    let gateway = context.palette.gateway(&gateway.metadata.uid);
+    if let Err(error) = gateway.validate_account(&credentials).await {
+        return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
+    }
+    let summary = format!("{name} will be created; the gateway reaches MAAS");
+    Check::new(
+        NAME,
+        summary,
+        Vec::from_iter(unshared_account_warning(context, name).await),
+    )
 }
 
 fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {

@@ -3,13 +3,11 @@
 //! Without a project Palette shows the clusters of all, and creates one outside of them. A cluster is therefore looked for where the client works and outside
 //! all projects, and a new one gets a project wherever there is one.
 
-use futures_util::future::BoxFuture;
-use palette_client::{ClusterFilter, ClusterState, ClusterSummary};
+use palette_client::{ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
 
 use super::cluster::ClusterMatch;
-use super::context::Project;
-use super::driver::Driver;
+use super::context::{Context, Project};
 use super::inventory::list_gateways;
 use crate::problem::tolerate;
 
@@ -19,128 +17,122 @@ fn empty_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Erro
     Ok(allowed.unwrap_or_default())
 }
 
-impl Driver {
-    /// The cluster of this name, and a driver that works where it is; if there is none, one that works where it is to be created.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) if there are several, and no project is named; those of the client.
-    pub(crate) async fn located(&self, name: &str) -> Result<(Self, Option<ClusterMatch>), Error> {
-        if self.palette.project_name_or_uid().is_some() {
-            let mut found = at_most_one_cluster(list_clusters_by_name(&self.palette, name).await?)?;
-            if found.is_none() {
-                let mut outside = self.everywhere(name).await?;
-                outside.retain(|cluster| project_uid_and_name(cluster).is_none());
-                found = at_most_one_cluster(outside)?;
-                if found.is_some() {
-                    return Ok((self.outside(), found.map(ClusterMatch::from)));
-                }
+/// The cluster of this name, and a driver that works where it is; if there is none, one that works where it is to be created.
+///
+/// # Errors
+/// [`InvalidInput`](ErrorKind::InvalidInput) if there are several, and no project is named; those of the client.
+pub(crate) async fn locate_cluster(
+    context: &Context,
+    name: &str,
+) -> Result<(Context, Option<ClusterMatch>), Error> {
+    if context.palette.project_name_or_uid().is_some() {
+        let mut found = at_most_one_cluster(list_clusters_by_name(&context.palette, name).await?)?;
+        if found.is_none() {
+            let mut outside = search_all_projects(context, name).await?;
+            outside.retain(|cluster| project_uid_and_name(cluster).is_none());
+            found = at_most_one_cluster(outside)?;
+            if found.is_some() {
+                return Ok((context.outside_projects(), found.map(ClusterMatch::from)));
             }
-            let driver = match found.as_ref().and_then(project_uid_and_name) {
-                Some((_, name)) => self.working(Project::Named(name)),
-                None => self.for_new().await?,
-            };
-            return Ok((driver, found.map(ClusterMatch::from)));
         }
-        let found = at_most_one_cluster(self.everywhere(name).await?)?;
-        let driver = match found.as_ref().map(project_uid_and_name) {
-            Some(Some((uid, name))) => self.within(uid, name),
-            Some(None) => self.outside(),
-            None => self.for_new().await?,
+        let scoped = match found.as_ref().and_then(project_uid_and_name) {
+            Some((_, name)) => context.with_project(Project::Named(name)),
+            None => context_for_new_cluster(context).await?,
         };
-        Ok((driver, found.map(ClusterMatch::from)))
+        return Ok((scoped, found.map(ClusterMatch::from)));
     }
+    let found = at_most_one_cluster(search_all_projects(context, name).await?)?;
+    let scoped = match found.as_ref().map(project_uid_and_name) {
+        Some(Some((uid, name))) => context.in_project(uid, name),
+        Some(None) => context.outside_projects(),
+        None => context_for_new_cluster(context).await?,
+    };
+    Ok((scoped, found.map(ClusterMatch::from)))
+}
 
-    /// The driver that [`Driver::located`] finds, for a check, which says itself what is wrong with Palette.
-    pub(crate) async fn for_check(&self, name: &str) -> Self {
-        let located = self.located(name).await;
-        located.map_or_else(|_| self.clone(), |(driver, _)| driver)
+/// The cluster of this name, and a driver that works where it is.
+pub(crate) async fn require_cluster(
+    context: &Context,
+    name: &str,
+) -> Result<(Context, ClusterMatch), Error> {
+    let (scoped, found) = locate_cluster(context, name).await?;
+    let found = found.ok_or_else(|| {
+        let place = scoped.project.describe_scope();
+        let place = place.map_or_else(String::new, |place| format!(" {place}"));
+        Error::new(
+            ErrorKind::NotFound,
+            format!("there is no cluster named {name}{place}"),
+        )
+        .with_hint("look at its name and at the project, or create it first")
+    })?;
+    Ok((scoped, found))
+}
+
+/// The driver that [`Driver::located`] finds, for a check, which says itself what is wrong with Palette.
+pub(crate) async fn locate_context_or_default(context: &Context, name: &str) -> Context {
+    let located = locate_cluster(context, name).await;
+    located.map_or_else(|_| context.clone(), |(scoped, _)| scoped)
+}
+
+pub(crate) async fn describe_cluster_project(
+    context: &Context,
+    cluster: &str,
+) -> Result<Option<String>, Error> {
+    let (scoped, _) = require_cluster(context, cluster).await?;
+    Ok(scoped.project.describe_scope())
+}
+
+/// The clusters of this name in all projects and outside of them; none if this key may not ask.
+async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<ClusterSummary>, Error> {
+    let found = list_clusters_by_name(&context.palette.tenant(), name).await;
+    let mut found = empty_if_forbidden(found)?;
+    if found
+        .iter()
+        .any(|cluster| project_uid_and_name(cluster).is_none())
+    {
+        // Those on which gateways run are nobody's clusters.
+        let gateways = empty_if_forbidden(list_gateways(&context.palette).await)?;
+        found.retain(|cluster| {
+            let mut gateways = gateways.iter();
+            !gateways.any(|it| it.spec.spectro_cluster_uid == cluster.metadata.uid)
+        });
     }
+    Ok(found)
+}
 
-    /// In which project the cluster of this name is: `in the project Default`. Nothing if Palette does not tell.
-    ///
-    /// # Errors
-    /// As [`Driver::status`].
-    pub fn place_of<'a>(
-        &'a self,
-        cluster: &'a str,
-    ) -> BoxFuture<'a, Result<Option<String>, Error>> {
-        Box::pin(async move {
-            let (driver, _) = self.cluster_named(cluster).await?;
-            Ok(driver.project.describe_scope())
-        })
+/// Where a cluster is created: in the project that is named, or else in the only one that there is.
+pub(crate) async fn context_for_new_cluster(context: &Context) -> Result<Context, Error> {
+    if let Some(project) = context.palette.project_name_or_uid() {
+        return Ok(
+            context.with_project(Project::Named(resolve_project_name(context, project).await))
+        );
     }
-
-    fn working(&self, project: Project) -> Self {
-        Self {
-            project,
-            ..self.clone()
+    let projects = context.palette.tenant().projects().list().await;
+    let mut projects = empty_if_forbidden(projects.and_then(List::complete))?;
+    Ok(match projects.len() {
+        0 => context.clone(),
+        1 => {
+            let project = projects.remove(0).metadata;
+            context.in_project(project.uid, project.name)
         }
-    }
-
-    fn within(&self, uid: String, name: String) -> Self {
-        Self {
-            palette: self.palette.project(uid),
-            ..self.working(Project::Named(name))
+        _ => {
+            let names = projects.into_iter().map(|project| project.metadata.name);
+            context.with_project(Project::Ambiguous(names.collect()))
         }
-    }
+    })
+}
 
-    fn outside(&self) -> Self {
-        Self {
-            palette: self.palette.tenant(),
-            ..self.working(Project::None)
-        }
+/// The name of a project that is known by its name or uid.
+async fn resolve_project_name(context: &Context, project: &str) -> String {
+    let is_uid = project.len() == 24 && project.bytes().all(|it| it.is_ascii_hexdigit());
+    if !is_uid {
+        return project.to_owned();
     }
-
-    /// The clusters of this name in all projects and outside of them; none if this key may not ask.
-    async fn everywhere(&self, name: &str) -> Result<Vec<ClusterSummary>, Error> {
-        let found = list_clusters_by_name(&self.palette.tenant(), name).await;
-        let mut found = empty_if_forbidden(found)?;
-        if found
-            .iter()
-            .any(|cluster| project_uid_and_name(cluster).is_none())
-        {
-            // Those on which gateways run are nobody's clusters.
-            let gateways = empty_if_forbidden(list_gateways(&self.palette).await)?;
-            found.retain(|cluster| {
-                let mut gateways = gateways.iter();
-                !gateways.any(|it| it.spec.spectro_cluster_uid == cluster.metadata.uid)
-            });
-        }
-        Ok(found)
-    }
-
-    /// Where a cluster is created: in the project that is named, or else in the only one that there is.
-    pub(crate) async fn for_new(&self) -> Result<Self, Error> {
-        if let Some(project) = self.palette.project_name_or_uid() {
-            return Ok(self.working(Project::Named(self.name_of(project).await)));
-        }
-        let projects = self.palette.tenant().projects().list().await;
-        let mut projects = empty_if_forbidden(projects.and_then(List::complete))?;
-        Ok(match projects.len() {
-            0 => self.clone(),
-            1 => {
-                let project = projects.remove(0).metadata;
-                self.within(project.uid, project.name)
-            }
-            _ => {
-                let names = projects.into_iter().map(|project| project.metadata.name);
-                self.working(Project::Ambiguous(names.collect()))
-            }
-        })
-    }
-
-    /// The name of a project that is known by its name or uid.
-    async fn name_of(&self, project: &str) -> String {
-        let is_uid = project.len() == 24 && project.bytes().all(|it| it.is_ascii_hexdigit());
-        if !is_uid {
-            return project.to_owned();
-        }
-        let projects = self.palette.tenant().projects().list().await;
-        let projects = projects.and_then(List::complete).unwrap_or_default();
-        let mut projects = projects.into_iter().map(|project| project.metadata);
-        let found = projects.find(|it| it.uid == project);
-        found.map_or_else(|| project.to_owned(), |found| found.name)
-    }
+    let projects = context.palette.tenant().projects().list().await;
+    let projects = projects.and_then(List::complete).unwrap_or_default();
+    let mut projects = projects.into_iter().map(|project| project.metadata);
+    let found = projects.find(|it| it.uid == project);
+    found.map_or_else(|| project.to_owned(), |found| found.name)
 }
 
 /// The only one of these clusters.
@@ -174,7 +166,8 @@ async fn list_clusters_by_name(
     let found = palette.clusters().list(&filter).collect_all().await?;
     let mut found = found.complete()?;
     found.retain(|cluster| {
-        cluster.metadata.name == name && cluster.status.state != Some(ClusterState::Deleted)
+        cluster.metadata.name == name
+            && cluster.status.state != Some(palette_client::ClusterState::Deleted)
     });
     Ok(found)
 }

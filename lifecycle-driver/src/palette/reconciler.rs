@@ -6,12 +6,14 @@ use std::iter::once;
 use lifecycle_core::{ClusterSpec, MachineStatus, Millis, Timings};
 use sdk_transport::Error;
 
-use super::cluster::{describe_unmet_conditions, is_cloud_config_missing};
+use super::cluster::{ClusterState, describe_unmet_conditions, is_cloud_config_missing};
+use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
-use super::driver::Driver;
-use super::plan::UpdatePlan;
-use super::repave::Approval;
+use super::guard::agreement_for_update;
+use super::plan::{UpdatePlan, build_update_plan};
+use super::repave::{Approval, handle_pending_repave, renew_approval, save_external_approval};
 use super::sections::node_pools::delete_removed_pools;
+use super::sections::send_update;
 use super::watch::ClusterWatch;
 use crate::plan::comparison::FiguresRecorder;
 use crate::plan::diff::concurrent_change_error;
@@ -34,7 +36,7 @@ const MAX_BLOCKED_CHECKS: u32 = 4;
 
 /// A cluster that is being made as described.
 pub(crate) struct UpdateReconciler<'a> {
-    driver: &'a Driver,
+    context: &'a Context,
     source: DocumentRef<'a>,
     pub(crate) approval: Approval,
     losses: ClusterLosses,
@@ -80,7 +82,7 @@ pub(crate) enum UpdateStep {
 impl<'a> UpdateReconciler<'a> {
     /// Begins with the cluster as it is.
     pub(crate) fn new(
-        driver: &'a Driver,
+        context: &'a Context,
         source: DocumentRef<'a>,
         diff: &ClusterDiff,
         approval: Approval,
@@ -96,51 +98,55 @@ impl<'a> UpdateReconciler<'a> {
                 goal.mark_possibly_outdated(look);
             }
         }
-        let mut watch = ClusterWatch::from_stored(driver, source.name(), &diff.stored);
+        let mut watch = ClusterWatch::from_stored(context, source.name(), &diff.stored);
         watch.track_pools(diff.target.pools().map(|pool| pool.id.clone()));
         let document = source.document();
-        let planned = driver.needed_for(document, diff).machines_lost();
-        let limit = driver.limits.loss_limit(document.max_lost);
+        let planned = agreement_for_update(context, document, diff).machines_lost();
+        let limit = context.limits.loss_limit(document.max_lost);
         let (in_use, pools) = (diff.count_nodes_in_use(), diff.pool_sizes());
         Self {
             approval,
             losses: ClusterLosses::new(limit, planned, in_use, pools),
-            ..Self::from_parts(driver, source, watch, goal, look)
+            ..Self::from_parts(context, source, watch, goal, look)
         }
     }
 
     /// Only waits until Palette has created a cluster: what differs is changed afterwards.
     pub(crate) fn until_created(
-        driver: &'a Driver,
+        context: &'a Context,
         source: DocumentRef<'a>,
         diff: &ClusterDiff,
     ) -> Self {
-        let mut reconciler = Self::new(driver, source, diff, Approval::default());
+        let mut reconciler = Self::new(context, source, diff, Approval::default());
         reconciler.goal.expect_sizes(&diff.stored.to_cluster_spec());
         reconciler.ends_when_created = true;
         reconciler
     }
 
     /// Begins with a cluster that was asked for as described a moment ago.
-    pub(crate) fn for_new_cluster(driver: &'a Driver, source: DocumentRef<'a>, uid: &str) -> Self {
+    pub(crate) fn for_new_cluster(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        uid: &str,
+    ) -> Self {
         let look = Look {
-            at_ms: driver.now_ms(),
+            at_ms: context.now_ms(),
             ..Look::default()
         };
         let plan = source.document().plan();
         let pools: Vec<String> = plan.pools().map(|pool| pool.id.clone()).collect();
         let mut goal = UpdateGoal::new(&look);
         goal.expect_sizes(&plan);
-        let watch = ClusterWatch::new(driver, source.name(), uid, pools);
+        let watch = ClusterWatch::new(context, source.name(), uid, pools);
         Self {
             is_created: true,
             needs_replan: false,
-            ..Self::from_parts(driver, source, watch, goal, &look)
+            ..Self::from_parts(context, source, watch, goal, &look)
         }
     }
 
     fn from_parts(
-        driver: &'a Driver,
+        context: &'a Context,
         source: DocumentRef<'a>,
         watch: ClusterWatch<'a>,
         goal: UpdateGoal,
@@ -149,7 +155,7 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             recorder: FiguresRecorder::new(source.name(), look),
             losses: ClusterLosses::default(),
-            driver,
+            context,
             source,
             approval: Approval::default(),
             watch,
@@ -168,12 +174,12 @@ impl<'a> UpdateReconciler<'a> {
 
     /// Goes on until the cluster is as described.
     pub(crate) async fn run(&mut self, report: &Reporter) -> Result<(), Error> {
-        let driver = self.driver;
+        let context = self.context;
         // What there is before anything is done is no news.
         if !self.is_created {
             self.watch.take_baseline().await?;
         }
-        Box::pin(reconcile(self, &driver.clock, &driver.watch, report)).await
+        Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
     /// Whether nothing is left to do, as far as the nodes show it.
@@ -247,13 +253,13 @@ impl<'a> UpdateReconciler<'a> {
 
     /// Whether somebody has agreed to what is left to do.
     fn permit(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
-        let required = self.driver.needed_for(self.source.document(), final_diff);
+        let required = agreement_for_update(self.context, self.source.document(), final_diff);
         let is_begun =
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
         let current = is_begun.then(|| final_diff.pool_sizes());
-        self.driver.limits.permit(&required, current)
+        self.context.limits.permit(&required, current)
     }
 
     async fn send_changes(
@@ -262,14 +268,16 @@ impl<'a> UpdateReconciler<'a> {
         permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
-        if let Some(approval) = self.driver.renewed(current, &self.approval, report).await? {
+        if let Some(approval) =
+            renew_approval(self.context, current, &self.approval, report).await?
+        {
             self.approval = approval;
         }
         self.goal.expect_changes(current);
         self.watch
             .track_pools(current.target.pools().map(|pool| pool.id.clone()));
         let sender = UpdateSender {
-            driver: self.driver,
+            context: self.context,
             document: self.source.document(),
             diff: current,
             report,
@@ -279,7 +287,7 @@ impl<'a> UpdateReconciler<'a> {
             if step.request == UpdateRequest::RemovePool || self.was_sent(&step.request, current) {
                 continue;
             }
-            sender.send(&step.request).await?;
+            send_update(&sender, &step.request).await?;
             self.sent
                 .insert(request_fingerprint(&step.request, current));
             if matches!(
@@ -315,43 +323,60 @@ impl Reconciler for UpdateReconciler<'_> {
         let look = self.watch.poll(Some(report)).await?;
         self.recorder.record(&look);
         self.goal.track_node_changes(&look);
+        Ok(UpdateObservation {
+            is_drift_check_due: look.at_ms >= self.next_drift_check_ms,
+            look,
+            checked: None,
+        })
+    }
+
+    /// Saves an approval that was given in Palette, then adds a fresh update plan if one is due. The plan is built
+    /// here because it must see the saved approval.
+    async fn sync(
+        &mut self,
+        mut observation: UpdateObservation,
+        _: &Reporter,
+    ) -> Result<UpdateObservation, Error> {
+        let look = &observation.look;
         if self.is_repave_handled && !look.repave_pending {
-            self.driver.answered(&self.watch.uid, &self.approval).await;
+            save_external_approval(self.context, &self.watch.uid, &self.approval).await;
             // What is changed while nodes are replaced is asked for anew.
             self.is_repave_handled = false;
             self.needs_replan = true;
         }
-        let has_ended = look.is("Deleting") || look.is("Deleted") || look.is("Error");
+        let has_ended = matches!(
+            ClusterState::from_status(look),
+            ClusterState::Deleting | ClusterState::Deleted | ClusterState::Error
+        );
         let has_unhandled_repave = look.repave_pending && !self.is_repave_handled;
-        let is_drift_check_due = look.at_ms >= self.next_drift_check_ms;
-        let is_reached = self.goal.is_reached(&look);
-        let is_due = self.needs_replan || is_drift_check_due || has_unhandled_repave || is_reached;
-        let checked = if is_due && !has_ended {
+        let is_reached = self.goal.is_reached(look);
+        let is_due = self.needs_replan
+            || observation.is_drift_check_due
+            || has_unhandled_repave
+            || is_reached;
+        if is_due && !has_ended {
             let uid = &self.watch.uid;
-            match self.driver.check_update(self.source, uid).await {
+            observation.checked = match build_update_plan(self.context, self.source, uid).await {
                 Ok(checked) => Some(Box::new(checked)),
                 Err(error) if is_transient(&error) || is_cloud_config_missing(&error) => None,
                 Err(error) => return Err(error),
-            }
-        } else {
-            None
-        };
-        self.needs_replan &= checked.is_none();
-        Ok(UpdateObservation {
-            look,
-            checked,
-            is_drift_check_due,
-        })
+            };
+        }
+        self.needs_replan &= observation.checked.is_none();
+        Ok(observation)
     }
 
     fn plan(&mut self, observation: UpdateObservation) -> Result<Next<UpdateStep>, Error> {
         let look = &observation.look;
-        if look.is("Deleting") || look.is("Deleted") {
-            return Err(self.watch.failure_error("somebody deletes the cluster"));
-        }
-        // A condition that failed may heal: Palette tries for ever. This state does not.
-        if look.is("Error") {
-            return Err(self.watch.failure_error(&describe_unmet_conditions(look)));
+        match ClusterState::from_status(look) {
+            ClusterState::Deleting | ClusterState::Deleted => {
+                return Err(self.watch.failure_error("somebody deletes the cluster"));
+            }
+            // A condition that failed may heal: Palette tries for ever. This state does not.
+            ClusterState::Error => {
+                return Err(self.watch.failure_error(&describe_unmet_conditions(look)));
+            }
+            ClusterState::Creating | ClusterState::Running | ClusterState::Other => {}
         }
         let Some(checked) = observation.checked else {
             return Ok(Next::Wait);
@@ -409,7 +434,8 @@ impl Reconciler for UpdateReconciler<'_> {
         match step {
             UpdateStep::HandleRepave(permit) => {
                 let (uid, approval) = (&self.watch.uid, &self.approval);
-                self.is_repave_handled = self.driver.repave(uid, approval, permit, report).await?;
+                self.is_repave_handled =
+                    handle_pending_repave(self.context, uid, approval, permit, report).await?;
                 if !self.approval.options.approve_repave {
                     // Somebody else is asked.
                     return Ok(Requeue::AfterInterval);
@@ -419,7 +445,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 self.send_changes(&diff, permit, report).await?;
             }
             UpdateStep::RemovePools(diff, permit) => {
-                delete_removed_pools(self.driver, &diff, permit, report).await?;
+                delete_removed_pools(self.context, &diff, permit, report).await?;
                 self.goal.removed_pools.extend(diff.changes.removed_pools());
             }
         }
@@ -427,7 +453,7 @@ impl Reconciler for UpdateReconciler<'_> {
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
-        let timings = &self.driver.policy.timings;
+        let timings = &self.context.policy.timings;
         Some(self.goal.progress(&self.watch.last, timings))
     }
 

@@ -7,11 +7,14 @@ use futures_util::StreamExt;
 use futures_util::future::try_join_all;
 use lifecycle_core::{MachineStatus, Millis};
 use maas_client::MachineFilter;
-use palette_client::{ClusterHandle, ClusterState, EventFilter, MachineState, NodePoolHandle};
+use palette_client::{ClusterHandle, EventFilter, MachineState, NodePoolHandle};
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use super::cluster::{StoredCluster, is_palette_not_found, status_from_record};
-use super::driver::Driver;
+use super::cluster::{
+    ClusterState, StoredCluster, fetch_cluster, is_palette_not_found, status_from_record,
+};
+use super::context::Context;
+use super::project::require_cluster;
 use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::without_timeout;
@@ -22,7 +25,7 @@ use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
 /// A cluster under watch: remembers what was seen, so that each look tells only what is new.
 pub(crate) struct ClusterWatch<'a> {
-    pub(crate) driver: &'a Driver,
+    pub(crate) context: &'a Context,
     /// The cluster's.
     pub(crate) uid: String,
     name: String,
@@ -46,9 +49,9 @@ pub(crate) struct ClusterWatch<'a> {
 }
 
 impl<'a> ClusterWatch<'a> {
-    pub(crate) fn new(driver: &'a Driver, name: &str, uid: &str, pools: Vec<String>) -> Self {
+    pub(crate) fn new(context: &'a Context, name: &str, uid: &str, pools: Vec<String>) -> Self {
         Self {
-            driver,
+            context,
             uid: uid.to_owned(),
             name: name.to_owned(),
             config_uid: None,
@@ -61,18 +64,18 @@ impl<'a> ClusterWatch<'a> {
             last_message: String::new(),
             last: Look::default(),
             allocations: AllocationTracker::default(),
-            started_ms: driver.now_ms(),
-            failures: MachineFailures::new(&driver.maas, |_| String::new()),
+            started_ms: context.now_ms(),
+            failures: MachineFailures::new(&context.maas, |_| String::new()),
         }
     }
 
     /// For a cluster with the pools that it has at present.
-    pub(crate) fn from_stored(driver: &'a Driver, name: &str, stored: &StoredCluster) -> Self {
-        Self::new(driver, name, &stored.uid, stored.pool_names())
+    pub(crate) fn from_stored(context: &'a Context, name: &str, stored: &StoredCluster) -> Self {
+        Self::new(context, name, &stored.uid, stored.pool_names())
     }
 
     pub(crate) fn cluster(&self) -> ClusterHandle {
-        self.driver.palette.cluster(&self.uid)
+        self.context.palette.cluster(&self.uid)
     }
 
     /// Follows these pools, too.
@@ -86,7 +89,7 @@ impl<'a> ClusterWatch<'a> {
 
     /// Looks once; what is new is told.
     pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
-        let at_ms = self.driver.now_ms();
+        let at_ms = self.context.now_ms();
         let mut look = match self.cluster().get().await {
             Ok(cluster) => {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
@@ -96,14 +99,15 @@ impl<'a> ClusterWatch<'a> {
             }
             Err(error) if is_palette_not_found(&error) => Look {
                 at_ms,
-                state: Some(ClusterState::Deleted.as_str().to_owned()),
+                state: Some(palette_client::ClusterState::Deleted.as_str().to_owned()),
                 ..Look::default()
             },
             Err(error) => return Err(error),
         };
-        let deleted = look.is("Deleted");
+        let state = ClusterState::from_status(&look);
+        let deleted = state == ClusterState::Deleted;
         let (health, nodes, events) = tokio::try_join!(
-            self.fetch_health(look.is("Running")),
+            self.fetch_health(state == ClusterState::Running),
             self.fetch_nodes(deleted),
             self.fetch_new_events(deleted),
         )?;
@@ -114,7 +118,7 @@ impl<'a> ClusterWatch<'a> {
                 .insert(node.name.clone(), node.pool.clone());
         }
         look.machines = self.fetch_machines(at_ms).await?;
-        let is_deleting = deleted || look.is("Deleting");
+        let is_deleting = deleted || state == ClusterState::Deleting;
         for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
             // A cluster that lives may take a machine again that it had given back.
             if machine.back
@@ -184,7 +188,7 @@ impl<'a> ClusterWatch<'a> {
         let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
             return Ok(Vec::new());
         };
-        let config = self.driver.palette.cloud_config(config_uid);
+        let config = self.context.palette.cloud_config(config_uid);
         let pools = self.pools.iter();
         let lists = pools.map(|pool| list_pool_nodes(config.node_pool(pool), pool));
         Ok(try_join_all(lists).await?.concat())
@@ -213,7 +217,7 @@ impl<'a> ClusterWatch<'a> {
     async fn fetch_machines(&mut self, at_ms: Millis) -> Result<Vec<MachineSeen>, Error> {
         let names = self.pool_by_hostname.keys().filter(|name| !name.is_empty());
         let names: Vec<String> = names.cloned().collect();
-        let found = list_machines_by(MachineFilter::hostname, &names, &self.driver.maas).await?;
+        let found = list_machines_by(MachineFilter::hostname, &names, &self.context.maas).await?;
         let ids = [self.uid.as_str(), self.name.as_str()];
         for machine in &found {
             let cluster_annotations = machine.workload_annotations.iter().flatten();
@@ -261,7 +265,7 @@ impl<'a> ClusterWatch<'a> {
     pub(crate) fn timeout_error(&self) -> Error {
         let ready = count(self.last.nodes.iter().filter(|node| node.ready));
         let progress = format!("{ready} of {} nodes are ready", self.last.nodes.len());
-        let passed_ms = self.driver.now_ms().saturating_sub(self.started_ms);
+        let passed_ms = self.context.now_ms().saturating_sub(self.started_ms);
         let failures = self.failures.summary();
         let hint = if self.last.repave_pending {
             "approve it in Palette, or repeat the update with `approve_repave`"
@@ -361,45 +365,40 @@ const IDLE_INTERVAL_FACTOR: u32 = 3;
 /// After so many looks the names of its pools are read again.
 const POOL_REFRESH_POLLS: u32 = 10;
 
-impl Driver {
-    /// Reports what a cluster is like now and each change from there on, until it is gone. Nothing is changed.
-    ///
-    /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) at the beginning; those of the two clients that do not pass.
-    pub fn follow(&self, name: &str) -> Operation<()> {
-        let (driver, name) = (self.clone(), name.to_owned());
-        Operation::start(self.clock.clone(), |report| async move {
-            let (driver, found) = driver.cluster_named(&name).await?;
-            driver.follow_uid(&name, &found.uid, &report).await
-        })
-    }
+pub(crate) fn start_follow(context: &Context, name: &str) -> Operation<()> {
+    let (context, name) = (context.clone(), name.to_owned());
+    Operation::start(context.clock.clone(), |report| async move {
+        let (context, found) = require_cluster(&context, &name).await?;
+        follow_cluster(&context, &name, &found.uid, &report).await
+    })
+}
 
-    /// The same for a gateway.
-    ///
-    /// # Errors
-    /// As [`Driver::follow`].
-    pub fn follow_gateway(&self, name: &str) -> Operation<()> {
-        let (driver, name) = (self.of_tenant(), name.to_owned());
-        Operation::start(self.clock.clone(), |report| async move {
-            let gateway = driver.palette.gateways().find(&name).await?;
-            let uid = &gateway.spec.spectro_cluster_uid;
-            driver.follow_uid(&name, uid, &report).await
-        })
-    }
+pub(crate) fn start_follow_gateway(context: &Context, name: &str) -> Operation<()> {
+    let (context, name) = (context.for_tenant(), name.to_owned());
+    Operation::start(context.clock.clone(), |report| async move {
+        let gateway = context.palette.gateways().find(&name).await?;
+        let uid = &gateway.spec.spectro_cluster_uid;
+        follow_cluster(&context, &name, uid, &report).await
+    })
+}
 
-    async fn follow_uid(&self, name: &str, uid: &str, report: &Reporter) -> Result<(), Error> {
-        let mut watch = ClusterWatch::from_stored(self, name, &self.stored(uid).await?);
-        watch.take_baseline().await?;
-        // What is there is the first news.
-        watch.last = Look::default();
-        let mut follower = StatusFollower {
-            watch,
-            polls: 0,
-            is_idle: false,
-        };
-        let options = without_timeout(&self.watch);
-        Box::pin(reconcile(&mut follower, &self.clock, &options, report)).await
-    }
+async fn follow_cluster(
+    context: &Context,
+    name: &str,
+    uid: &str,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let mut watch = ClusterWatch::from_stored(context, name, &fetch_cluster(context, uid).await?);
+    watch.take_baseline().await?;
+    // What is there is the first news.
+    watch.last = Look::default();
+    let mut follower = StatusFollower {
+        watch,
+        polls: 0,
+        is_idle: false,
+    };
+    let options = without_timeout(&context.watch);
+    Box::pin(reconcile(&mut follower, &context.clock, &options, report)).await
 }
 
 struct StatusFollower<'a> {
@@ -414,23 +413,28 @@ impl Reconciler for StatusFollower<'_> {
 
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
         self.polls += 1;
-        if self.polls.is_multiple_of(POOL_REFRESH_POLLS) && !self.watch.last.is("Deleting") {
-            let stored = self.watch.driver.stored(&self.watch.uid).await;
+        if self.polls.is_multiple_of(POOL_REFRESH_POLLS)
+            && ClusterState::from_status(&self.watch.last) != ClusterState::Deleting
+        {
+            let stored = fetch_cluster(self.watch.context, &self.watch.uid).await;
             self.watch
                 .track_pools(stored.into_iter().flat_map(|it| it.pool_names()));
         }
         let before = self.watch.last.clone();
         let look = self.watch.poll(Some(report)).await?;
-        self.is_idle = look.is("Running") && look.changes(&before).is_empty();
+        self.is_idle = ClusterState::from_status(&look) == ClusterState::Running
+            && look.changes(&before).is_empty();
         Ok(look)
     }
 
     fn plan(&mut self, look: Look) -> Result<Next<Infallible>, Error> {
-        Ok(if look.is("Deleted") {
-            Next::Done
-        } else {
-            Next::Wait
-        })
+        Ok(
+            if ClusterState::from_status(&look) == ClusterState::Deleted {
+                Next::Done
+            } else {
+                Next::Wait
+            },
+        )
     }
 
     async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {

@@ -14,21 +14,28 @@ use palette_client::{
 use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, Secret, write_escaped};
 
-use super::{MIN_DISK_GIB, to_cluster_document, to_installed_cluster_document};
-use crate::palette::cluster::optional_search_result;
-use crate::palette::driver::Driver;
+use super::preflight::{gateway_node_count, preflight_gateway};
+use super::{
+    MIN_DISK_GIB, gateway_maas_credentials, require_gateway_context, to_cluster_document,
+    to_installed_cluster_document,
+};
+use crate::palette::cluster::{fetch_cluster, optional_search_result};
+use crate::palette::context::Context;
+use crate::palette::create::wait_for_creation;
+use crate::palette::guard::{agreement_for_create, with_agreement_for_cluster};
 use crate::palette::repave::UpdateOptions;
 use crate::palette::sections::node_pool_spec::gb_to_gib;
 use crate::palette::sections::packs::{
     cidr_pack_values, has_value_line, published_packs, replace_value_lines,
 };
 use crate::palette::sections::schedules::to_os_patch_policy;
+use crate::palette::update::update_cluster;
 use crate::palette::watch::ClusterWatch;
 use crate::reconcile::operation::{Operation, Reporter};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::stored_file::Readers;
-use crate::{ApplyOptions, Change, Created, EventKind, Problem, Resource, stored_file};
+use crate::{Change, Created, EventKind, Problem, Resource, stored_file};
 
 /// A gateway that was installed.
 #[plain(Eq)]
@@ -60,187 +67,158 @@ impl fmt::Display for InstalledGateway {
     }
 }
 
-impl Driver {
-    /// Installs a gateway as its document describes it, and waits until it can take on work: about forty minutes.
-    ///
-    /// Palette begins on a small cluster that the caller brings (`kind create cluster` will do, on a machine that reaches both Palette and MAAS)
-    /// and moves to machines of MAAS from there. What has to be applied to it is written to the file `manifest`, which only its owner can read; the event
-    /// [`ApplyManifest`](crate::EventKind::ApplyManifest) says when. Whoever listens applies it, or a person does.
-    ///
-    /// The same call goes on with an installation that was broken off, and answers at once for a gateway that runs as described. One that does not is made so,
-    /// as [`Driver::update`] does it with clusters: it grows from one node to three once there are machines and addresses for them, and gets other machines,
-    /// SSH keys, NTP servers and patching.
-    ///
-    /// # Errors
-    /// Everything that [`Driver::preflight_gateway`] finds, before anything is done; `E_PCG_SHRINK` for a smaller gateway; `E_UNSUPPORTED` for what Palette
-    /// cannot change of one that runs, such as its domain; the clients' errors;
-    /// [`Timeout`](sdk_transport::ErrorKind::Timeout) with the state in which the gateway was seen last.
-    pub fn install_gateway(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: impl Into<PathBuf>,
-    ) -> Operation<InstalledGateway> {
-        let options = UpdateOptions::default();
-        self.begin_install(gateway, positions, manifest.into(), options)
-    }
-
-    /// The same, but nodes of a gateway that runs are not replaced unless the options allow it, as [`Driver::apply`] does it with clusters.
-    ///
-    /// # Errors
-    /// As [`Driver::install_gateway`]; [`Refused`](sdk_transport::ErrorKind::Refused) with the code `APPROVAL_NEEDED` and the nodes that would be replaced, before anything is
-    /// changed.
-    pub fn apply_gateway(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: impl Into<PathBuf>,
-        options: &ApplyOptions,
-    ) -> Operation<InstalledGateway> {
-        self.begin_install(gateway, positions, manifest.into(), options.into())
-    }
-
-    fn begin_install(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: PathBuf,
-        options: UpdateOptions,
-    ) -> Operation<InstalledGateway> {
-        let driver = self.clone();
-        let (gateway, positions) = (gateway.clone(), positions.clone());
-        Operation::start(self.clock.clone(), |report| async move {
-            let driver = driver.for_gateway(&gateway)?.of_tenant();
-            let source = (&gateway, &positions);
-            let installing = driver.install(source, &manifest, &options, &report);
-            let (installed, changes) = installing.await?;
-            Ok(InstalledGateway {
-                name: installed.metadata.name,
-                uid: installed.metadata.uid,
-                cluster_uid: installed.spec.spectro_cluster_uid,
-                account_uid: installed.spec.cloud_account_uid,
-                duration_s: report.duration_s(),
-                created: report.created(),
-                changes,
-            })
+pub(crate) fn start_gateway_install(
+    context: &Context,
+    gateway: &GatewayDocument,
+    positions: &Positions,
+    manifest: PathBuf,
+    options: UpdateOptions,
+) -> Operation<InstalledGateway> {
+    let context = context.clone();
+    let (gateway, positions) = (gateway.clone(), positions.clone());
+    Operation::start(context.clock.clone(), |report| async move {
+        let context = require_gateway_context(&context, &gateway)?.for_tenant();
+        let source = (&gateway, &positions);
+        let installing = run_gateway_install(&context, source, &manifest, &options, &report);
+        let (installed, changes) = installing.await?;
+        Ok(InstalledGateway {
+            name: installed.metadata.name,
+            uid: installed.metadata.uid,
+            cluster_uid: installed.spec.spectro_cluster_uid,
+            account_uid: installed.spec.cloud_account_uid,
+            duration_s: report.duration_s(),
+            created: report.created(),
+            changes,
         })
-    }
+    })
+}
 
-    async fn install(
-        &self,
-        (document, positions): (&GatewayDocument, &Positions),
-        manifest: &Path,
-        options: &UpdateOptions,
-        report: &Reporter,
-    ) -> Result<(Gateway, Vec<Change>), Error> {
-        report.step("looking at what MAAS and Palette hold");
-        let found = optional_search_result(self.palette.gateways().find(&document.name).await)?;
-        let size = match &found {
-            Some(found) => self.size_of(found).await?,
-            None => 0,
-        };
-        if size != document.size {
-            let preflight = self.preflight_gateway(document, positions).await;
-            for problem in preflight.problems().filter(|problem| !problem.is_error()) {
-                report.warn(problem.clone());
-            }
-            preflight.into_result()?;
+async fn run_gateway_install(
+    context: &Context,
+    (document, positions): (&GatewayDocument, &Positions),
+    manifest: &Path,
+    options: &UpdateOptions,
+    report: &Reporter,
+) -> Result<(Gateway, Vec<Change>), Error> {
+    report.step("looking at what MAAS and Palette hold");
+    let found = optional_search_result(context.palette.gateways().find(&document.name).await)?;
+    let size = match &found {
+        Some(found) => gateway_node_count(context, found).await?,
+        None => 0,
+    };
+    if size != document.size {
+        let preflight = Box::pin(preflight_gateway(context, document, positions)).await;
+        for problem in preflight.problems().filter(|problem| !problem.is_error()) {
+            report.warn(problem.clone());
         }
-        let about = fingerprint(document);
-        let required = self
-            .needed_for_new(&to_cluster_document(document))
-            .with_document(about);
-        self.limits.check(&required, 0, None)?;
-        let mut gateway = match found {
-            Some(gateway) => {
+        preflight.into_result()?;
+    }
+    let about = fingerprint(document);
+    let required =
+        agreement_for_create(context, &to_cluster_document(document)).with_document(about);
+    context.limits.check(&required, 0, None)?;
+    let mut gateway = match found {
+        Some(gateway) => {
+            let uid = Some(gateway.metadata.uid.clone());
+            report.report_reused(Resource::gateway(&document.name, uid));
+            gateway
+        }
+        None => {
+            let gateway = register_gateway(context, document, manifest, report).await?;
+            let uid = Some(gateway.metadata.uid.clone());
+            report.record_created(Resource::gateway(&gateway.metadata.name, uid));
+            gateway
+        }
+    };
+    let mut handle = context.palette.gateway(&gateway.metadata.uid);
+    if gateway.spec.cloud_account_uid.is_empty() {
+        report
+            .announce("creating the gateway's cloud account")
+            .await;
+        let maas = document.maas.as_ref();
+        let options = GatewayAccountOptions::new()
+            .credentials(gateway_maas_credentials(context, document)?)
+            .name(&document.name)
+            .share_with_projects(maas.is_some_and(|maas| maas.share_with_projects));
+        let (own, own_uid) = (gateway.metadata.name, gateway.metadata.uid);
+        match handle.create_account(&options).await {
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => {
+                let other =
+                    optional_search_result(context.palette.gateways().find(&document.name).await)?;
+                gateway = other.ok_or(error)?;
+                let permit = context.limits.permit(&required, None)?;
+                // Somebody else installs it as well, and was faster: a second one would serve nobody.
+                permit.delete_gateway(&handle).await?;
+                report.record_removed(&Resource::gateway(&own, Some(own_uid)));
                 let uid = Some(gateway.metadata.uid.clone());
                 report.report_reused(Resource::gateway(&document.name, uid));
-                gateway
+                handle = context.palette.gateway(&gateway.metadata.uid);
             }
-            None => {
-                let gateway = self.registered(document, manifest, report).await?;
-                let uid = Some(gateway.metadata.uid.clone());
-                report.record_created(Resource::gateway(&gateway.metadata.name, uid));
-                gateway
-            }
-        };
-        let mut handle = self.palette.gateway(&gateway.metadata.uid);
-        if gateway.spec.cloud_account_uid.is_empty() {
-            report
-                .announce("creating the gateway's cloud account")
-                .await;
-            let maas = document.maas.as_ref();
-            let options = GatewayAccountOptions::new()
-                .credentials(self.gateway_credentials(document)?)
-                .name(&document.name)
-                .share_with_projects(maas.is_some_and(|maas| maas.share_with_projects));
-            let (own, own_uid) = (gateway.metadata.name, gateway.metadata.uid);
-            match handle.create_account(&options).await {
-                Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-                    let other =
-                        optional_search_result(self.palette.gateways().find(&document.name).await)?;
-                    gateway = other.ok_or(error)?;
-                    let permit = self.limits.permit(&required, None)?;
-                    // Somebody else installs it as well, and was faster: a second one would serve nobody.
-                    permit.delete_gateway(&handle).await?;
-                    report.record_removed(&Resource::gateway(&own, Some(own_uid)));
-                    let uid = Some(gateway.metadata.uid.clone());
-                    report.report_reused(Resource::gateway(&document.name, uid));
-                    handle = self.palette.gateway(&gateway.metadata.uid);
-                }
-                created => {
-                    let uid = Some(created?);
-                    report.record_created(Resource::cloud_account(&document.name, uid));
-                    gateway = handle.get().await?;
-                }
+            created => {
+                let uid = Some(created?);
+                report.record_created(Resource::cloud_account(&document.name, uid));
+                gateway = handle.get().await?;
             }
         }
+    }
+    if gateway.spec.spectro_cluster_uid.is_empty() {
+        let profile = handle.cluster_profile().await?;
+        let (packs, unset) = network_pack_overrides(document, published_packs(&profile));
+        if let Some(problem) = unset {
+            report.warn(problem);
+        }
+        // What it takes by itself for being registered is nothing.
+        let permit = context.limits.permit(&required, None)?;
+        report.announce("creating the gateway's cluster").await;
+        let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
+        let config = gateway_config_options(document, profile);
+        let begun = permit.install_gateway(&handle, &config).await;
+        report.set_resume_hint(format!(
+            "Palette goes on installing {}: the same call waits for it",
+            document.name
+        ));
+        gateway = handle.get().await?;
+        // Who installs it as well may have begun a moment ago.
         if gateway.spec.spectro_cluster_uid.is_empty() {
-            let profile = handle.cluster_profile().await?;
-            let (packs, unset) = network_pack_overrides(document, published_packs(&profile));
-            if let Some(problem) = unset {
-                report.warn(problem);
-            }
-            // What it takes by itself for being registered is nothing.
-            let permit = self.limits.permit(&required, None)?;
-            report.announce("creating the gateway's cluster").await;
-            let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
-            let config = gateway_config_options(document, profile);
-            let begun = permit.install_gateway(&handle, &config).await;
-            report.set_resume_hint(format!(
-                "Palette goes on installing {}: the same call waits for it",
-                document.name
-            ));
-            gateway = handle.get().await?;
-            // Who installs it as well may have begun a moment ago.
-            if gateway.spec.spectro_cluster_uid.is_empty() {
-                begun?;
-            }
+            begun?;
         }
-        let cluster_uid = &gateway.spec.spectro_cluster_uid;
-        let mut stored = self.stored(cluster_uid).await?;
-        let mut cluster = to_installed_cluster_document(document, stored.pools.pop());
-        let now = cluster.control_plane.size;
-        let pool = vec![cluster.control_plane.name.clone()];
-        let mut watch = ClusterWatch::new(self, &document.name, cluster_uid, pool);
-        let ready = watch.take_baseline().await?.nodes.into_iter();
-        if !gateway.is_running() || ready.filter(|node| node.ready).count() < now as usize {
-            self.watch_creation(&cluster, cluster_uid, report).await?;
-        }
-        cluster.control_plane.size = document.size;
-        let driver = self.agreed_about(&cluster);
-        let updated = driver.make_as((&cluster, positions).into(), cluster_uid, options, report);
-        let changes = updated.await?.changes;
-        Ok((self.running(&gateway.metadata.uid, report).await?, changes))
     }
+    let cluster_uid = &gateway.spec.spectro_cluster_uid;
+    let mut stored = fetch_cluster(context, cluster_uid).await?;
+    let mut cluster = to_installed_cluster_document(document, stored.pools.pop());
+    let now = cluster.control_plane.size;
+    let pool = vec![cluster.control_plane.name.clone()];
+    let mut watch = ClusterWatch::new(context, &document.name, cluster_uid, pool);
+    let ready = watch.take_baseline().await?.nodes.into_iter();
+    if !gateway.is_running() || ready.filter(|node| node.ready).count() < now as usize {
+        wait_for_creation(context, &cluster, cluster_uid, report).await?;
+    }
+    cluster.control_plane.size = document.size;
+    let scoped = with_agreement_for_cluster(context, &cluster);
+    let updated = update_cluster(
+        &scoped,
+        (&cluster, positions).into(),
+        cluster_uid,
+        options,
+        report,
+    );
+    let changes = updated.await?.changes;
+    Ok((
+        wait_until_gateway_running(context, &gateway.metadata.uid, report).await?,
+        changes,
+    ))
+}
 
-    /// Waits until the gateway itself, not only its cluster, says that it works.
-    async fn running(&self, uid: &str, report: &Reporter) -> Result<Gateway, Error> {
-        let wait = sdk_transport::WaitOptions::new()
-            .timeout(report.time_left(&self.watch))
-            .delays(self.watch.poll_interval(), self.watch.poll_interval());
-        self.palette.gateway(uid).wait_running(&wait).await
-    }
+/// Waits until the gateway itself, not only its cluster, says that it works.
+async fn wait_until_gateway_running(
+    context: &Context,
+    uid: &str,
+    report: &Reporter,
+) -> Result<Gateway, Error> {
+    let wait = sdk_transport::WaitOptions::new()
+        .timeout(report.time_left(&context.watch))
+        .delays(context.watch.poll_interval(), context.watch.poll_interval());
+    context.palette.gateway(uid).wait_running(&wait).await
 }
 
 /// Writes a file that only its owner can read, whatever was there before.
@@ -314,73 +292,77 @@ fn network_pack_overrides(
 /// How a manifest begins that was written for a gateway of this name.
 const MANIFEST_HEADER: &str = "# Manifest of the gateway ";
 
-impl Driver {
-    /// The gateway of this installation's own manifest: the one of an earlier attempt, or a new one.
-    pub(crate) async fn registered(
-        &self,
-        document: &GatewayDocument,
-        manifest: &Path,
-        report: &Reporter,
-    ) -> Result<Gateway, Error> {
-        let (gateways, name) = (self.palette.gateways(), &document.name);
-        let mut waiting = gateways_without_account(gateways.list().await?.complete()?);
-        let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
-        let earlier = Some(earlier).filter(|text| is_manifest_for(name, text));
-        let mut own: Vec<String> = earlier
-            .as_deref()
-            .and_then(parse_gateway_uid)
-            .into_iter()
-            .collect();
-        if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
-            return Ok(waiting.remove(at));
+/// The gateway of this installation's own manifest: the one of an earlier attempt, or a new one.
+pub(crate) async fn register_gateway(
+    context: &Context,
+    document: &GatewayDocument,
+    manifest: &Path,
+    report: &Reporter,
+) -> Result<Gateway, Error> {
+    let (gateways, name) = (context.palette.gateways(), &document.name);
+    let mut waiting = gateways_without_account(gateways.list().await?.complete()?);
+    let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
+    let earlier = Some(earlier).filter(|text| is_manifest_for(name, text));
+    let mut own: Vec<String> = earlier
+        .as_deref()
+        .and_then(parse_gateway_uid)
+        .into_iter()
+        .collect();
+    if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
+        return Ok(waiting.remove(at));
+    }
+    if earlier.is_some() && own.is_empty() && !waiting.is_empty() {
+        return Err(ambiguous_gateway_error(name, &waiting));
+    }
+    for other in &waiting {
+        report.warn(foreign_gateway_warning(name, other));
+    }
+    report.announce("asking Palette for a pairing code").await;
+    let code = gateways.pairing_code().await?;
+    let text = gateways.manifest(&code).await?;
+    let new = parse_gateway_uid(text.expose());
+    own.extend(new.clone());
+    let text = format!("{MANIFEST_HEADER}{name}\n{}", text.expose());
+    write_manifest(manifest, &text.into())?;
+    report.emit(EventKind::ApplyManifest {
+        file: manifest.display().to_string(),
+    });
+    report.set_resume_hint(
+        "the manifest can still be applied: the same call goes on with the gateway that registers",
+    );
+    let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
+    let look = async || {
+        let all = gateways.list().await?.complete()?;
+        let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
+        let taken = all.iter().find(is_new);
+        if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
+            return Err(gateway_claimed_error(name, taken));
         }
-        if earlier.is_some() && own.is_empty() && !waiting.is_empty() {
+        let mut waiting = gateways_without_account(all);
+        if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
+            return Ok(ControlFlow::Break(Ok(waiting.remove(at))));
+        }
+        waiting.retain(|it| !before.contains(&it.metadata.uid));
+        if new.is_none() && !waiting.is_empty() {
             return Err(ambiguous_gateway_error(name, &waiting));
         }
-        for other in &waiting {
-            report.warn(foreign_gateway_warning(name, other));
+        if report.is_timed_out(&context.watch) {
+            let message = "no gateway has registered with the manifest";
+            let error = Error::new(ErrorKind::Timeout, message).with_hint(format!(
+                "apply {} to a cluster that reaches Palette, and repeat the call",
+                manifest.display()
+            ));
+            return Ok(ControlFlow::Break(Err(error)));
         }
-        report.announce("asking Palette for a pairing code").await;
-        let code = gateways.pairing_code().await?;
-        let text = gateways.manifest(&code).await?;
-        let new = parse_gateway_uid(text.expose());
-        own.extend(new.clone());
-        let text = format!("{MANIFEST_HEADER}{name}\n{}", text.expose());
-        write_manifest(manifest, &text.into())?;
-        report.emit(EventKind::ApplyManifest {
-            file: manifest.display().to_string(),
-        });
-        report.set_resume_hint(
-            "the manifest can still be applied: the same call goes on with the gateway that registers",
-        );
-        let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
-        let look = async || {
-            let all = gateways.list().await?.complete()?;
-            let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
-            let taken = all.iter().find(is_new);
-            if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
-                return Err(gateway_claimed_error(name, taken));
-            }
-            let mut waiting = gateways_without_account(all);
-            if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
-                return Ok(ControlFlow::Break(Ok(waiting.remove(at))));
-            }
-            waiting.retain(|it| !before.contains(&it.metadata.uid));
-            if new.is_none() && !waiting.is_empty() {
-                return Err(ambiguous_gateway_error(name, &waiting));
-            }
-            if report.is_timed_out(&self.watch) {
-                let message = "no gateway has registered with the manifest";
-                let error = Error::new(ErrorKind::Timeout, message).with_hint(format!(
-                    "apply {} to a cluster that reaches Palette, and repeat the call",
-                    manifest.display()
-                ));
-                return Ok(ControlFlow::Break(Err(error)));
-            }
-            Ok(ControlFlow::Continue(String::new()))
-        };
-        poll_until(&self.clock, &without_timeout(&self.watch), report, look).await?
-    }
+        Ok(ControlFlow::Continue(String::new()))
+    };
+    poll_until(
+        &context.clock,
+        &without_timeout(&context.watch),
+        report,
+        look,
+    )
+    .await?
 }
 
 /// Whether a file was written for the gateway of this name, and not for another one that is installed from the same folder.

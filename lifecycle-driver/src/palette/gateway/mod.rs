@@ -20,7 +20,7 @@ use palette_client::{Client, MaasCredentials, NodePool};
 use sdk_transport::{Error, Secret, TlsOptions, environment, file};
 use url::Url;
 
-use super::driver::Driver;
+use super::context::Context;
 use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb};
 use crate::Problem;
 use crate::document::{decode, looks_like_path};
@@ -74,53 +74,53 @@ pub(crate) fn refers_to_driver_key(source: &SecretSource, variable: &str) -> boo
     }
 }
 
-impl Driver {
-    /// The same driver over the Palette, and with the key, that a gateway's document names.
-    ///
-    /// # Errors
-    /// What is wrong with the document: its key is missing, or its Palette is another one than that of this driver's key.
-    pub(crate) fn named_by(&self, gateway: &GatewayDocument) -> Result<Self, Box<Problem>> {
-        let Some(access) = &gateway.palette else {
-            return Ok(self.clone());
-        };
-        let ours = self.palette.base_url();
-        let is_ours = Url::parse(&access.url).is_ok_and(|theirs| is_same_palette(&theirs, ours));
-        let key = access.api_key.as_ref();
-        let Some(key) = key.filter(|key| !refers_to_driver_key(key, "PALETTE_API_KEY")) else {
-            if is_ours {
-                return Ok(self.clone());
-            }
-            let theirs = &access.url;
-            let message = format!("the document names {theirs}, and the key is one for {ours}");
-            let hint = "correct the address, connect to that Palette, or name a variable of its own for its key";
-            let problem = Problem::new(Code::Invalid, "/palette/url", message);
-            return Err(Box::new(problem.hint(hint)));
-        };
-        let url = if is_ours { ours.as_str() } else { &access.url };
-        let palette = read_secret("palette/api_key", key).and_then(|key| {
-            Client::builder(url)
-                .api_key(key)
-                .clock(self.palette.clock().clone())
-                .tls(tls_options(access)?)
-                .build()
-        });
-        match palette {
-            Ok(palette) => Ok(Self {
-                palette,
-                ..self.clone()
-            }),
-            Err(error) => Err(Box::new(Problem::from_error(&error).at("/palette/api_key"))),
+/// The same driver over the Palette, and with the key, that a gateway's document names.
+///
+/// # Errors
+/// What is wrong with the document: its key is missing, or its Palette is another one than that of this driver's key.
+pub(crate) fn context_for_gateway(
+    context: &Context,
+    gateway: &GatewayDocument,
+) -> Result<Context, Box<Problem>> {
+    let Some(access) = &gateway.palette else {
+        return Ok(context.clone());
+    };
+    let ours = context.palette.base_url();
+    let is_ours = Url::parse(&access.url).is_ok_and(|theirs| is_same_palette(&theirs, ours));
+    let key = access.api_key.as_ref();
+    let Some(key) = key.filter(|key| !refers_to_driver_key(key, "PALETTE_API_KEY")) else {
+        if is_ours {
+            return Ok(context.clone());
         }
+        let theirs = &access.url;
+        let message = format!("the document names {theirs}, and the key is one for {ours}");
+        let hint = "correct the address, connect to that Palette, or name a variable of its own for its key";
+        let problem = Problem::new(Code::Invalid, "/palette/url", message);
+        return Err(Box::new(problem.hint(hint)));
+    };
+    let url = if is_ours { ours.as_str() } else { &access.url };
+    let palette = read_secret("palette/api_key", key).and_then(|key| {
+        Client::builder(url)
+            .api_key(key)
+            .clock(context.palette.clock().clone())
+            .tls(tls_options(access)?)
+            .build()
+    });
+    match palette {
+        Ok(palette) => Ok(Context {
+            palette,
+            ..context.clone()
+        }),
+        Err(error) => Err(Box::new(Problem::from_error(&error).at("/palette/api_key"))),
     }
+}
 
-    /// The same, for calls that take the name of a gateway and not its document.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document's key is missing, or names a Palette for which this driver has none.
-    pub fn for_gateway(&self, gateway: &GatewayDocument) -> Result<Self, Error> {
-        let driver = self.named_by(gateway);
-        driver.map_err(|problem| problems_to_error(&[*problem]))
-    }
+/// Calls [`context_for_gateway`] and converts its problem to an error.
+pub(crate) fn require_gateway_context(
+    context: &Context,
+    gateway: &GatewayDocument,
+) -> Result<Context, Error> {
+    context_for_gateway(context, gateway).map_err(|problem| problems_to_error(&[*problem]))
 }
 
 /// Whether two addresses are those of one Palette: the vendor's has one for people and one for programs.
@@ -141,23 +141,21 @@ fn tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
     }
 }
 
-impl Driver {
-    /// How the gateway will reach MAAS: at the address and with the key that its document names.
-    pub(crate) fn gateway_credentials(
-        &self,
-        gateway: &GatewayDocument,
-    ) -> Result<MaasCredentials, Error> {
-        let Some(maas) = &gateway.maas else {
-            return self.maas_credentials();
-        };
-        let own = self.account.as_ref();
-        let key = match own.filter(|_| refers_to_driver_key(&maas.api_key, "MAAS_API_KEY")) {
-            Some((_, key)) => key.clone(),
-            None => read_secret("maas/api_key", &maas.api_key)?,
-        };
-        let subnets = maas.preferred_subnets.iter().map(ToString::to_string);
-        Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))
-    }
+/// How the gateway will reach MAAS: at the address and with the key that its document names.
+pub(crate) fn gateway_maas_credentials(
+    context: &Context,
+    gateway: &GatewayDocument,
+) -> Result<MaasCredentials, Error> {
+    let Some(maas) = &gateway.maas else {
+        return context.maas_credentials();
+    };
+    let own = context.account.as_ref();
+    let key = match own.filter(|_| refers_to_driver_key(&maas.api_key, "MAAS_API_KEY")) {
+        Some((_, key)) => key.clone(),
+        None => read_secret("maas/api_key", &maas.api_key)?,
+    };
+    let subnets = maas.preferred_subnets.iter().map(ToString::to_string);
+    Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))
 }
 
 /// Reads a secret from where a document says it is; `name` is the field, for the message.

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use futures_util::future::BoxFuture;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use lifecycle_core::spec::tree::Positions;
@@ -13,11 +12,16 @@ use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
 use url::Url;
 
-use super::{MIN_DISK_GIB, to_cluster_document, to_gateway_path, to_installed_cluster_document};
+use super::{
+    MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_cluster_document,
+    to_gateway_path, to_installed_cluster_document,
+};
 use crate::inventory::MaasInventory;
-use crate::palette::cluster::optional_search_result;
-use crate::palette::driver::Driver;
+use crate::palette::cluster::{fetch_cluster, optional_search_result};
+use crate::palette::context::Context;
+use crate::palette::guard::agreement_for_create;
 use crate::palette::inventory::describe_palette_user;
+use crate::palette::preview::preview_existing_cluster;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 use crate::palette::sections::settings::check_managed_by_palette;
 use crate::palette::watch::ClusterWatch;
@@ -27,205 +31,197 @@ use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinish
 /// More than this apart, certificates and signed requests begin to be refused.
 const MAX_CLOCK_SKEW: Duration = Duration::from_secs(60);
 
-impl Driver {
-    /// Looks at everything that the installation of a gateway needs, changes nothing, and says everything that it found at once.
-    ///
-    /// Of a gateway that exists, it looks at what [`install_gateway`](Driver::install_gateway) would still add. It never fails: what cannot be read is a
-    /// finding. `positions` are those of the document's text, so that findings have a line.
-    pub fn preflight_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(async move {
-            let mut cluster = to_cluster_document(gateway);
-            let machines = &mut cluster.control_plane.machines;
-            machines.min_disk_gb = machines.min_disk_gb.max(gib_to_gb(MIN_DISK_GIB));
-            let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
-            let began = self.clock.now();
-            let maas = self.maas.with_response_log(maas_log.clone());
-            // What is wrong with what it names is found below.
-            let named = self.named_by(gateway).unwrap_or_else(|_| self.clone());
-            let palette = named.palette.with_response_log(palette_log.clone());
-            let (mut maas, palette, dns, elsewhere) = tokio::join!(
-                MaasInventory::fetch(&maas, &cluster),
-                named.existing_gateway(&palette, gateway),
-                self.names(gateway),
-                self.elsewhere(gateway),
-            );
-            let ended = self.clock.now();
-            let mut checks = vec![check_gateway_document(gateway)];
-            checks.extend(elsewhere);
-            let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
-            match &mut maas {
-                Ok(inventory) => {
-                    checks.push(self.key(gateway, inventory, existing));
-                    if let Some(now @ 1..) = existing.map(|it| it.size) {
-                        cluster.control_plane.size = gateway.size.saturating_sub(now);
-                        // Its nodes and its endpoint have theirs.
-                        for subnet in inventory.subnets.iter_mut().flatten() {
-                            subnet.free_ips += now + 1;
-                        }
-                    }
-                }
-                Err(error) => {
-                    checks.extend(access_failure_checks(
-                        CheckName::MaasServer,
-                        CheckName::MaasKey,
-                        error,
-                    ));
-                }
-            }
-            match &palette {
-                Ok((user, existing)) => {
-                    checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
-                    checks.push(check_gateway_name(gateway, *existing));
-                }
-                Err(error) => {
-                    checks.extend(access_failure_checks(
-                        CheckName::PaletteServer,
-                        CheckName::PaletteKey,
-                        error,
-                    ));
-                    checks.push(Check::skipped(
-                        CheckName::Name,
-                        "Palette could not be asked",
-                    ));
-                }
-            }
-            checks.push(dns);
-            checks.push(check_clock_skew(
-                &[("MAAS", &maas_log), ("Palette", &palette_log)],
-                began,
-                ended,
+pub(crate) async fn preflight_gateway(
+    context: &Context,
+    gateway: &GatewayDocument,
+    positions: &Positions,
+) -> Preflight {
+    let mut cluster = to_cluster_document(gateway);
+    let machines = &mut cluster.control_plane.machines;
+    machines.min_disk_gb = machines.min_disk_gb.max(gib_to_gb(MIN_DISK_GIB));
+    let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
+    let began = context.clock.now();
+    let maas = context.maas.with_response_log(maas_log.clone());
+    // What is wrong with what it names is found below.
+    let named = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
+    let palette = named.palette.with_response_log(palette_log.clone());
+    let (mut maas, palette, dns, elsewhere) = tokio::join!(
+        MaasInventory::fetch(&maas, &cluster),
+        fetch_user_and_gateway(&named, &palette, gateway),
+        check_dns(context, gateway),
+        check_gateway_endpoints(context, gateway),
+    );
+    let ended = context.clock.now();
+    let mut checks = vec![check_gateway_document(gateway)];
+    checks.extend(elsewhere);
+    let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
+    match &mut maas {
+        Ok(inventory) => {
+            checks.push(check_gateway_maas_key(
+                context, gateway, inventory, existing,
             ));
-            match &maas {
-                Ok(inventory) => checks.extend([
-                    maas::check_domain(&cluster, inventory),
-                    maas::check_placement(&cluster, inventory),
-                    maas::check_machines(&cluster, inventory, &self.policy, self.now_ms()),
-                ]),
-                Err(_) => checks.extend(
-                    [CheckName::Domain, CheckName::Placement, CheckName::Machines]
-                        .map(|name| Check::skipped(name, "MAAS could not be asked")),
-                ),
-            }
-            cluster.control_plane.size = gateway.size;
-            let (network, addresses) =
-                maas::check_network(&cluster, maas.as_ref().ok(), &self.policy);
-            checks.push(network);
-            let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
-            problems.for_each(to_gateway_path);
-            Preflight::from_checks(checks, addresses).located(positions)
-        })
-    }
-
-    /// Who asks, and what there is of the gateway.
-    async fn existing_gateway(
-        &self,
-        palette: &palette_client::Client,
-        gateway: &GatewayDocument,
-    ) -> Result<(String, Option<ExistingGateway>), Error> {
-        let user = palette.whoami().await?;
-        let found = optional_search_result(palette.gateways().find(&gateway.name).await)?;
-        let existing = match found {
-            Some(found) => Some(ExistingGateway {
-                has_account: !found.spec.cloud_account_uid.is_empty(),
-                size: self.size_of(&found).await?,
-            }),
-            None => None,
-        };
-        Ok((describe_palette_user(&user), existing))
-    }
-
-    /// The number of nodes that a gateway has or is getting.
-    pub(crate) async fn size_of(&self, gateway: &Gateway) -> Result<u32, Error> {
-        let cluster = &gateway.spec.spectro_cluster_uid;
-        if cluster.is_empty() {
-            return Ok(0);
-        }
-        let pools = self.of_tenant().stored(cluster).await?.pools;
-        Ok(pools.iter().map(|pool| pool.size).sum())
-    }
-
-    /// The key that the gateway will have: its shape, and whose it is if it is this driver's own.
-    fn key(
-        &self,
-        gateway: &GatewayDocument,
-        inventory: &MaasInventory,
-        existing: Option<ExistingGateway>,
-    ) -> Check {
-        const NAME: CheckName = CheckName::MaasKey;
-        if existing.is_some_and(|existing| existing.has_account) {
-            return Check::passed(NAME, "the gateway has one");
-        }
-        let key = self
-            .gateway_credentials(gateway)
-            .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
-        if let Err(error) = key {
-            let problem = Problem::from_error(&error).at("/maas/api_key");
-            return Check::failed(NAME, "the gateway has none", problem);
-        }
-        Check::passed(NAME, inventory.describe_user())
-    }
-
-    /// What is wrong with the servers that the document names.
-    async fn elsewhere(&self, gateway: &GatewayDocument) -> Vec<Check> {
-        let mut checks = Vec::new();
-        if let Err(problem) = self.named_by(gateway) {
-            let summary = "cannot be reached as the document says";
-            checks.push(Check::failed(CheckName::PaletteServer, summary, *problem));
-        }
-        let theirs = gateway.maas.as_ref().map(|maas| maas.url.as_str());
-        let ours = self.maas.base_url();
-        if let Some(theirs) = theirs
-            && Url::parse(theirs).is_ok_and(|theirs| theirs.origin() != ours.origin())
-        {
-            let client = maas_client::Client::builder(theirs).retry(RetryPolicy::never());
-            let version = async { client.build()?.version().await };
-            if let Err(error) = version.await {
-                let message = format!("no MAAS answers here at {theirs}: {}", error.message());
-                let problem = Problem::new(Code::Invalid, "/maas/url", message)
-                    .hint("the gateway's nodes must reach it there")
-                    .into_warning();
-                let summary = "is another one";
-                checks.push(Check::new(CheckName::MaasServer, summary, vec![problem]));
-            }
-        }
-        checks
-    }
-
-    /// Whether both servers' names are known to DNS here; the gateway's nodes ask the same.
-    async fn names(&self, gateway: &GatewayDocument) -> Check {
-        let of_gateway = gateway
-            .maas
-            .as_ref()
-            .and_then(|maas| Url::parse(&maas.url).ok());
-        let urls = [
-            self.palette.base_url().clone(),
-            of_gateway.unwrap_or_else(|| self.maas.base_url().clone()),
-        ];
-        let (mut known, mut problems) = (Vec::new(), Vec::new());
-        for url in urls {
-            let Some(url::Host::Domain(host)) = url.host() else {
-                continue;
-            };
-            match lookup_host((host, 443)).await {
-                Ok(_) => known.push(host.to_owned()),
-                Err(error) => {
-                    let message = format!("DNS does not know {host}: {error}");
-                    let hint = "the gateway's nodes need the name, too: add it to their DNS server";
-                    problems.push(Problem::new(Code::NotFound, "", message).hint(hint));
+            if let Some(now @ 1..) = existing.map(|it| it.size) {
+                cluster.control_plane.size = gateway.size.saturating_sub(now);
+                // Its nodes and its endpoint have theirs.
+                for subnet in inventory.subnets.iter_mut().flatten() {
+                    subnet.free_ips += now + 1;
                 }
             }
         }
-        let summary = match known.len() {
-            0 if problems.is_empty() => "both servers are named by their addresses".to_owned(),
-            0 => "not known".to_owned(),
-            _ => format!("known: {}", known.join(", ")),
-        };
-        Check::new(CheckName::Dns, summary, problems)
+        Err(error) => {
+            checks.extend(access_failure_checks(
+                CheckName::MaasServer,
+                CheckName::MaasKey,
+                error,
+            ));
+        }
     }
+    match &palette {
+        Ok((user, existing)) => {
+            checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
+            checks.push(check_gateway_name(gateway, *existing));
+        }
+        Err(error) => {
+            checks.extend(access_failure_checks(
+                CheckName::PaletteServer,
+                CheckName::PaletteKey,
+                error,
+            ));
+            checks.push(Check::skipped(
+                CheckName::Name,
+                "Palette could not be asked",
+            ));
+        }
+    }
+    checks.push(dns);
+    checks.push(check_clock_skew(
+        &[("MAAS", &maas_log), ("Palette", &palette_log)],
+        began,
+        ended,
+    ));
+    match &maas {
+        Ok(inventory) => checks.extend([
+            maas::check_domain(&cluster, inventory),
+            maas::check_placement(&cluster, inventory),
+            maas::check_machines(&cluster, inventory, &context.policy, context.now_ms()),
+        ]),
+        Err(_) => checks.extend(
+            [CheckName::Domain, CheckName::Placement, CheckName::Machines]
+                .map(|name| Check::skipped(name, "MAAS could not be asked")),
+        ),
+    }
+    cluster.control_plane.size = gateway.size;
+    let (network, addresses) = maas::check_network(&cluster, maas.as_ref().ok(), &context.policy);
+    checks.push(network);
+    let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
+    problems.for_each(to_gateway_path);
+    Preflight::from_checks(checks, addresses).located(positions)
+}
+
+/// Who asks, and what there is of the gateway.
+async fn fetch_user_and_gateway(
+    context: &Context,
+    palette: &palette_client::Client,
+    gateway: &GatewayDocument,
+) -> Result<(String, Option<ExistingGateway>), Error> {
+    let user = palette.whoami().await?;
+    let found = optional_search_result(palette.gateways().find(&gateway.name).await)?;
+    let existing = match found {
+        Some(found) => Some(ExistingGateway {
+            has_account: !found.spec.cloud_account_uid.is_empty(),
+            size: gateway_node_count(context, &found).await?,
+        }),
+        None => None,
+    };
+    Ok((describe_palette_user(&user), existing))
+}
+
+/// The number of nodes that a gateway has or is getting.
+pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> Result<u32, Error> {
+    let cluster = &gateway.spec.spectro_cluster_uid;
+    if cluster.is_empty() {
+        return Ok(0);
+    }
+    let pools = fetch_cluster(&context.for_tenant(), cluster).await?.pools;
+    Ok(pools.iter().map(|pool| pool.size).sum())
+}
+
+/// The key that the gateway will have: its shape, and whose it is if it is this driver's own.
+fn check_gateway_maas_key(
+    context: &Context,
+    gateway: &GatewayDocument,
+    inventory: &MaasInventory,
+    existing: Option<ExistingGateway>,
+) -> Check {
+    const NAME: CheckName = CheckName::MaasKey;
+    if existing.is_some_and(|existing| existing.has_account) {
+        return Check::passed(NAME, "the gateway has one");
+    }
+    let key = gateway_maas_credentials(context, gateway)
+        .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
+    if let Err(error) = key {
+        let problem = Problem::from_error(&error).at("/maas/api_key");
+        return Check::failed(NAME, "the gateway has none", problem);
+    }
+    Check::passed(NAME, inventory.describe_user())
+}
+
+/// What is wrong with the servers that the document names.
+async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -> Vec<Check> {
+    let mut checks = Vec::new();
+    if let Err(problem) = context_for_gateway(context, gateway) {
+        let summary = "cannot be reached as the document says";
+        checks.push(Check::failed(CheckName::PaletteServer, summary, *problem));
+    }
+    let theirs = gateway.maas.as_ref().map(|maas| maas.url.as_str());
+    let ours = context.maas.base_url();
+    if let Some(theirs) = theirs
+        && Url::parse(theirs).is_ok_and(|theirs| theirs.origin() != ours.origin())
+    {
+        let client = maas_client::Client::builder(theirs).retry(RetryPolicy::never());
+        let version = async { client.build()?.version().await };
+        if let Err(error) = version.await {
+            let message = format!("no MAAS answers here at {theirs}: {}", error.message());
+            let problem = Problem::new(Code::Invalid, "/maas/url", message)
+                .hint("the gateway's nodes must reach it there")
+                .into_warning();
+            let summary = "is another one";
+            checks.push(Check::new(CheckName::MaasServer, summary, vec![problem]));
+        }
+    }
+    checks
+}
+
+/// Whether both servers' names are known to DNS here; the gateway's nodes ask the same.
+async fn check_dns(context: &Context, gateway: &GatewayDocument) -> Check {
+    let of_gateway = gateway
+        .maas
+        .as_ref()
+        .and_then(|maas| Url::parse(&maas.url).ok());
+    let urls = [
+        context.palette.base_url().clone(),
+        of_gateway.unwrap_or_else(|| context.maas.base_url().clone()),
+    ];
+    let (mut known, mut problems) = (Vec::new(), Vec::new());
+    for url in urls {
+        let Some(url::Host::Domain(host)) = url.host() else {
+            continue;
+        };
+        match lookup_host((host, 443)).await {
+            Ok(_) => known.push(host.to_owned()),
+            Err(error) => {
+                let message = format!("DNS does not know {host}: {error}");
+                let hint = "the gateway's nodes need the name, too: add it to their DNS server";
+                problems.push(Problem::new(Code::NotFound, "", message).hint(hint));
+            }
+        }
+    }
+    let summary = match known.len() {
+        0 if problems.is_empty() => "both servers are named by their addresses".to_owned(),
+        0 => "not known".to_owned(),
+        _ => format!("known: {}", known.join(", ")),
+    };
+    Check::new(CheckName::Dns, summary, problems)
 }
 
 /// What there is of a gateway.
@@ -304,95 +300,71 @@ fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: T
     }
 }
 
-impl Driver {
-    /// What [`Driver::apply_gateway`] would do with this document: whether it can be done, what differs, and which nodes are replaced. Changes nothing.
-    ///
-    /// # Errors
-    /// Those of the two clients. What stands in the way is in [`ClusterPreview::blockers`].
-    pub fn preview_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        Box::pin(async move {
-            let driver = match self.named_by(gateway) {
-                Ok(driver) => driver.of_tenant(),
-                Err(problem) => {
-                    return Ok(ClusterPreview {
-                        blockers: vec![problem.located(positions)],
-                        ..ClusterPreview::empty(&gateway.name)
-                    });
-                }
-            };
-            let found =
-                optional_search_result(driver.palette.gateways().find(&gateway.name).await)?;
-            let cluster_uid = found.as_ref().map(|it| &*it.spec.spectro_cluster_uid);
-            let cluster_uid = cluster_uid.unwrap_or_default();
-            let mut preview = ClusterPreview::empty(&gateway.name);
-            let mut size = 0;
-            if !cluster_uid.is_empty() {
-                let mut stored = driver.stored(cluster_uid).await?;
-                size = stored.pools.iter().map(|pool| pool.size).sum();
-                let mut cluster = to_installed_cluster_document(gateway, stored.pools.pop());
-                cluster.control_plane.size = gateway.size;
-                let source = (&cluster, positions).into();
-                preview = driver.preview_change(source, cluster_uid).await?;
-                let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
-                problems.for_each(to_gateway_path);
-            }
-            if size != gateway.size {
-                let preflight = driver.preflight_gateway(gateway, positions).await;
-                let problems = preflight.problems().cloned();
-                let (blockers, warnings): (Vec<Problem>, Vec<Problem>) =
-                    problems.partition(Problem::is_error);
-                preview.blockers = blockers;
-                preview.warnings.extend(warnings);
-            }
-            // A gateway without a cluster is still to be installed.
-            let required = match cluster_uid {
-                "" => Some(driver.needed_for_new(&to_cluster_document(gateway))),
-                _ => preview.agreement.take(),
-            };
-            preview.is_new = found.is_none();
-            if found.is_some_and(|found| !found.is_running()) {
-                preview.unfinished = Some(Unfinished::Creation);
-            }
-            preview.feasible = preview.blockers.is_empty();
-            let required = required.filter(|_| preview.feasible);
-            preview.agreement =
-                required.map(|required| required.with_document(fingerprint(gateway)));
-            Ok(preview)
-        })
-    }
-
-    /// The nodes and machines of a gateway as Palette and MAAS show them now; none while it is being registered.
-    ///
-    /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); those of the two clients.
-    pub fn gateway_status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
-        Box::pin(async move {
-            let driver = self.of_tenant();
-            let gateway = driver.palette.gateways().find(name).await?;
-            let cluster_uid = &gateway.spec.spectro_cluster_uid;
-            if cluster_uid.is_empty() {
-                return Ok(Look {
-                    at_ms: self.now_ms(),
-                    state: Some(gateway.status.state),
-                    ..Look::default()
-                });
-            }
-            let stored = driver.stored(cluster_uid).await?;
-            ClusterWatch::from_stored(&driver, name, &stored)
-                .take_baseline()
-                .await
-        })
-    }
-
-    /// A gateway and its cluster are the tenant's, not a project's.
-    pub(crate) fn of_tenant(&self) -> Self {
-        Self {
-            palette: self.palette.tenant(),
-            ..self.clone()
+pub(crate) async fn preview_gateway(
+    context: &Context,
+    gateway: &GatewayDocument,
+    positions: &Positions,
+) -> Result<ClusterPreview, Error> {
+    let scoped = match context_for_gateway(context, gateway) {
+        Ok(scoped) => scoped.for_tenant(),
+        Err(problem) => {
+            return Ok(ClusterPreview {
+                blockers: vec![problem.located(positions)],
+                ..ClusterPreview::empty(&gateway.name)
+            });
         }
+    };
+    let found = optional_search_result(scoped.palette.gateways().find(&gateway.name).await)?;
+    let cluster_uid = found.as_ref().map(|it| &*it.spec.spectro_cluster_uid);
+    let cluster_uid = cluster_uid.unwrap_or_default();
+    let mut preview = ClusterPreview::empty(&gateway.name);
+    let mut size = 0;
+    if !cluster_uid.is_empty() {
+        let mut stored = fetch_cluster(&scoped, cluster_uid).await?;
+        size = stored.pools.iter().map(|pool| pool.size).sum();
+        let mut cluster = to_installed_cluster_document(gateway, stored.pools.pop());
+        cluster.control_plane.size = gateway.size;
+        let source = (&cluster, positions).into();
+        preview = preview_existing_cluster(&scoped, source, cluster_uid).await?;
+        let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
+        problems.for_each(to_gateway_path);
     }
+    if size != gateway.size {
+        let preflight = Box::pin(preflight_gateway(&scoped, gateway, positions)).await;
+        let problems = preflight.problems().cloned();
+        let (blockers, warnings): (Vec<Problem>, Vec<Problem>) =
+            problems.partition(Problem::is_error);
+        preview.blockers = blockers;
+        preview.warnings.extend(warnings);
+    }
+    // A gateway without a cluster is still to be installed.
+    let required = match cluster_uid {
+        "" => Some(agreement_for_create(&scoped, &to_cluster_document(gateway))),
+        _ => preview.agreement.take(),
+    };
+    preview.is_new = found.is_none();
+    if found.is_some_and(|found| !found.is_running()) {
+        preview.unfinished = Some(Unfinished::Creation);
+    }
+    preview.feasible = preview.blockers.is_empty();
+    let required = required.filter(|_| preview.feasible);
+    preview.agreement = required.map(|required| required.with_document(fingerprint(gateway)));
+    Ok(preview)
+}
+
+pub(crate) async fn fetch_gateway_status(context: &Context, name: &str) -> Result<Look, Error> {
+    let scoped = context.for_tenant();
+    let gateway = scoped.palette.gateways().find(name).await?;
+    let cluster_uid = &gateway.spec.spectro_cluster_uid;
+    if cluster_uid.is_empty() {
+        return Ok(Look {
+            at_ms: context.now_ms(),
+            state: Some(gateway.status.state),
+            ..Look::default()
+        });
+    }
+    let stored = fetch_cluster(&scoped, cluster_uid).await?;
+    ClusterWatch::from_stored(&scoped, name, &stored)
+        .take_baseline()
+        .await
 }

@@ -4,7 +4,6 @@
 //! and go on another day, and ask in a terminal, a form or a chat alike.
 
 use call_definitions::plain;
-use futures_util::future::BoxFuture;
 use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
 use lifecycle_core::{Finding, Machine, Severity};
@@ -16,7 +15,7 @@ use super::MIN_DISK_GIB;
 use crate::Problem;
 use crate::document::collect_findings;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
-use crate::palette::driver::Driver;
+use crate::palette::context::Context;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 
 /// What Palette's gateways need of a machine, and what the guide does not ask.
@@ -28,263 +27,250 @@ fn initial_draft(palette: &str) -> Value {
     })
 }
 
-impl Driver {
-    /// What to ask next for the document of a gateway, or the document when all is answered. An answer that does not do is asked for again, with
-    /// what is wrong with it.
-    ///
-    /// The order is that of the vendor's installer; zones, domains and pools are those that MAAS has, with how many machines fit.
-    ///
-    /// # Errors
-    /// Those of the client of MAAS, which is asked for what there is to choose.
-    pub fn gateway_question<'a>(
-        &'a self,
-        answers: &'a GatewayAnswers,
-    ) -> BoxFuture<'a, Result<GatewayStep, Error>> {
-        Box::pin(async move {
-            let mut document =
-                initial_draft(self.palette.base_url().as_str().trim_end_matches('/'));
-            let mut answered: Vec<&QuestionTemplate> = Vec::new();
-            for entry in QUESTIONS {
-                let applies = entry
-                    .requires
-                    .is_none_or(|path| is_filled(document.pointer(path)));
-                if !applies {
-                    continue;
-                }
-                let Some(answer) = answers.get(entry.path) else {
-                    return self.question(entry, &document, &answered, Vec::new()).await;
-                };
-                if is_filled(Some(answer)) || *answer == json!(false) {
-                    set_at_path(&mut document, entry.path, answer.clone());
-                }
-                answered.push(entry);
-                // A later answer can make an earlier one wrong: pods, for instance, must be reached without the proxy.
-                let findings = validate_draft(&document);
-                let invalid = answered.iter().find_map(|entry| {
-                    let own: Vec<Problem> = findings
-                        .iter()
-                        .filter(|finding| is_within_path(&finding.path, entry.path))
-                        .map(|finding| Problem::from(finding.clone()))
-                        .collect();
-                    (!own.is_empty()).then_some((*entry, own))
-                });
-                if let Some((entry, problems)) = invalid {
-                    return self.question(entry, &document, &answered, problems).await;
-                }
-            }
-            match GatewayDocument::read(&Node::from_json(&document)) {
-                Ok(document) => Ok(GatewayStep::Done(Box::new(document))),
-                Err(findings) => {
-                    let problems: Vec<Problem> = findings.into_iter().map(Problem::from).collect();
-                    Err(crate::problem::problems_to_error(&problems))
-                }
-            }
-        })
+pub(crate) async fn next_wizard_step(
+    context: &Context,
+    answers: &GatewayAnswers,
+) -> Result<GatewayStep, Error> {
+    let mut document = initial_draft(context.palette.base_url().as_str().trim_end_matches('/'));
+    let mut answered: Vec<&QuestionTemplate> = Vec::new();
+    for entry in QUESTIONS {
+        let applies = entry
+            .requires
+            .is_none_or(|path| is_filled(document.pointer(path)));
+        if !applies {
+            continue;
+        }
+        let Some(answer) = answers.get(entry.path) else {
+            return build_question(context, entry, &document, &answered, Vec::new()).await;
+        };
+        if is_filled(Some(answer)) || *answer == json!(false) {
+            set_at_path(&mut document, entry.path, answer.clone());
+        }
+        answered.push(entry);
+        // A later answer can make an earlier one wrong: pods, for instance, must be reached without the proxy.
+        let findings = validate_draft(&document);
+        let invalid = answered.iter().find_map(|entry| {
+            let own: Vec<Problem> = findings
+                .iter()
+                .filter(|finding| is_within_path(&finding.path, entry.path))
+                .map(|finding| Problem::from(finding.clone()))
+                .collect();
+            (!own.is_empty()).then_some((*entry, own))
+        });
+        if let Some((entry, problems)) = invalid {
+            return build_question(context, entry, &document, &answered, problems).await;
+        }
     }
+    match GatewayDocument::read(&Node::from_json(&document)) {
+        Ok(document) => Ok(GatewayStep::Done(Box::new(document))),
+        Err(findings) => {
+            let problems: Vec<Problem> = findings.into_iter().map(Problem::from).collect();
+            Err(crate::problem::problems_to_error(&problems))
+        }
+    }
+}
 
-    /// Asks one question after the other until the document is complete.
-    ///
-    /// # Errors
-    /// Those of `ask`, which is how to stop, and of [`Driver::gateway_question`].
-    pub async fn guide_gateway<F>(
-        &self,
-        mut ask: impl FnMut(GatewayQuestion) -> F,
-    ) -> Result<GatewayDocument, Error>
-    where
-        F: Future<Output = Result<Reply, Error>>,
-    {
-        let mut answers = GatewayAnswers::new();
-        loop {
-            let question = match self.gateway_question(&answers).await? {
-                GatewayStep::Done(document) => return Ok(*document),
-                GatewayStep::Ask(question) => question,
-            };
-            let (path, before) = (question.path.clone(), question.before.clone());
-            match ask(*question).await? {
-                Reply::Answer(answer) => drop(answers.insert(path, answer)),
-                Reply::Back => {
-                    answers.remove(&path);
-                    if let Some(before) = before {
-                        answers.remove(&before);
-                    }
+pub(crate) async fn run_wizard<F>(
+    context: &Context,
+    mut ask: impl FnMut(GatewayQuestion) -> F,
+) -> Result<GatewayDocument, Error>
+where
+    F: Future<Output = Result<Reply, Error>>,
+{
+    let mut answers = GatewayAnswers::new();
+    loop {
+        let question = match Box::pin(next_wizard_step(context, &answers)).await? {
+            GatewayStep::Done(document) => return Ok(*document),
+            GatewayStep::Ask(question) => question,
+        };
+        let (path, before) = (question.path.clone(), question.before.clone());
+        match ask(*question).await? {
+            Reply::Answer(answer) => drop(answers.insert(path, answer)),
+            Reply::Back => {
+                answers.remove(&path);
+                if let Some(before) = before {
+                    answers.remove(&before);
                 }
             }
         }
     }
+}
 
-    async fn question(
-        &self,
-        entry: &QuestionTemplate,
-        document: &Value,
-        answered: &[&QuestionTemplate],
-        problems: Vec<Problem>,
-    ) -> Result<GatewayStep, Error> {
-        let (choices, proposal) = self.offer(entry, document).await?;
-        let before = answered
-            .iter()
-            .take_while(|before| before.path != entry.path);
-        Ok(GatewayStep::Ask(Box::new(GatewayQuestion {
-            path: entry.path.to_owned(),
-            text: entry.text.to_owned(),
-            explanation: entry.explanation.to_owned(),
-            kind: entry.kind,
-            choices,
-            proposal,
-            before: before.last().map(|before| before.path.to_owned()),
-            problems,
-        })))
-    }
+async fn build_question(
+    context: &Context,
+    entry: &QuestionTemplate,
+    document: &Value,
+    answered: &[&QuestionTemplate],
+    problems: Vec<Problem>,
+) -> Result<GatewayStep, Error> {
+    let (choices, proposal) = choices_and_default(context, entry, document).await?;
+    let before = answered
+        .iter()
+        .take_while(|before| before.path != entry.path);
+    Ok(GatewayStep::Ask(Box::new(GatewayQuestion {
+        path: entry.path.to_owned(),
+        text: entry.text.to_owned(),
+        explanation: entry.explanation.to_owned(),
+        kind: entry.kind,
+        choices,
+        proposal,
+        before: before.last().map(|before| before.path.to_owned()),
+        problems,
+    })))
+}
 
-    /// What there is to choose, and what is meant if nothing is said.
-    async fn offer(
-        &self,
-        entry: &QuestionTemplate,
-        document: &Value,
-    ) -> Result<(Vec<Choice>, Value), Error> {
-        let one = |value: Value, detail: String| Choice { value, detail };
-        let secret = |name: &str| {
-            let sources = [
-                SecretSource::Env(name.to_owned()),
-                SecretSource::File(format!("/run/secrets/{}", name.to_ascii_lowercase())),
-                SecretSource::Prompt,
-            ];
-            let details = ["an environment variable", "a file", "asked for each time"];
-            let choices = sources.iter().zip(details);
-            choices
-                .map(|(source, detail)| one(json!(source), detail.to_owned()))
-                .collect::<Vec<_>>()
-        };
-        Ok(match entry.path {
-            "/ubuntu_pro_token" => (secret("UBUNTU_PRO_TOKEN"), Value::Null),
-            "/image_registry/password" => (
-                secret("REGISTRY_PASSWORD"),
-                json!({"env": "REGISTRY_PASSWORD"}),
-            ),
-            "/maas/api_key" => (secret("MAAS_API_KEY"), json!({"env": "MAAS_API_KEY"})),
-            "/maas/url" => (Vec::new(), json!(self.maas_address())),
-            "/proxy/http_proxy" => (Vec::new(), document["proxy"]["https_proxy"].clone()),
-            "/proxy/no_proxy" => (Vec::new(), self.direct().await?),
-            "/network/pod_cidr" => (
-                Vec::new(),
-                json!(self.free_range(POD_CIDR_CANDIDATES).await?),
-            ),
-            "/network/service_cidr" => (
-                Vec::new(),
-                json!(self.free_range(SERVICE_CIDR_CANDIDATES).await?),
-            ),
-            "/domain" => {
-                let domains = self.maas.domains().list().await?.complete()?;
-                let default = domains.iter().find(|domain| domain.is_default);
-                let default = default.map_or(Value::Null, |domain| json!(domain.name));
-                let choices = domains.iter().map(|domain| {
-                    one(
-                        json!(domain.name),
-                        format!("{} names", domain.resource_record_count),
-                    )
-                });
-                (choices.collect(), default)
-            }
-            "/machines/availability_zones" => {
-                let machines = self.for_a_gateway(document).await?;
-                let zones = list_zones(&self.maas).await?;
-                let choices = zones.into_iter().map(|zone| {
+/// What there is to choose, and what is meant if nothing is said.
+async fn choices_and_default(
+    context: &Context,
+    entry: &QuestionTemplate,
+    document: &Value,
+) -> Result<(Vec<Choice>, Value), Error> {
+    let one = |value: Value, detail: String| Choice { value, detail };
+    let secret = |name: &str| {
+        let sources = [
+            SecretSource::Env(name.to_owned()),
+            SecretSource::File(format!("/run/secrets/{}", name.to_ascii_lowercase())),
+            SecretSource::Prompt,
+        ];
+        let details = ["an environment variable", "a file", "asked for each time"];
+        let choices = sources.iter().zip(details);
+        choices
+            .map(|(source, detail)| one(json!(source), detail.to_owned()))
+            .collect::<Vec<_>>()
+    };
+    Ok(match entry.path {
+        "/ubuntu_pro_token" => (secret("UBUNTU_PRO_TOKEN"), Value::Null),
+        "/image_registry/password" => (
+            secret("REGISTRY_PASSWORD"),
+            json!({"env": "REGISTRY_PASSWORD"}),
+        ),
+        "/maas/api_key" => (secret("MAAS_API_KEY"), json!({"env": "MAAS_API_KEY"})),
+        "/maas/url" => (Vec::new(), json!(context.maas_address())),
+        "/proxy/http_proxy" => (Vec::new(), document["proxy"]["https_proxy"].clone()),
+        "/proxy/no_proxy" => (Vec::new(), default_no_proxy(context).await?),
+        "/network/pod_cidr" => (
+            Vec::new(),
+            json!(first_unused_cidr(context, POD_CIDR_CANDIDATES).await?),
+        ),
+        "/network/service_cidr" => (
+            Vec::new(),
+            json!(first_unused_cidr(context, SERVICE_CIDR_CANDIDATES).await?),
+        ),
+        "/domain" => {
+            let domains = context.maas.domains().list().await?.complete()?;
+            let default = domains.iter().find(|domain| domain.is_default);
+            let default = default.map_or(Value::Null, |domain| json!(domain.name));
+            let choices = domains.iter().map(|domain| {
+                one(
+                    json!(domain.name),
+                    format!("{} names", domain.resource_record_count),
+                )
+            });
+            (choices.collect(), default)
+        }
+        "/machines/availability_zones" => {
+            let machines = list_eligible_machines(context, document).await?;
+            let zones = list_zones(&context.maas).await?;
+            let choices = zones.into_iter().map(|zone| {
+                let fit = machines
+                    .iter()
+                    .filter(|machine| machine.zone == zone)
+                    .count();
+                one(json!(zone), format_matching_count(fit))
+            });
+            (choices.collect(), json!([]))
+        }
+        "/machines/resource_pool" => {
+            let machines = list_eligible_machines(context, document).await?;
+            let pools = list_resource_pools(&context.maas).await?;
+            let mut choices: Vec<(usize, String)> = pools
+                .into_iter()
+                .map(|pool| {
                     let fit = machines
                         .iter()
-                        .filter(|machine| machine.zone == zone)
-                        .count();
-                    one(json!(zone), format_matching_count(fit))
-                });
-                (choices.collect(), json!([]))
-            }
-            "/machines/resource_pool" => {
-                let machines = self.for_a_gateway(document).await?;
-                let pools = list_resource_pools(&self.maas).await?;
-                let mut choices: Vec<(usize, String)> = pools
-                    .into_iter()
-                    .map(|pool| {
-                        let fit = machines
-                            .iter()
-                            .filter(|machine| machine.resource_pool == pool);
-                        (fit.count(), pool)
-                    })
-                    .collect();
-                choices.sort_by(|a, b| b.0.cmp(&a.0).then_with(|| a.1.cmp(&b.1)));
-                let default = choices.first().map_or(Value::Null, |(_, pool)| json!(pool));
-                let choices = choices
-                    .into_iter()
-                    .map(|(fit, pool)| one(json!(pool), format_matching_count(fit)));
-                (choices.collect(), default)
-            }
-            "/size" => {
-                let fit = self.for_a_gateway(document).await?.len();
-                let choices = [1, 3].map(|size| {
-                    let detail = match fit.checked_sub(size) {
-                        Some(spare) => format!("{spare} machines to spare"),
-                        None => format!("only {fit} machines fit"),
-                    };
-                    one(json!(size), detail)
-                });
-                (choices.to_vec(), json!(if fit >= 3 { 3 } else { 1 }))
-            }
-            _ if entry.kind == AnswerKind::YesNo => (Vec::new(), json!(false)),
-            _ => (Vec::new(), Value::Null),
-        })
-    }
-
-    /// Free machines of the size that a gateway needs, in the zones and the pool that were chosen.
-    async fn for_a_gateway(&self, document: &Value) -> Result<Vec<Machine>, Error> {
-        let ready = MachineFilter::new().status(NodeStatus::Ready);
-        let machines = self.maas.machines().list(&ready).await?;
-        let min = |name: &str| document["machines"][name].as_u64().unwrap_or_default();
-        let zones = document["machines"]["availability_zones"].as_array();
-        let pool = document["machines"]["resource_pool"].as_str();
-        let fits = |machine: &Machine| {
-            u64::from(machine.cpu) >= min("min_cpu")
-                && u64::from(machine.mem_mib) >= min("min_memory_mib")
-                && machine
-                    .disk_gb
-                    .first()
-                    .is_some_and(|disk| u64::from(*disk) >= min("min_disk_gb"))
-                && zones.is_none_or(|zones| {
-                    zones.is_empty() || zones.iter().any(|zone| *zone == machine.zone)
+                        .filter(|machine| machine.resource_pool == pool);
+                    (fit.count(), pool)
                 })
-                && pool.is_none_or(|pool| machine.resource_pool == pool)
-        };
-        Ok(machines
-            .iter()
-            .map(to_engine_machine)
-            .filter(fits)
-            .collect())
-    }
+                .collect();
+            choices.sort_by(|a, b| b.0.cmp(&a.0).then_with(|| a.1.cmp(&b.1)));
+            let default = choices.first().map_or(Value::Null, |(_, pool)| json!(pool));
+            let choices = choices
+                .into_iter()
+                .map(|(fit, pool)| one(json!(pool), format_matching_count(fit)));
+            (choices.collect(), default)
+        }
+        "/size" => {
+            let fit = list_eligible_machines(context, document).await?.len();
+            let choices = [1, 3].map(|size| {
+                let detail = match fit.checked_sub(size) {
+                    Some(spare) => format!("{spare} machines to spare"),
+                    None => format!("only {fit} machines fit"),
+                };
+                one(json!(size), detail)
+            });
+            (choices.to_vec(), json!(if fit >= 3 { 3 } else { 1 }))
+        }
+        _ if entry.kind == AnswerKind::YesNo => (Vec::new(), json!(false)),
+        _ => (Vec::new(), Value::Null),
+    })
+}
 
-    /// The first of these ranges that meets no subnet of MAAS.
-    async fn free_range(&self, ranges: &[&str]) -> Result<String, Error> {
-        let taken = list_subnet_cidrs(&self.maas).await?;
-        let free = ranges.iter().find(|range| {
-            let range: Option<ipnet::IpNet> = range.parse().ok();
-            range.is_some_and(|range| {
-                taken
-                    .iter()
-                    .all(|subnet| !subnet.contains(&range) && !range.contains(subnet))
+/// Free machines of the size that a gateway needs, in the zones and the pool that were chosen.
+async fn list_eligible_machines(
+    context: &Context,
+    document: &Value,
+) -> Result<Vec<Machine>, Error> {
+    let ready = MachineFilter::new().status(NodeStatus::Ready);
+    let machines = context.maas.machines().list(&ready).await?;
+    let min = |name: &str| document["machines"][name].as_u64().unwrap_or_default();
+    let zones = document["machines"]["availability_zones"].as_array();
+    let pool = document["machines"]["resource_pool"].as_str();
+    let fits = |machine: &Machine| {
+        u64::from(machine.cpu) >= min("min_cpu")
+            && u64::from(machine.mem_mib) >= min("min_memory_mib")
+            && machine
+                .disk_gb
+                .first()
+                .is_some_and(|disk| u64::from(*disk) >= min("min_disk_gb"))
+            && zones.is_none_or(|zones| {
+                zones.is_empty() || zones.iter().any(|zone| *zone == machine.zone)
             })
-        });
-        Ok(free.copied().unwrap_or_default().to_owned())
-    }
+            && pool.is_none_or(|pool| machine.resource_pool == pool)
+    };
+    Ok(machines
+        .iter()
+        .map(to_engine_machine)
+        .filter(fits)
+        .collect())
+}
 
-    /// What has to be reached without a proxy, as far as it is known.
-    async fn direct(&self) -> Result<Value, Error> {
-        let host = self.maas.base_url().host_str();
-        let mut direct = Vec::from_iter(host.map(str::to_owned));
-        let domains = self.maas.domains().list().await?.complete()?;
-        direct.extend(domains.into_iter().map(|domain| domain.name));
-        let subnets = list_subnet_cidrs(&self.maas).await?;
-        direct.extend(subnets.iter().map(ToString::to_string));
-        direct.push(self.free_range(POD_CIDR_CANDIDATES).await?);
-        direct.push(self.free_range(SERVICE_CIDR_CANDIDATES).await?);
-        direct.retain(|entry| !entry.is_empty());
-        direct.dedup();
-        Ok(json!(direct))
-    }
+/// The first of these ranges that meets no subnet of MAAS.
+async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String, Error> {
+    let taken = list_subnet_cidrs(&context.maas).await?;
+    let free = ranges.iter().find(|range| {
+        let range: Option<ipnet::IpNet> = range.parse().ok();
+        range.is_some_and(|range| {
+            taken
+                .iter()
+                .all(|subnet| !subnet.contains(&range) && !range.contains(subnet))
+        })
+    });
+    Ok(free.copied().unwrap_or_default().to_owned())
+}
+
+/// What has to be reached without a proxy, as far as it is known.
+async fn default_no_proxy(context: &Context) -> Result<Value, Error> {
+    let host = context.maas.base_url().host_str();
+    let mut direct = Vec::from_iter(host.map(str::to_owned));
+    let domains = context.maas.domains().list().await?.complete()?;
+    direct.extend(domains.into_iter().map(|domain| domain.name));
+    let subnets = list_subnet_cidrs(&context.maas).await?;
+    direct.extend(subnets.iter().map(ToString::to_string));
+    direct.push(first_unused_cidr(context, POD_CIDR_CANDIDATES).await?);
+    direct.push(first_unused_cidr(context, SERVICE_CIDR_CANDIDATES).await?);
+    direct.retain(|entry| !entry.is_empty());
+    direct.dedup();
+    Ok(json!(direct))
 }
 
 /// Ranges for pods, that of Palette's packs first.

@@ -68,167 +68,160 @@ pub(crate) fn is_gateway_field(path: &str) -> bool {
     places.any(|place| path.starts_with(place))
 }
 
-impl DiffSources<'_> {
-    /// The cluster as it is. Lists have the order of `wanted`, and what `wanted` leaves to others is left out. Its cluster profile and what
-    /// recurs on it are compared by their own parts.
-    pub(crate) fn describe(&self, desired: &ClusterDocument) -> ClusterDocument {
-        let mut current = desired.clone();
-        describe_metadata(self, &mut current);
-        describe_node_access(self, &mut current);
-        describe_image(self, &mut current);
-        describe_network(self, &mut current);
-        describe_pools(self, &mut current);
-        current.features = lifecycle_core::spec::Features::default();
-        current
+/// The cluster as it is. Lists have the order of `wanted`, and what `wanted` leaves to others is left out. Its cluster profile and what
+/// recurs on it are compared by their own parts.
+pub(crate) fn describe_current_cluster(
+    sources: &DiffSources<'_>,
+    desired: &ClusterDocument,
+) -> ClusterDocument {
+    let mut current = desired.clone();
+    describe_metadata(sources, &mut current);
+    describe_node_access(sources, &mut current);
+    describe_image(sources, &mut current);
+    describe_network(sources, &mut current);
+    describe_pools(sources, &mut current);
+    current.features = lifecycle_core::spec::Features::default();
+    current
+}
+
+pub(crate) async fn fetch_cluster_details(
+    palette: &palette_client::Client,
+    uid: &str,
+) -> Result<ClusterDetails, Error> {
+    let ((schedules, mut unreadable), (variables, more)) =
+        tokio::try_join!(read_schedules(palette, uid), read_variables(palette, uid))?;
+    unreadable.extend(more);
+    Ok(ClusterDetails {
+        schedules,
+        variables,
+        unreadable,
+    })
+}
+
+/// Makes one change. Each call sets the whole of what it is about, so that it can be repeated.
+pub(crate) async fn send_update(
+    sender: &UpdateSender<'_>,
+    request: &UpdateRequest,
+) -> Result<(), Error> {
+    match request {
+        UpdateRequest::Metadata => send_metadata(sender).await,
+        UpdateRequest::Patching | UpdateRequest::Scans | UpdateRequest::Backups => {
+            send_schedule(sender, request).await
+        }
+        UpdateRequest::Access => send_node_access(sender).await,
+        UpdateRequest::Pool(pool) => send_pool(sender, pool).await,
+        UpdateRequest::Profile => send_profile(sender).await,
+        UpdateRequest::Variables => send_variables(sender).await,
+        UpdateRequest::RemovePool => Ok(()),
     }
 }
 
-impl ClusterDetails {
-    pub(crate) async fn read(palette: &palette_client::Client, uid: &str) -> Result<Self, Error> {
-        let ((schedules, mut unreadable), (variables, more)) =
-            tokio::try_join!(read_schedules(palette, uid), read_variables(palette, uid))?;
-        unreadable.extend(more);
-        Ok(Self {
-            schedules,
-            variables,
-            unreadable,
-        })
-    }
-}
-
-impl FieldComparison<'_> {
-    /// Lets each part say what has to be sent.
-    pub(crate) fn tell(&self, changes: &mut ChangeSet) {
-        for compare in COMPARISON_ORDER {
-            compare(self, changes);
+/// What has to be done so that the cluster becomes what `document` describes.
+pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocument) -> ChangeSet {
+    let stored = sources.stored;
+    let findings = document.check().into_iter().map(Problem::from);
+    let skipping = |pools: &mut dyn Iterator<Item = NodePoolSpec>| -> BTreeSet<String> {
+        let skipping = pools.filter(|pool| pool.skip_update);
+        skipping.map(|pool| pool.name.clone()).collect()
+    };
+    let mut changes = ChangeSet {
+        problems: findings
+            .filter(Problem::is_error)
+            .chain(check_managed_by_palette(document.managed_by))
+            .chain(sources.details.unreadable.iter().cloned())
+            .collect(),
+        control_plane: document.control_plane.name.clone(),
+        skipping_before: skipping(&mut stored.pools.iter().map(pool_from_palette)),
+        skipping_after: skipping(&mut pools_from_document(document).into_iter()),
+        ..ChangeSet::default()
+    };
+    let described = describe_current_cluster(sources, document);
+    let mut current = serde_json::to_value(&described).unwrap_or_default();
+    current["features"] = describe_schedules(sources);
+    let desired = serde_json::to_value(document).unwrap_or_default();
+    let mut supported = Vec::new();
+    for field in diff_fields(&current, &desired) {
+        let is_mentioned = !is_gateway(document) || is_gateway_field(&field.path);
+        if sources.details.is_unreadable(&field.path) || !is_mentioned {
+            continue;
+        }
+        match Edit::of(&field.path) {
+            Some(Edit::CarriedOut) => supported.push(field),
+            Some(Edit::OnlyRead(reason)) => changes.problems.push(field.no_effect_warning(reason)),
+            Some(Edit::Refused(_)) | None => changes.refuse(&field.path, &field.to_string()),
         }
     }
-}
-
-impl UpdateSender<'_> {
-    /// Makes one change. Each call sets the whole of what it is about, so that it can be repeated.
-    pub(crate) async fn send(&self, request: &UpdateRequest) -> Result<(), Error> {
-        match request {
-            UpdateRequest::Metadata => send_metadata(self).await,
-            UpdateRequest::Patching | UpdateRequest::Scans | UpdateRequest::Backups => {
-                send_schedule(self, request).await
-            }
-            UpdateRequest::Access => send_node_access(self).await,
-            UpdateRequest::Pool(pool) => send_pool(self, pool).await,
-            UpdateRequest::Profile => send_profile(self).await,
-            UpdateRequest::Variables => send_variables(self).await,
-            UpdateRequest::RemovePool => Ok(()),
-        }
+    let comparison = FieldComparison::new(sources, &described, document, supported);
+    for compare in COMPARISON_ORDER {
+        compare(&comparison, &mut changes);
     }
-}
-
-impl ChangeSet {
-    /// What has to be done so that the cluster becomes what `document` describes.
-    pub(crate) fn between(sources: &DiffSources<'_>, document: &ClusterDocument) -> Self {
-        let stored = sources.stored;
-        let findings = document.check().into_iter().map(Problem::from);
-        let skipping = |pools: &mut dyn Iterator<Item = NodePoolSpec>| -> BTreeSet<String> {
-            let skipping = pools.filter(|pool| pool.skip_update);
-            skipping.map(|pool| pool.name.clone()).collect()
-        };
-        let mut changes = Self {
-            problems: findings
-                .filter(Problem::is_error)
-                .chain(check_managed_by_palette(document.managed_by))
-                .chain(sources.details.unreadable.iter().cloned())
-                .collect(),
-            control_plane: document.control_plane.name.clone(),
-            skipping_before: skipping(&mut stored.pools.iter().map(pool_from_palette)),
-            skipping_after: skipping(&mut pools_from_document(document).into_iter()),
-            ..Self::default()
-        };
-        let described = sources.describe(document);
-        let mut current = serde_json::to_value(&described).unwrap_or_default();
-        current["features"] = describe_schedules(sources);
-        let desired = serde_json::to_value(document).unwrap_or_default();
-        let mut supported = Vec::new();
-        for field in diff_fields(&current, &desired) {
-            let is_mentioned = !is_gateway(document) || is_gateway_field(&field.path);
-            if sources.details.is_unreadable(&field.path) || !is_mentioned {
-                continue;
-            }
-            match Edit::of(&field.path) {
-                Some(Edit::CarriedOut) => supported.push(field),
-                Some(Edit::OnlyRead(reason)) => {
-                    changes.problems.push(field.no_effect_warning(reason))
-                }
-                Some(Edit::Refused(_)) | None => changes.refuse(&field.path, &field.to_string()),
-            }
-        }
-        FieldComparison::new(sources, &described, document, supported).tell(&mut changes);
-        if stored.is_paused && !changes.steps.is_empty() {
-            let message = format!("Palette leaves {} alone: it is paused", stored.name);
-            let hint = "take that back first, with `set_paused()` of the cluster";
-            changes
-                .problems
-                .push(Problem::new(Code::Unsupported, "", message).hint(hint));
-        }
+    if stored.is_paused && !changes.steps.is_empty() {
+        let message = format!("Palette leaves {} alone: it is paused", stored.name);
+        let hint = "take that back first, with `set_paused()` of the cluster";
         changes
+            .problems
+            .push(Problem::new(Code::Unsupported, "", message).hint(hint));
     }
+    changes
+}
 
-    /// Takes in why Palette waits for an approval. `wanted` is what the document says of the profile.
-    pub(crate) fn wait_for(
-        &mut self,
-        reasons: &[RepaveReason],
-        desired: Option<&ProfileDocument>,
-        profile: Option<&ClusterProfile>,
-    ) {
-        let (replaces, version) = pending_repave_effect(reasons);
-        self.approved_version = version;
-        self.pending_repave = PendingRepave::AwaitsApproval(replaces);
-        let profile_step = self
+/// Takes in why Palette waits for an approval. `wanted` is what the document says of the profile.
+pub(crate) fn account_for_pending_repave(
+    changes: &mut ChangeSet,
+    reasons: &[RepaveReason],
+    desired: Option<&ProfileDocument>,
+    profile: Option<&ClusterProfile>,
+) {
+    let (replaces, version) = pending_repave_effect(reasons);
+    changes.approved_version = version;
+    changes.pending_repave = PendingRepave::AwaitsApproval(replaces);
+    let profile_step = changes
+        .steps
+        .iter_mut()
+        .find(|it| it.request == UpdateRequest::Profile);
+    if let Some(step) = profile_step
+        && reverts_pending_repave(reasons, desired, profile)
+    {
+        step.replaces = ReplacedNodes::Nothing;
+        if let Change::Profile { replaces_nodes, .. } = &mut step.change {
+            *replaces_nodes = false;
+        }
+        changes.pending_repave = PendingRepave::Reverted;
+        // Then nothing waits any more, and the others can be sent.
+        changes
             .steps
-            .iter_mut()
-            .find(|it| it.request == UpdateRequest::Profile);
-        if let Some(step) = profile_step
-            && reverts_pending_repave(reasons, desired, profile)
-        {
-            step.replaces = ReplacedNodes::Nothing;
-            if let Change::Profile { replaces_nodes, .. } = &mut step.change {
-                *replaces_nodes = false;
-            }
-            self.pending_repave = PendingRepave::Reverted;
-            // Then nothing waits any more, and the others can be sent.
-            self.steps
-                .sort_by_key(|step| step.request != UpdateRequest::Profile);
-        }
+            .sort_by_key(|step| step.request != UpdateRequest::Profile);
     }
+}
 
-    /// Refuses a profile with an older Kubernetes than the cluster has: Palette never goes back, and would say so only when half is sent.
-    pub(crate) fn no_way_back(
-        &mut self,
-        stored: &StoredCluster,
-        document: Option<&ProfileDocument>,
-        profile: Option<&ClusterProfile>,
-    ) {
-        let running = self
-            .approved_version
-            .or_else(|| stored.kubernetes_version());
-        let desired = profile.map(published_packs).and_then(kubernetes_version);
-        let (Some(running), Some(desired)) = (running, desired) else {
-            return;
-        };
-        if (desired.major, desired.minor) >= (running.major, running.minor) {
-            return;
-        }
-        let message =
-            format!("the cluster has Kubernetes {running} and cannot go back to {desired}");
-        let hint =
-            format!("name a version of the profile with Kubernetes {running} or a later one");
-        // Advice to write down the older version would not help either.
-        self.problems
-            .retain(|problem| problem.path != "/kubernetes_version");
-        let place = match document {
-            Some(document) if document.uid.is_some() => "/cluster_profile/uid",
-            Some(document) if document.version.is_some() => "/cluster_profile/version",
-            _ => "/cluster_profile",
-        };
-        let problem = Problem::new(Code::Downgrade, place, message);
-        self.problems.push(problem.hint(hint));
+/// Refuses a profile with an older Kubernetes than the cluster has: Palette never goes back, and would say so only when half is sent.
+pub(crate) fn reject_kubernetes_downgrade(
+    changes: &mut ChangeSet,
+    stored: &StoredCluster,
+    document: Option<&ProfileDocument>,
+    profile: Option<&ClusterProfile>,
+) {
+    let running = changes
+        .approved_version
+        .or_else(|| stored.kubernetes_version());
+    let desired = profile.map(published_packs).and_then(kubernetes_version);
+    let (Some(running), Some(desired)) = (running, desired) else {
+        return;
+    };
+    if (desired.major, desired.minor) >= (running.major, running.minor) {
+        return;
     }
+    let message = format!("the cluster has Kubernetes {running} and cannot go back to {desired}");
+    let hint = format!("name a version of the profile with Kubernetes {running} or a later one");
+    // Advice to write down the older version would not help either.
+    changes
+        .problems
+        .retain(|problem| problem.path != "/kubernetes_version");
+    let place = match document {
+        Some(document) if document.uid.is_some() => "/cluster_profile/uid",
+        Some(document) if document.version.is_some() => "/cluster_profile/version",
+        _ => "/cluster_profile",
+    };
+    let problem = Problem::new(Code::Downgrade, place, message);
+    changes.problems.push(problem.hint(hint));
 }

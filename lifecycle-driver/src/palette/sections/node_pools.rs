@@ -1,7 +1,7 @@
 //! Node pools: what differs, and how it is sent.
 
+use lifecycle_core::Code;
 use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
-use lifecycle_core::{ClusterSpec, Code};
 use palette_client::NodePoolOptions;
 use sdk_transport::{Error, ErrorKind};
 
@@ -10,11 +10,11 @@ use super::node_pool_spec::{
     pool_from_palette, pools_from_document, prefer_order, reset_unstored_fields,
 };
 use crate::palette::cluster::StoredCluster;
+use crate::palette::context::Context;
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
     UpdateSender,
 };
-use crate::palette::driver::Driver;
 use crate::plan::diff::{diff_fields, unescape_pointer};
 use crate::plan::limits::Permit;
 use crate::reconcile::operation::Reporter;
@@ -22,21 +22,6 @@ use crate::status::{Look, NodeSeen};
 use crate::{Change, Edit, Problem};
 
 pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/control_plane/machines"];
-
-impl StoredCluster {
-    /// The cluster as the engine plans with it, as far as Palette knows it.
-    pub(crate) fn to_cluster_spec(&self) -> ClusterSpec {
-        let mut spec = ClusterSpec::new(&self.name).managed_by_palette();
-        for pool in self.pools.iter().map(pool_from_palette) {
-            if pool.is_control_plane {
-                spec.control_plane = Some(pool.to_spec());
-            } else {
-                spec.workers.push(pool.to_spec());
-            }
-        }
-        spec
-    }
-}
 
 /// The pools as they are. What Palette does not hold of them has its default; one that is new stays as it is wanted.
 pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
@@ -262,7 +247,7 @@ pub(crate) fn unstored_field_warnings(document: &ClusterDocument) -> Vec<Problem
 }
 
 pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) -> Result<(), Error> {
-    let (stored, palette) = (&sender.diff.stored, &sender.driver.palette);
+    let (stored, palette) = (&sender.diff.stored, &sender.context.palette);
     let name = &pool.name;
     let Some(current) = stored.pools.iter().find(|current| current.name == *name) else {
         sender.announce(format!("creating the pool {name}")).await;
@@ -301,7 +286,7 @@ pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) ->
 
 /// Removes pools that nothing needs any more.
 pub(crate) async fn delete_removed_pools(
-    driver: &Driver,
+    context: &Context,
     diff: &ClusterDiff,
     permit: Permit,
     report: &Reporter,
@@ -309,7 +294,7 @@ pub(crate) async fn delete_removed_pools(
     let config_uid = &diff.stored.config_uid;
     for pool in &diff.changes.removed_pools() {
         report.announce(format!("removing the pool {pool}")).await;
-        let pool = driver.palette.node_pool(config_uid, pool);
+        let pool = context.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;
     }
     Ok(())

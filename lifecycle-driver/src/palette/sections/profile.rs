@@ -19,7 +19,8 @@ use super::packs::{
     profile_mismatches, published_packs,
 };
 use crate::palette::cluster::{
-    StoredCluster, Variable, fetch_optional_field, status_from_record, string_or_empty,
+    ClusterState, StoredCluster, Variable, fetch_cluster, fetch_optional_field, status_from_record,
+    string_or_empty,
 };
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
@@ -260,7 +261,7 @@ pub(crate) fn pending_repave_effect(reasons: &[RepaveReason]) -> (ReplacedNodes,
 
 pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let diff = sender.diff;
-    let (Some(options), Some(profile)) = (diff.profiles(), &diff.profile) else {
+    let (Some(options), Some(profile)) = (desired_profile_options(diff), &diff.profile) else {
         return Ok(());
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
@@ -270,7 +271,7 @@ pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error>
     let cluster = sender.cluster();
     match sender.permit.update_profiles(&cluster, &options).await {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
-            let stored = sender.driver.stored(diff.uid()).await?;
+            let stored = fetch_cluster(sender.context, diff.uid()).await?;
             let mut attached = stored.profiles.iter();
             if !attached.any(|attached| attached.uid == profile.metadata.uid) {
                 return Err(
@@ -286,24 +287,27 @@ pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error>
 /// Waits until the cluster's agent has what was changed, and Palette asks for an approval if it replaces nodes: before that, the cluster looks as if nothing
 /// were to be done. What waits for an approval, or a cluster that does not run, is left to whoever watches it.
 async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Error> {
-    let (driver, report) = (sender.driver, sender.report);
-    let (name, start_ms) = (&sender.document.name, driver.now_ms());
+    let (context, report) = (sender.context, sender.report);
+    let (name, start_ms) = (&sender.document.name, context.now_ms());
     let mut steps = sender.diff.changes.steps.iter();
     let replaces_nodes = steps.any(|step| {
         step.request == UpdateRequest::Profile && step.replaces != ReplacedNodes::Nothing
     });
     let look = async || {
         let cluster = sender.cluster().get().await?;
-        let waited_ms = driver.now_ms().saturating_sub(start_ms);
+        let waited_ms = context.now_ms().saturating_sub(start_ms);
         let may_request_repave = replaces_nodes && waited_ms < REPAVE_REQUEST_DELAY_MS;
         let status = cluster.status.as_ref();
         let apply = status.and_then(|status| status.spc_apply.as_ref());
         let look = status_from_record(&cluster, start_ms);
         let is_downloaded = apply.is_none_or(|apply| apply.can_be_applied);
-        if !look.is("Running") || look.repave_pending || (is_downloaded && !may_request_repave) {
+        if ClusterState::from_status(&look) != ClusterState::Running
+            || look.repave_pending
+            || (is_downloaded && !may_request_repave)
+        {
             return Ok(ControlFlow::Break(Ok(())));
         }
-        if report.is_timed_out(&driver.watch) {
+        if report.is_timed_out(&context.watch) {
             let message = format!("the agent of {name} does not have the change");
             let error = Error::new(ErrorKind::Timeout, message).with_hint(
                 "look in Palette whether the cluster still reports; Palette goes on by itself: repeat the call to wait for it",
@@ -313,7 +317,13 @@ async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Erro
         let message = format!("waiting until the agent of {name} has the change");
         Ok(ControlFlow::Continue(message))
     };
-    poll_until(&driver.clock, &without_timeout(&driver.watch), report, look).await?
+    poll_until(
+        &context.clock,
+        &without_timeout(&context.watch),
+        report,
+        look,
+    )
+    .await?
 }
 
 /// The attached profile that this one would replace.
@@ -404,15 +414,12 @@ pub(crate) fn profile_swap_options(
         .resolve_notification(true)
 }
 
-impl ClusterDiff {
-    /// The wanted profile as Palette takes it; none if the document names none.
-    pub(crate) fn profiles(&self) -> Option<ProfilesOptions> {
-        let (desired, profile) = (self.desired.as_ref()?, self.profile.as_ref()?);
-        let attached =
-            find_attached_profile(&self.stored, profile).map(|current| current.uid.as_str());
-        let desired = normalize_pack_overrides(&self.stored, desired, profile);
-        Some(profile_swap_options(&desired, Some(profile), attached))
-    }
+/// The wanted profile as Palette takes it; none if the document names none.
+pub(crate) fn desired_profile_options(diff: &ClusterDiff) -> Option<ProfilesOptions> {
+    let (desired, profile) = (diff.desired.as_ref()?, diff.profile.as_ref()?);
+    let attached = find_attached_profile(&diff.stored, profile).map(|current| current.uid.as_str());
+    let desired = normalize_pack_overrides(&diff.stored, desired, profile);
+    Some(profile_swap_options(&desired, Some(profile), attached))
 }
 
 const VARIABLES: &str = "/cluster_profile/variables";

@@ -92,8 +92,8 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
     let scans: Map<String, Value> = ["kube_bench", "kube_hunter", "sonobuoy"]
         .into_iter()
         .map(|name| {
-            let driver = &drivers[name.replace('_', "-")];
-            let at = normalize_cron(&driver["config"]["schedule"]["scheduledRunTime"]);
+            let context = &drivers[name.replace('_', "-")];
+            let at = normalize_cron(&context["config"]["schedule"]["scheduledRunTime"]);
             (name.to_owned(), json!({ "schedule": at }))
         })
         .collect();

@@ -116,7 +116,7 @@ pub(crate) fn with_node_access(
 /// In one call: keys and time servers replace all nodes.
 pub(crate) async fn send_node_access(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
-    let palette = &sender.driver.palette;
+    let palette = &sender.context.palette;
     let config = palette.cloud_config(&sender.diff.stored.config_uid);
     let current = config.get().await?.spec.cluster_config;
     let message = match (current.enable_lxd_vm, document.vm_hosts) {
