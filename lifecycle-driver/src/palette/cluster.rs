@@ -1,4 +1,4 @@
-//! A cluster as Palette holds it.
+//! The cluster record that Palette stores, and the functions that read it.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use super::sections::packs::kubernetes_version;
 use crate::Problem;
 use crate::status::{ConditionSeen, Look};
 
-/// The annotation of a cluster with the replacement of nodes that is approved.
+/// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
 
 /// The cluster states that the driver tells apart.
@@ -49,7 +49,7 @@ impl ClusterState {
     }
 }
 
-/// A cluster that a search by name found.
+/// The result of a cluster search by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClusterMatch {
     pub(crate) uid: String,
@@ -66,7 +66,7 @@ impl From<ClusterSummary> for ClusterMatch {
     }
 }
 
-/// The cluster of this name that is not deleted.
+/// Finds a cluster by name, ignoring deleted clusters.
 pub(crate) async fn find_cluster(
     palette: &palette_client::Client,
     name: &str,
@@ -75,7 +75,7 @@ pub(crate) async fn find_cluster(
     Ok(found.map(ClusterMatch::from))
 }
 
-/// What a search by name found, or nothing if it came to its end without.
+/// Maps a search without a match to `None`. An HTTP 404 remains an error.
 pub(crate) fn optional_search_result<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
     match found {
         Err(error) if error.kind() == ErrorKind::NotFound && error.status().is_none() => Ok(None),
@@ -83,7 +83,7 @@ pub(crate) fn optional_search_result<T>(found: Result<T, Error>) -> Result<Optio
     }
 }
 
-/// What a cluster is made of at present.
+/// The current configuration of a cluster in Palette.
 #[derive(Clone, Debug)]
 pub(crate) struct StoredCluster {
     pub(crate) uid: String,
@@ -91,23 +91,22 @@ pub(crate) struct StoredCluster {
     pub(crate) config_uid: String,
     pub(crate) account_uid: Option<String>,
     pub(crate) account_name: String,
-    /// The names of its API server.
+    /// The DNS names of the Kubernetes API server.
     pub(crate) api_hosts: Vec<String>,
-    /// Of the gateway.
     pub(crate) gateway_uid: Option<String>,
     pub(crate) description: String,
-    /// Which replacement of nodes is approved, if the operation that had the approval has not come to its end.
+    /// The value of [`APPROVAL_ANNOTATION`]. It is present until the approved operation finishes.
     pub(crate) approved: Option<String>,
     pub(crate) labels: BTreeMap<String, String>,
-    /// How its nodes are patched.
+    /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,
     pub(crate) pools: Vec<NodePool>,
-    /// What holds for all of its machines.
+    /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
-    /// Whether Palette leaves it alone.
+    /// Whether Palette's reconciliation of the cluster is paused.
     pub(crate) is_paused: bool,
-    /// Whether a change of its profiles was downloaded and waits until somebody has it applied.
+    /// Whether a profile change was downloaded with "apply later" and is still unapplied.
     pub(crate) has_deferred_profile_change: bool,
 }
 
@@ -145,17 +144,15 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
 }
 
 impl StoredCluster {
-    /// The version of Kubernetes that the attached profiles bring.
     pub(crate) fn kubernetes_version(&self) -> Option<Version> {
         kubernetes_version(self.packs())
     }
 
-    /// The packs of all attached profiles.
     pub(crate) fn packs(&self) -> impl Iterator<Item = &Pack> {
         self.profiles.iter().flat_map(|profile| &profile.packs)
     }
 
-    /// The profile with the operating system and Kubernetes.
+    /// Returns the profile that provides the operating system and Kubernetes.
     pub(crate) fn infra_profile(&self) -> Option<&ClusterProfileTemplate> {
         let mut profiles = self.profiles.iter();
         profiles.find(|it| matches!(it.kind, Some(ProfileType::Cluster | ProfileType::Infra)))
@@ -165,7 +162,6 @@ impl StoredCluster {
         self.pools.iter().map(|pool| pool.name.clone()).collect()
     }
 
-    /// The cluster as the engine plans with it, as far as Palette knows it.
     pub(crate) fn to_cluster_spec(&self) -> ClusterSpec {
         let mut spec = ClusterSpec::new(&self.name).managed_by_palette();
         for pool in self.pools.iter().map(pool_from_palette) {
@@ -179,7 +175,7 @@ impl StoredCluster {
     }
 }
 
-/// Whether the last change of profiles is to be applied later, and was not applied since.
+/// Returns whether the last profile change is set to "apply later" and has not been applied since.
 fn is_deferred(status: &ApplyStatus) -> bool {
     let is_applied = status.patch_applied_time.is_some_and(|applied| {
         let changed = status.last_modified_time;
@@ -190,12 +186,12 @@ fn is_deferred(status: &ApplyStatus) -> bool {
 
 const NO_CLOUD_CONFIG: &str = "the cluster has no cloud configuration yet";
 
-/// Whether a cluster was created so short a time ago that Palette does not know what it is made of.
+/// Returns whether the cluster is so new that Palette has not yet created its cloud configuration.
 pub(crate) fn is_cloud_config_missing(error: &Error) -> bool {
     error.kind() == ErrorKind::StateConflict && error.message() == NO_CLOUD_CONFIG
 }
 
-/// Whether Palette itself says that there is no such object; a proxy's 404 says nothing of the kind.
+/// Returns whether Palette itself reports the object as missing. A 404 from a proxy does not count.
 pub(crate) fn is_palette_not_found(error: &Error) -> bool {
     error.kind() == ErrorKind::NotFound
         && error
@@ -207,7 +203,7 @@ pub(crate) fn format_state(state: Option<&palette_client::ClusterState>) -> Opti
     state.map(|state| state.as_str().to_owned())
 }
 
-/// The record's part of a look.
+/// Builds the part of a status snapshot that comes from the cluster record.
 pub(crate) fn status_from_record(cluster: &Cluster, at_ms: i64) -> Look {
     let ms = |time: jiff::Timestamp| time.as_millisecond();
     let status = cluster.status.as_ref();
@@ -233,7 +229,7 @@ pub(crate) fn status_from_record(cluster: &Cluster, at_ms: i64) -> Look {
     }
 }
 
-/// What Palette says is not done, as a reason.
+/// Joins the conditions that are not `True` into a failure reason.
 pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
     let open = look.conditions.iter().filter(|it| it.status != "True");
     let open = open.map(|condition| match &*condition.message {
@@ -248,17 +244,16 @@ pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
     }
 }
 
-/// What Palette tells of a cluster only when it is asked for it alone.
+/// The cluster settings that need separate requests to read.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClusterDetails {
     pub(crate) schedules: Schedules,
     pub(crate) variables: Vec<Variable>,
-    /// What could not be read: whether it is as the document says is not known.
+    /// A warning for each field that could not be read, and therefore cannot be compared.
     pub(crate) unreadable: Vec<Problem>,
 }
 
 impl ClusterDetails {
-    /// Whether the value at this place could not be read.
     pub(crate) fn is_unreadable(&self, pointer: &str) -> bool {
         self.unreadable
             .iter()
@@ -266,27 +261,26 @@ impl ClusterDetails {
     }
 }
 
-/// The schedules that Palette tells each by a call of its own, as the document tells them.
+/// The backup and scan schedules, in document format.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Schedules {
     pub(crate) backup_policy: Value,
     pub(crate) scan_policy: Value,
 }
 
-/// A variable of a profile on a cluster.
+/// A profile variable and its value on a cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct Variable {
     pub(crate) name: String,
     pub(crate) value: String,
-    /// The value that the profile gives it.
     pub(crate) default: String,
-    /// The profile that has it.
     pub(crate) profile_uid: String,
-    /// A secret is never told.
+    /// Palette never returns the value of a secret.
     pub(crate) is_secret: bool,
 }
 
-/// The answer to a question about a field of a cluster, `Null` if it has no such thing; inside, why it cannot be told.
+/// Fetches the data for a document field, or `Null` if the cluster has none. The inner error is a warning that the
+/// field is unreadable.
 pub(crate) async fn fetch_optional_field(
     palette: &palette_client::Client,
     field: &str,
@@ -319,7 +313,6 @@ pub(crate) fn string_or_empty(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-/// Returns whether Palette has started to delete or abort the cluster.
 pub(crate) fn is_deletion_started(look: &Look) -> bool {
     look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
 }

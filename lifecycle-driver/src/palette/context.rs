@@ -1,4 +1,4 @@
-//! Where a driver works in Palette.
+//! The read-only context of the Palette back end, and the project that it is scoped to.
 
 use lifecycle_core::{Millis, Policy, World};
 use palette_client::{CloudAccount, MaasCredentials};
@@ -10,22 +10,20 @@ use crate::plan::limits::OperationLimits;
 use crate::plan::preview::describe_project;
 use crate::status::engine_input::EngineInput;
 
-/// Where a driver works in Palette.
+/// The Palette project that a context is scoped to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Project {
-    /// Where its client does, which may not say which project that is.
+    /// The scope of the client, whose project name may be unknown.
     #[default]
     ClientDefault,
-    /// In the project of this name.
     Named(String),
-    /// Outside all projects.
     None,
-    /// One of these has to be named before anything is created.
+    /// Palette has these projects, and the user must choose one before anything is created.
     Ambiguous(Vec<String>),
 }
 
 impl Project {
-    /// Its name; empty outside all projects.
+    /// Returns the project name, or an empty string for the tenant scope.
     pub(crate) fn name(&self) -> Option<&str> {
         match self {
             Self::Named(name) => Some(name),
@@ -34,12 +32,12 @@ impl Project {
         }
     }
 
-    /// `in the project Default`
+    /// Returns text such as `in the project Default`.
     pub(crate) fn describe_scope(&self) -> Option<String> {
         self.name().map(describe_project)
     }
 
-    /// That a project has to be named.
+    /// Returns an error if the user must choose a project.
     pub(crate) fn ambiguity_error(&self) -> Option<Error> {
         let Self::Ambiguous(names) = self else {
             return None;
@@ -82,7 +80,6 @@ impl Context {
         self.clock.now().as_millisecond()
     }
 
-    /// MAAS's own address as this driver knows it.
     pub(crate) fn maas_address(&self) -> String {
         let base = self.maas.base_url().as_str().trim_end_matches('/');
         base.trim_end_matches("/api/2.0").to_owned()
@@ -96,7 +93,8 @@ impl Context {
         }
     }
 
-    /// In what an account differs from the one that would be created: its gateway or its MAAS.
+    /// Returns the field and value by which an existing cloud account differs from the one that the driver would
+    /// create.
     pub(crate) fn account_mismatch(
         &self,
         account: &CloudAccount,
@@ -129,7 +127,7 @@ impl Context {
         parts.into_world(self.now_ms(), &self.policy)
     }
 
-    /// A gateway and its cluster are the tenant's, not a project's.
+    /// Switches to the tenant scope, which owns gateways and their clusters.
     pub(crate) fn for_tenant(&self) -> Self {
         Self {
             palette: self.palette.tenant(),

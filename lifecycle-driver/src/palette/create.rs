@@ -1,4 +1,4 @@
-//! Creating a cluster.
+//! Cluster creation, including the cloud account.
 
 use std::fmt;
 
@@ -29,26 +29,25 @@ use crate::reconcile::poll::retry;
 use crate::status::Look;
 use crate::{ClusterPreview, Created, EventKind, Preflight, Problem, Resource, ResourceKind};
 
-/// The label of an account that the driver created, with the cluster for which it did: by it the account is found, and removed, when the
-/// cluster is deleted.
+/// The label on a cloud account that the driver created. Its value is the cluster name, so deletion can find the
+/// account.
 pub(crate) const CREATED_FOR_LABEL: &str = "palette-maas-created-for";
 
-/// A cluster that was created.
+/// The result of creating a cluster.
 #[plain]
 pub struct CreatedCluster {
-    /// Its name.
+    /// The gateway name.
     pub name: String,
-    /// Its uid in Palette.
+    /// The cluster's UID in Palette.
     pub uid: String,
-    /// How long it took until it was running and healthy, seconds on the driver's clock.
+    /// Seconds until the cluster was running and healthy, on the driver's clock.
     pub duration_s: u32,
-    /// The cluster as it was seen last.
+    /// The last observed status of the cluster.
     pub look: Look,
-    /// What exists now because of this.
+    /// The resources that the operation created.
     pub created: Created,
 }
 
-/// `edge-lab is running and healthy after 57 min: 5 nodes`.
 impl fmt::Display for CreatedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (time, nodes) = (duration_text(self.duration_s), self.look.nodes.len());
@@ -60,15 +59,16 @@ impl fmt::Display for CreatedCluster {
     }
 }
 
-/// A cluster that is to be created: what was found, and how it goes.
+/// The preflight results and the plan for a new cluster.
 pub(crate) struct CreationPlan {
     pub(crate) preflight: Preflight,
-    /// Why the rules refuse it, if they do; the plan; and what Palette has. An error if a server could not be asked.
+    /// The engine's rejection (if any), its plan and the Palette inventory. An error if MAAS or Palette could not be
+    /// read.
     pub(crate) planned: Result<(Option<Error>, Plan, PaletteInventory), Error>,
 }
 
 impl CreationPlan {
-    /// The plan and what Palette has, if nothing stands in the way.
+    /// Returns the plan and the inventory, or the preflight failure or rejection.
     fn into_plan(self) -> Result<(Plan, PaletteInventory), Error> {
         self.preflight.into_result()?;
         match self.planned? {
@@ -77,7 +77,6 @@ impl CreationPlan {
         }
     }
 
-    /// The same for those who ask.
     pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
         let (refusal, plan, _) = self.planned?;
         let problems = self.preflight.problems().cloned();
@@ -132,7 +131,7 @@ pub(crate) fn start_submit(
     })
 }
 
-/// What is known before a cluster is created, for those who ask and for those who do it.
+/// Runs the preflight checks and the engine. Previews and creation share the result.
 pub(crate) async fn plan_creation(
     context: &Context,
     document: &ClusterDocument,
@@ -182,14 +181,14 @@ pub(crate) async fn submit_cluster(
     if accounts.iter().any(|it| it.metadata.uid == account) {
         return result;
     }
-    // It went with another cluster that used it.
+    // The account was deleted together with another cluster that used it.
     palette.accounts = Ok(accounts);
     let account = ensure_cloud_account(context, document, &palette, report).await?;
     let options = cluster_create_options(document, &account, &palette);
     send_create_cluster(context, name, &options, permit, report).await
 }
 
-/// The uid of the document's account, which is created if there is none.
+/// Returns the UID of the document's cloud account, and creates the account if necessary.
 async fn ensure_cloud_account(
     context: &Context,
     document: &ClusterDocument,
@@ -225,7 +224,7 @@ async fn ensure_cloud_account(
     report.record_pending(&resource);
     let outcome = context.palette.cloud_accounts().create(&options).await;
     if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
-        // Who creates another cluster at the same time was quicker.
+        // A concurrent cluster creation may have created the same account.
         let accounts = list_cloud_accounts(&context.palette).await?;
         let same = accounts.into_iter().find(|account| {
             let mismatch = context.account_mismatch(account, &gateway.metadata.uid);
@@ -262,7 +261,7 @@ async fn send_create_cluster(
     Ok(uid)
 }
 
-/// What a creation answered; if the answer got lost, what is found under the name.
+/// Returns the UID from a create response. If the response was lost, searches for the resource by name.
 async fn resolve_created_uid(
     context: &Context,
     outcome: Result<String, Error>,
@@ -284,7 +283,7 @@ async fn resolve_created_uid(
             resource.kind, resource.name
         ),
     });
-    // The server may still be at work on it.
+    // Palette may still be processing the request.
     let should_retry = |found: &Result<Option<String>, Error>| match found {
         Ok(found) => found.is_none(),
         Err(error) => error.is_retryable(),
@@ -304,7 +303,6 @@ async fn resolve_created_uid(
     )))
 }
 
-/// The uid of what has this name.
 pub(crate) async fn find_resource_uid(
     context: &Context,
     resource: &Resource,
@@ -331,7 +329,7 @@ pub(crate) async fn find_resource_uid(
     })
 }
 
-/// Follows a cluster that was asked for until it is running and healthy, with all of its nodes.
+/// Waits until a submitted cluster is running and healthy, with all of its nodes.
 pub(crate) async fn wait_for_creation(
     context: &Context,
     document: &ClusterDocument,
@@ -343,7 +341,7 @@ pub(crate) async fn wait_for_creation(
     Ok(reconciler.watch.last)
 }
 
-/// `facts` has what Palette knows by other names than a document does.
+/// Builds the create request. `inventory` maps the names in the document to Palette UIDs.
 pub(crate) fn cluster_create_options(
     document: &ClusterDocument,
     account_uid: &str,

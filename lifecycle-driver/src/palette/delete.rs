@@ -1,4 +1,4 @@
-//! Deleting a cluster in Palette, and making sure that nothing is left over.
+//! Cluster deletion, and the search for leftover resources.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +32,6 @@ use crate::status::machines::AllocationTracker;
 use crate::status::{Look, count};
 use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
-/// Which of the three ways.
 #[derive(Clone, Debug)]
 pub(crate) enum DeletionMode {
     Delete,
@@ -85,7 +84,7 @@ pub(crate) async fn find_existing_resources(
     Ok(exists)
 }
 
-/// Whether the machine is in MAAS's hands again, on its way there, or somebody else's by now.
+/// Returns whether the machine is free, is being released, or now has another owner.
 async fn is_machine_released(
     context: &Context,
     resource: &Resource,
@@ -108,7 +107,7 @@ pub(crate) async fn preview_deletion(
 ) -> Result<DeletionPreview, Error> {
     let (scoped, found) = match require_cluster(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            // An earlier deletion may have been left before its end.
+            // An interrupted deletion may have left the cloud account behind.
             let scoped = locate_context_or_default(context, name).await;
             let account = find_driver_created_account(&scoped, name, None)
                 .await?
@@ -140,7 +139,7 @@ pub(crate) async fn preview_deletion(
     Ok(DeletionPreview::new(required, blockers))
 }
 
-/// What Palette has of a cluster, unless that is not known yet, or no longer; and a watch that has taken its first snapshot.
+/// Returns the stored cluster (if it has a cloud configuration) and a watch that has taken its baseline.
 async fn observe_before_deletion<'a>(
     context: &'a Context,
     name: &str,
@@ -182,7 +181,7 @@ async fn run_deletion(
         Err(error) if error.kind() == ErrorKind::NotFound => error,
         Err(error) => return Err(error),
     };
-    // An earlier deletion may have been left before its end.
+    // An interrupted deletion may have left the cloud account behind.
     let scoped = locate_context_or_default(context, name).await;
     let account = find_driver_created_account(&scoped, name, None)
         .await?
@@ -202,7 +201,7 @@ async fn run_deletion(
     })
 }
 
-/// The same for a cluster that is there, with a driver that works in its project.
+/// Deletes a cluster that exists. `context` must be scoped to its project.
 async fn delete_existing_cluster(
     context: &Context,
     name: &str,
@@ -217,13 +216,13 @@ async fn delete_existing_cluster(
         DeletionMode::Delete | DeletionMode::Abort => Role::Other,
     };
     admit_deletion(context, name, &mode, role, stored.as_ref(), &before)?;
-    // A forced deletion gives nothing back.
+    // A forced deletion releases no machines.
     if !matches!(mode, DeletionMode::Force { .. }) {
         let consequence = format!("{name} is not deleted");
         check_not_in_maintenance(context, &before, &consequence).await?;
         check_no_vm_guests(context, &before, &consequence).await?;
     }
-    // Whatever becomes of the call, these are what it is about.
+    // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
     AllocationTracker::default().record(&before, |machine| watch.machine_resource(machine), report);
     let account_uid = stored
@@ -248,7 +247,7 @@ async fn delete_existing_cluster(
         "Palette goes on deleting {name}: `delete` again waits for it and removes what is left"
     ));
     let is_forced = matches!(mode, DeletionMode::Force { .. });
-    // A forced one ends as soon as Palette has forgotten the cluster.
+    // A forced deletion ends as soon as Palette has removed its record.
     if !is_forced && let Some(seconds) = estimate_deletion_s(context, &before).await {
         report.set_eta(seconds);
     }
@@ -281,7 +280,7 @@ async fn delete_existing_cluster(
     })
 }
 
-/// Whether virtual machines of others run on the cluster's servers, unless Palette deletes it already.
+/// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
 async fn check_no_vm_guests(
     context: &Context,
     look: &Look,
@@ -297,7 +296,7 @@ async fn check_no_vm_guests(
     check_no_guests(&context.maas, &hosts, consequence).await
 }
 
-/// What the key is in Palette, as far as the rules ask.
+/// Returns the role of the API key's user, for the engine's admission rules.
 async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
     match context.palette.my_roles().await {
         Ok(roles) => {
@@ -308,13 +307,13 @@ async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
                 _ => Role::Other,
             })
         }
-        // An administrator of a project may not read users: then Palette's own refusal decides.
+        // A project admin may be unable to read users. Let Palette accept or reject the deletion.
         Err(error) if error.kind() == ErrorKind::Forbidden => Ok(Role::ProjectAdmin),
         Err(error) => Err(error),
     }
 }
 
-/// The rules, judged here: a refused request is never sent.
+/// Applies the engine's admission rules, so that a rejected request is never sent.
 fn admit_deletion(
     context: &Context,
     name: &str,
@@ -347,7 +346,7 @@ fn admit_deletion(
     admit(&request, &world).map_err(refusal_to_error).map(drop)
 }
 
-/// Waits for a cluster that Palette deletes, until MAAS has the machines back.
+/// Waits for a deletion that was already requested, until MAAS has released the machines.
 pub(crate) async fn wait_for_deletion(
     context: &Context,
     watch: &mut ClusterWatch<'_>,
@@ -365,7 +364,7 @@ pub(crate) async fn wait_for_deletion(
     deletion.run(&context.clock, &context.watch, report).await
 }
 
-/// About how long it takes until MAAS has the machines back. Nobody knows that where disks are erased, or may be.
+/// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
 async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
     let erases = context
         .maas
@@ -377,14 +376,14 @@ async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
     }
     let release = &context.policy.timings.release;
     let machines = count(look.unreleased_machines());
-    // Palette releases the workers together, then the control plane. Of several machines the slowest counts.
+    // Palette releases all workers together, then the control plane. The slowest machine of each group counts.
     Some(match machines {
         0..=2 => machines * release.p50_s,
         _ => 2 * release.p90_s,
     })
 }
 
-/// The account that the driver made and this cluster uses; of one that is gone, the account that was made for it.
+/// Finds the driver-created cloud account with `uid` or, without a UID, the account that was created for `cluster`.
 async fn find_driver_created_account(
     context: &Context,
     cluster: &str,
@@ -404,7 +403,7 @@ async fn find_driver_created_account(
         .map(|account| Resource::cloud_account(&account.metadata.name, Some(account.metadata.uid))))
 }
 
-/// Removes an account unless another cluster uses it; what is left over if that fails.
+/// Deletes a cloud account unless another cluster uses it. Returns a leftover if the deletion fails.
 async fn delete_account_if_unused(
     context: &Context,
     account: &Resource,
@@ -419,7 +418,7 @@ async fn delete_account_if_unused(
     let handle = context.palette.cloud_account(uid);
     match permit.delete_account(&handle).await {
         Ok(()) => report.record_removed(account),
-        // Somebody else deletes the same cluster.
+        // Another process is deleting the same cluster.
         Err(error) if is_palette_not_found(&error) => report.discard_pending(account),
         Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
             report.discard_pending(account);
@@ -438,7 +437,6 @@ async fn delete_account_if_unused(
     Ok(None)
 }
 
-/// The cluster of this name as left over, if Palette still has one.
 async fn find_leftover_cluster(context: &Context, name: &str) -> Result<Option<Leftover>, Error> {
     let found = find_cluster(&context.palette, name).await?;
     let leftover = found.filter(|found| ClusterState::parse(&found.state) != ClusterState::Deleted);
@@ -448,11 +446,11 @@ async fn find_leftover_cluster(context: &Context, name: &str) -> Result<Option<L
     }))
 }
 
-/// A cluster in Palette that goes.
+/// The Palette side of the shared deletion reconciler.
 struct ClusterDeletion<'w, 'a> {
     watch: &'w mut ClusterWatch<'a>,
     is_forced: bool,
-    /// Whoever only waits has none.
+    /// `None` if the caller only waits for a deletion that was already requested.
     permit: Option<Permit>,
 }
 

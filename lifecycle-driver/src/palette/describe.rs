@@ -1,4 +1,4 @@
-//! The document of a running cluster, and its kubeconfig.
+//! Read-only queries about an existing cluster: its document, status and kubeconfig.
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::tree::Positions;
@@ -102,7 +102,7 @@ pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Ku
     })
 }
 
-/// The profile by name and version, or by uid where another one has the same; with everything that differs on the cluster.
+/// Describes the attached profile and its overrides. Uses the UID if the name and version resolve to another profile.
 async fn describe_profile(
     context: &Context,
     attached: &ClusterProfileTemplate,
@@ -133,7 +133,7 @@ async fn describe_profile(
     Ok(desired)
 }
 
-/// Packs with other values than the profile gives them.
+/// Returns the packs whose values on the cluster differ from those in the profile.
 fn pack_overrides(
     attached: &ClusterProfileTemplate,
     profile: &ClusterProfile,
@@ -154,7 +154,7 @@ fn pack_overrides(
         .collect()
 }
 
-/// What a document has to say, for a description to complete.
+/// Builds a minimal valid document for [`describe_current_cluster`] to complete.
 fn skeleton_document(
     stored: &StoredCluster,
     attached: Option<&ClusterProfileTemplate>,
@@ -171,7 +171,6 @@ fn skeleton_document(
     Ok(cluster_of(&fields, &Positions::default())?)
 }
 
-/// Without what is empty.
 fn remove_empty_values(value: Value) -> Value {
     match value {
         Value::Object(fields) => {
@@ -193,7 +192,7 @@ fn remove_empty_values(value: Value) -> Value {
     }
 }
 
-/// A document that lacks a part would take that part away from the cluster.
+/// An incomplete document is an error, because applying it would remove the missing settings from the cluster.
 fn unreadable_field_error(problem: &Problem) -> Error {
     let message = format!("the cluster cannot be described: {}", problem.message);
     Error::refused(problem.code.clone(), message)

@@ -1,4 +1,4 @@
-//! A cluster that exists, beside what a document wants of it.
+//! The data of a cluster update: the diff against a document, its changes, and the requests that make them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,22 +20,21 @@ use crate::reconcile::operation::Reporter;
 use crate::status::{Look, count};
 use crate::{Change, Edit, Problem};
 
-/// A cluster that exists, beside what a document wants of it.
+/// An existing cluster, its desired state, and the changes between them.
 pub(crate) struct ClusterDiff {
     pub(crate) world: World,
     pub(crate) stored: StoredCluster,
     pub(crate) target: ClusterSpec,
     pub(crate) profile: Option<ClusterProfile>,
-    /// What the document says of the profile, with its address ranges.
+    /// The document's cluster profile, with the CIDRs merged into its pack overrides.
     pub(crate) desired: Option<ProfileDocument>,
     pub(crate) details: ClusterDetails,
-    /// Where backups can go.
     pub(crate) locations: Vec<BackupLocation>,
     pub(crate) changes: ChangeSet,
     pub(crate) look: Look,
-    /// The warning that Palette would give machines in maintenance back.
+    /// Set if Palette would release a machine that is in maintenance.
     pub(crate) maintenance_warning: Option<Problem>,
-    /// Least and most nodes by pool.
+    /// The minimum and maximum size of each autoscaled pool.
     pub(crate) autoscaled: BTreeMap<String, (u32, u32)>,
 }
 
@@ -44,17 +43,15 @@ impl ClusterDiff {
         &self.stored.uid
     }
 
-    /// How many of its nodes have a machine.
     pub(crate) fn count_nodes_in_use(&self) -> u32 {
         count(self.look.nodes.iter().filter(|node| !node.name.is_empty()))
     }
 
-    /// Whether Palette is still creating it.
     pub(crate) fn is_being_created(&self) -> bool {
         ClusterState::from_status(&self.look) == ClusterState::Creating
     }
 
-    /// Why [`Driver::apply`](crate::Driver::apply) does not begin: somebody works on a machine that Palette would give back. What was begun Palette finishes, whoever waits for it.
+    /// Returns the maintenance warning as an error for `apply`, unless Palette has already started the replacement.
     pub(crate) fn maintenance_blocker(&self) -> Option<Problem> {
         let problem = self
             .maintenance_warning
@@ -66,7 +63,7 @@ impl ClusterDiff {
         })
     }
 
-    /// The pools as Palette was asked to have them.
+    /// Returns the current and desired size of each pool that Palette stores.
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
         let pools = self.stored.pools.iter();
         let pools = pools.map(|pool| PoolSize {
@@ -78,7 +75,6 @@ impl ClusterDiff {
         pools.collect()
     }
 
-    /// The host names of the nodes that are replaced.
     pub(crate) fn replaced_nodes(&self) -> Vec<String> {
         let nodes = self.look.nodes.iter();
         nodes
@@ -89,7 +85,7 @@ impl ClusterDiff {
 
     pub(crate) fn replacement_targets(&self) -> ReplacementTargets {
         let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
-        // A cluster that is being created has its nodes by the time it can be changed.
+        // A cluster that is still being created will have nodes by the time it can be updated.
         let is_being_created = self.is_being_created();
         ReplacementTargets::new(&self.target, profile, |pool| {
             let mut nodes = self.look.pool(pool);
@@ -98,7 +94,7 @@ impl ClusterDiff {
         })
     }
 
-    /// Whether an operation that was approved has left some of this to do.
+    /// Returns whether an earlier, unfinished operation had approval for these replacements.
     pub(crate) fn resumes_approved_repave(&self) -> bool {
         self.is_approved(&self.replacement_targets())
     }
@@ -108,60 +104,56 @@ impl ClusterDiff {
     }
 }
 
-/// A change and the call that makes it.
+/// One user-visible [`Change`] and the request that makes it.
 #[derive(Clone, Debug)]
 pub(crate) struct ChangeStep {
     pub(crate) request: UpdateRequest,
     pub(crate) change: Change,
     pub(crate) replaces: ReplacedNodes,
-    /// Whether it surely does: Palette may find that nodes have already what they are to get.
+    /// False if Palette may find that the nodes are already up to date, and replace none.
     pub(crate) is_certain: bool,
 }
 
-/// Whose nodes a change replaces.
+/// The nodes that a change replaces, ordered by increasing scope.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReplacedNodes {
     #[default]
     Nothing,
-    /// Those of this pool.
     Pool(String),
     ControlPlane,
-    /// All but those of pools that skip updates.
+    /// All nodes except those in pools that skip updates.
     Updated,
     All,
 }
 
-/// Everything that differs, and what is to be said of it.
+/// All steps of an update, and the problems that the comparison found.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ChangeSet {
-    /// In the order in which they are sent.
+    /// The steps in the order in which they are sent.
     pub(crate) steps: Vec<ChangeStep>,
-    /// Edits that are refused are errors; what has no effect, or cannot be compared, is a warning.
+    /// Unsupported edits are errors. Edits that have no effect or cannot be compared are warnings.
     pub(crate) problems: Vec<Problem>,
-    /// What becomes of an earlier change that waits for an approval.
     pub(crate) pending_repave: PendingRepave,
-    /// The version of Kubernetes that nodes have until that change is approved.
+    /// The Kubernetes version that the nodes run until the pending repave is approved.
     pub(crate) approved_version: Option<Version>,
     pub(crate) control_plane: String,
-    /// Pools that skip updates at present, and those that will.
+    /// The pools that skip updates before and after this update.
     pub(crate) skipping_before: BTreeSet<String>,
     pub(crate) skipping_after: BTreeSet<String>,
 }
 
-/// A change of the profile that Palette has, and that waits for an approval to replace nodes.
+/// The state of an earlier profile change that is waiting in Palette for repave approval.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum PendingRepave {
-    /// There is none.
     #[default]
     None,
-    /// It still replaces these nodes.
+    /// The change will replace these nodes.
     AwaitsApproval(ReplacedNodes),
-    /// The document takes it back: nodes stay as they are.
+    /// The document reverts the change, so the nodes stay.
     Reverted,
 }
 
 impl ChangeSet {
-    /// Adds a change of something that holds for the whole cluster, if any field of it differs.
     pub(crate) fn add_settings_change(
         &mut self,
         request: UpdateRequest,
@@ -207,12 +199,11 @@ impl ChangeSet {
         );
     }
 
-    /// The changes for people, in their order.
     pub(crate) fn to_changes(&self) -> Vec<Change> {
         self.steps.iter().map(|step| step.change.clone()).collect()
     }
 
-    /// Whether all that replaces nodes is a change of the profile: Palette asks about nothing else.
+    /// Returns whether only profile changes replace nodes. Palette asks for approval of no other change.
     pub(crate) fn is_profile_change_only(&self) -> bool {
         let mut replacing = self
             .steps
@@ -226,7 +217,6 @@ impl ChangeSet {
         })
     }
 
-    /// The pools that are sent.
     pub(crate) fn changed_pools(&self) -> impl Iterator<Item = &str> {
         self.steps.iter().filter_map(|step| match &step.request {
             UpdateRequest::Pool(pool) => Some(pool.name.as_str()),
@@ -238,7 +228,6 @@ impl ChangeSet {
         self.steps.iter().any(|step| step.request == *request)
     }
 
-    /// The pools that go.
     pub(crate) fn removed_pools(&self) -> Vec<String> {
         let removed = self.steps.iter().filter_map(|step| match &step.change {
             Change::RemovedPool { pool, .. } => Some(pool.clone()),
@@ -251,7 +240,7 @@ impl ChangeSet {
         self.skipping_before.contains(pool)
     }
 
-    /// Whether the nodes of this pool get another version unless it skips that. Those of a new pool have it from the beginning.
+    /// Returns whether a version upgrade applies to this pool, ignoring `skip_update`. A new pool needs no upgrade.
     pub(crate) fn upgrades_pool(&self, pool: &str) -> bool {
         let is_new = |step: &ChangeStep| matches!(&step.change, Change::NewPool { pool: new, .. } if new == pool);
         let is_update = |step: &ChangeStep| step.replaces == ReplacedNodes::Updated;
@@ -261,12 +250,10 @@ impl ChangeSet {
                 || self.steps.iter().any(is_update))
     }
 
-    /// Whether the nodes of this pool are replaced.
     pub(crate) fn replaces_pool(&self, pool: &str) -> bool {
         self.replaces_pool_by(pool, |_| true)
     }
 
-    /// Whether Palette cannot but replace the nodes of this pool.
     pub(crate) fn certainly_replaces_pool(&self, pool: &str) -> bool {
         self.replaces_pool_by(pool, |step| step.is_certain)
     }
@@ -285,7 +272,7 @@ impl ChangeSet {
     }
 }
 
-/// The call that makes a change.
+/// The Palette request that makes a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum UpdateRequest {
     Metadata,
@@ -296,29 +283,27 @@ pub(crate) enum UpdateRequest {
     Pool(Box<NodePoolSpec>),
     Profile,
     Variables,
-    /// Not before everything else is as wanted.
+    /// Sent only after every other change is complete.
     RemovePool,
 }
 
-/// What the two servers hold of a cluster, and of what its document names.
+/// The data from MAAS and Palette that a document is compared with.
 pub(crate) struct DiffSources<'a> {
     pub(crate) stored: &'a StoredCluster,
     pub(crate) details: &'a ClusterDetails,
     pub(crate) gateways: &'a [Gateway],
-    /// The one that the document names.
     pub(crate) profile: Option<&'a ClusterProfile>,
-    /// Where backups can go.
     pub(crate) locations: &'a [BackupLocation],
     pub(crate) look: &'a Look,
 }
 
-/// A document beside what the cluster has.
+/// The field-level differences between a document and its cluster.
 pub(crate) struct FieldComparison<'a> {
     pub(crate) sources: &'a DiffSources<'a>,
     pub(crate) document: &'a ClusterDocument,
-    /// The fields that differ and whose edit is carried out.
+    /// The changed fields that an update supports.
     pub(crate) fields: Vec<FieldDiff>,
-    /// What the differences do to the nodes of each pool.
+    /// The pools whose nodes the differences replace, with the fields responsible.
     pub(crate) rebuilds: Vec<Rebuild>,
 }
 
@@ -337,7 +322,7 @@ impl<'a> FieldComparison<'a> {
         }
     }
 
-    /// The differing fields at these places, with what becomes of them.
+    /// Describes each changed field at or below one of the JSON pointers in `places`.
     pub(crate) fn describe_changes(&self, places: &[&str]) -> Vec<String> {
         let is_here = |field: &&FieldDiff| {
             let rests = places
@@ -352,7 +337,7 @@ impl<'a> FieldComparison<'a> {
             .collect()
     }
 
-    /// Whether a difference at one of these places replaces nodes of a pool.
+    /// Returns whether a change at one of `places` replaces the nodes of a pool that matches `is_pool`.
     pub(crate) fn replaces_nodes(&self, is_pool: impl Fn(&str) -> bool, places: &[&str]) -> bool {
         let pools = self.rebuilds.iter().filter(|pool| is_pool(&pool.pool));
         let mut because = pools.flat_map(|pool| &pool.because);
@@ -360,7 +345,7 @@ impl<'a> FieldComparison<'a> {
     }
 }
 
-/// What a change is sent with.
+/// The inputs that every section needs to send its requests.
 pub(crate) struct UpdateSender<'a> {
     pub(crate) context: &'a Context,
     pub(crate) document: &'a ClusterDocument,
@@ -374,7 +359,7 @@ impl UpdateSender<'_> {
         self.context.palette.cluster(self.diff.uid())
     }
 
-    /// Tells what is sent next, and that Palette goes on with it by itself.
+    /// Reports the next request, and how to resume if the operation is interrupted.
     pub(crate) async fn announce(&self, message: String) {
         self.report.announce(message).await;
         let (name, call) = match is_gateway(self.document) {
@@ -387,7 +372,7 @@ impl UpdateSender<'_> {
     }
 }
 
-/// Whose nodes another version of a pack replaces: they are made from the layers below the network.
+/// Returns the nodes that a new pack version replaces. Only the layers below the network are part of the node image.
 pub(crate) fn nodes_replaced_by_pack(pack: &Pack) -> ReplacedNodes {
     match pack.layer {
         Some(PackLayer::Kernel | PackLayer::Os | PackLayer::Kubernetes) => ReplacedNodes::Updated,
@@ -395,7 +380,6 @@ pub(crate) fn nodes_replaced_by_pack(pack: &Pack) -> ReplacedNodes {
     }
 }
 
-/// Whose nodes other values of a pack replace.
 pub(crate) fn nodes_replaced_by_values(pack: &Pack, before: &str, after: &str) -> ReplacedNodes {
     let is_kubernetes = pack.layer == Some(PackLayer::Kubernetes);
     if is_kubernetes && worker_pack_values(before) == worker_pack_values(after) {

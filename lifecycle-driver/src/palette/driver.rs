@@ -48,8 +48,9 @@ use crate::{
 };
 
 impl Driver {
-    /// A driver over a client of MAAS and a client of Palette whose scope is the project to work in; the client needs to name none if there is only one.
-    /// Its clock is that of the client of MAAS.
+    /// Creates a driver that works in the project of the Palette client and uses the clock of the MAAS client.
+    ///
+    /// The Palette client needs no project if the tenant has only one.
     #[must_use]
     pub fn new(maas: maas_client::Client, palette: palette_client::Client) -> Self {
         let context = Context::new(maas, palette);
@@ -70,8 +71,7 @@ impl Driver {
         ClusterApiDriver::new(&management.into(), maas)
     }
 
-    /// How Palette's gateway is to reach MAAS, for cloud accounts that have to be created. The endpoint is MAAS's address as the gateway
-    /// sees it.
+    /// Sets the MAAS URL (as the gateway reaches it) and API key for cloud accounts that the driver creates.
     #[must_use]
     pub fn account_credentials(
         mut self,
@@ -82,21 +82,21 @@ impl Driver {
         self
     }
 
-    /// The same for a gateway that sees MAAS at the address that this driver uses.
+    /// Sets the MAAS API key for cloud accounts that the driver creates, with the URL of the driver's MAAS client.
     #[must_use]
     pub fn account_api_key(self, api_key: impl Into<Secret>) -> Self {
         let endpoint = self.context.maas_address();
         self.account_credentials(endpoint, api_key)
     }
 
-    /// Sets limits, tolerances and step times.
+    /// Sets the engine's limits, tolerances and step durations.
     #[must_use]
     pub fn policy(mut self, policy: Policy) -> Self {
         self.context.policy = policy;
         self
     }
 
-    /// Sets how operations are watched.
+    /// Sets the poll interval and timeout of operations.
     #[must_use]
     pub fn watch(mut self, options: WatchOptions) -> Self {
         self.context.watch = options;
@@ -170,15 +170,16 @@ impl Driver {
         preview_apply(&self.context, document.into()).await
     }
 
-    /// Creates the cluster that a document describes, makes the one that there is as described, or goes on with what an earlier run left. It
-    /// can be called again at any time: what is done already is not done twice.
+    /// Creates or updates a cluster to match a document. You can repeat the call to resume an interrupted run.
     ///
-    /// No node is replaced unless [`ApplyOptions::approve_repave`] allows it. Nodes that an approved operation has left to replace need no second approval.
+    /// Replacing nodes requires [`ApplyOptions::approve_repave`]. Resuming an approved replacement needs no new
+    /// approval.
     ///
     /// # Errors
-    /// As [`Driver::create`] and [`Driver::update`]; [`Refused`](sdk_transport::ErrorKind::Refused) with the code `APPROVAL_NEEDED` if nodes have to be
-    /// replaced and nobody has approved it: `replaces` of its details has their host names, and nothing was changed;
-    /// [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster is being deleted.
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED`, before any change, if a replacement is
+    ///   not approved. `replaces` in the details lists the hostnames.
+    /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster is being deleted.
+    /// - The errors of [`Driver::create`] and [`Driver::update`].
     pub fn apply<'a>(
         &self,
         document: impl Into<DocumentRef<'a>>,
@@ -187,10 +188,10 @@ impl Driver {
         start_apply(&self.context, document.into().into_owned(), options.into())
     }
 
-    /// Looks at everything that a creation needs, changes nothing, and says everything that it found at once.
+    /// Checks every prerequisite for creating a cluster and reports all findings together. Changes nothing.
     ///
-    /// It never fails: what cannot be read is a finding. `positions` are those of the document's text, so that findings have a line; pass
-    /// the default for a document that never was text.
+    /// This method never fails: a read error is reported as a finding. `positions` gives findings their line numbers.
+    /// Pass the default value if the document was not parsed from text.
     pub fn preflight<'a>(
         &'a self,
         document: &'a ClusterDocument,
@@ -199,16 +200,18 @@ impl Driver {
         Box::pin(preflight_cluster(&self.context, document, positions))
     }
 
-    /// Creates the cluster that a document describes, and watches it until it is running, healthy and all of its nodes are ready.
+    /// Creates a cluster and waits until it is running and healthy, with all nodes ready.
     ///
-    /// First everything of [`Driver::preflight`] is looked at, then the request is judged; nothing is sent unless both agree. A cloud account
-    /// of the document's name that leads to the same MAAS through the same gateway is used; otherwise the gateway tries the credentials, and
-    /// the account is created. If the answer to a creation gets lost, the thing is looked for by its name and never asked for twice.
+    /// Nothing is sent unless [`Driver::preflight`] and the engine accept the document. The named cloud account is
+    /// reused if it has the same MAAS URL and gateway, and created if it is missing. If a response is lost, the driver
+    /// searches for the resource by name and does not repeat the request.
     ///
     /// # Errors
-    /// [`Refused`](ErrorKind::Refused) with all findings in its details; [`FailedState`](ErrorKind::FailedState),
-    /// [`Timeout`](ErrorKind::Timeout); [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if something may exist that cannot be found; and those
-    /// of the two clients. Whatever exists then is what [`Operation::created`] says.
+    /// [`Operation::created`] lists the resources that exist after an error.
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with all findings in its details.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
+    /// - [`OutcomeUnknown`](sdk_transport::ErrorKind::OutcomeUnknown) if a resource may exist but was not found.
+    /// - Any client error.
     pub fn create(
         &self,
         document: &ClusterDocument,
@@ -217,22 +220,22 @@ impl Driver {
         start_create(&self.context, document, positions)
     }
 
-    /// The first half of [`Driver::create`]: judges the request, creates the account if need be and asks for the cluster, without watching
-    /// it. The result is the cluster's uid.
+    /// Starts to create a cluster like [`Driver::create`], but returns the cluster's UID without waiting.
     ///
     /// # Errors
-    /// As [`Driver::create`].
+    /// The errors of [`Driver::create`].
     pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
         start_submit(&self.context, document, positions)
     }
 
-    /// What would be done to make the cluster as the document describes it: what differs, and the plan by `cluster_api`, the rules that
-    /// Palette follows, with the other strategy beside it. Changes nothing.
+    /// Returns the changes and the plan for [`Driver::update`], without changing anything.
+    ///
+    /// The plan follows Palette's rules (`cluster_api`), and includes the alternative strategy for comparison.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the code of the rule: `E_NOT_FOUND`, `E_UPDATE_WHILE_PROVISIONING`, …; `E_UNSUPPORTED` for
-    /// edits that an update does not carry out (see [`Edit`](crate::Edit)), all of them under `problems` of the details, each with its place
-    /// and the way to do it by hand; and those of the two clients.
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the code of the rule, such as `E_NOT_FOUND` or
+    /// `E_UPDATE_WHILE_PROVISIONING`, or any client error. `E_UNSUPPORTED` lists each unsupported [`Edit`](crate::Edit)
+    /// under `problems` in the details, with its location and a manual alternative.
     pub async fn preview_update<'a>(
         &self,
         document: impl Into<DocumentRef<'a>>,
@@ -240,14 +243,15 @@ impl Driver {
         preview_cluster_update(&self.context, document.into()).await
     }
 
-    /// Makes the cluster as the document describes it, watches until it is, and compares what happened with the plan.
+    /// Updates a cluster to match a document, waits for completion, and compares the result with the plan.
     ///
-    /// If nothing differs but the cluster is not there yet, because its creation or an earlier update was left, it waits for that. A profile is exchanged for its other version, a pool is replaced as a whole. The engine's actions are never sent to Palette: it rolls
-    /// by itself.
+    /// If nothing differs, this still waits for an unfinished creation or update. Profiles and pools are sent whole.
+    /// Palette runs the rolling update itself; the engine's actions are only a prediction.
     ///
     /// # Errors
-    /// As [`Driver::preview_update`]; [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, before anything is changed;
-    /// [`FailedState`](sdk_transport::ErrorKind::FailedState) and [`Timeout`](sdk_transport::ErrorKind::Timeout) of the watch.
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, before any change.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
+    /// - The errors of [`Driver::preview_update`].
     pub fn update<'a>(
         &self,
         document: impl Into<DocumentRef<'a>>,
@@ -256,10 +260,10 @@ impl Driver {
         start_update(&self.context, document.into().into_owned(), options.clone())
     }
 
-    /// What an update of the profile from one document to another sends, without a look at any cluster.
+    /// Builds the request that changes a cluster's profile from one document's to another's. Reads no cluster.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if a document's profile is not there, and those of the client.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if either profile does not exist, or any client error.
     pub async fn profile_options(
         &self,
         from: &ClusterDocument,
@@ -268,10 +272,10 @@ impl Driver {
         profile_update_options(&self.context, from, to).await
     }
 
-    /// What [`Driver::delete`] would do. Changes nothing.
+    /// Returns the plan for [`Driver::delete`], including [`DeletionPreview::blockers`], without changing anything.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound); those of the two clients. What stands in the way is in [`DeletionPreview::blockers`].
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn preview_delete<'a>(
         &'a self,
         name: &'a str,
@@ -279,77 +283,83 @@ impl Driver {
         Box::pin(preview_deletion(&self.context, name))
     }
 
-    /// Deletes a cluster that is provisioned, waits until Palette calls it deleted and MAAS has every machine back, and removes the cloud
-    /// account if the driver had created it and no other cluster uses it. Then it looks whether anything is left over. If the cluster is gone
-    /// already and its account is not, the account is removed.
+    /// Deletes a provisioned cluster, waits until MAAS has released its machines, and reports leftover resources.
+    ///
+    /// Also deletes the cloud account if the driver created it and no other cluster uses it, even if the cluster is
+    /// already gone.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound); [`Refused`](ErrorKind::Refused): `E_DELETE_NOT_PROVISIONED`; [`FailedState`](ErrorKind::FailedState) and
-    /// [`Timeout`](ErrorKind::Timeout) of the watch; those of the two clients.
+    /// - [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with `E_DELETE_NOT_PROVISIONED`.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
         start_deletion(&self.context, name, DeletionMode::Delete)
     }
 
-    /// Stops a cluster that is still being provisioned and gives everything back. As [`Driver::delete`] otherwise.
+    /// Stops a cluster that is still being provisioned, and then cleans up like [`Driver::delete`].
     ///
     /// # Errors
-    /// [`Refused`](ErrorKind::Refused): `E_ABORT_ALREADY_PROVISIONED`; and as [`Driver::delete`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `E_ABORT_ALREADY_PROVISIONED`, and the errors of
+    /// [`Driver::delete`].
     pub fn abort(&self, name: &str) -> Operation<DeletedCluster> {
         start_deletion(&self.context, name, DeletionMode::Abort)
     }
 
-    /// Declares a cluster deleted that has been Deleting for at least 15 minutes. Machines stay behind and are named as left over. Only administrators of
-    /// the tenant or of the project may: Palette is asked what the key is.
+    /// Force-deletes a cluster that has been Deleting for at least 15 minutes. Requires a tenant or project admin.
+    ///
+    /// The machines are not released, and are reported as leftovers.
     ///
     /// # Errors
-    /// [`Refused`](ErrorKind::Refused) before anything is sent: `E_FORBIDDEN_ROLE`, `E_FORCE_NOT_DELETING`, `E_FORCE_TOO_EARLY` with the
-    /// remaining time, `E_DELETED`; and as [`Driver::delete`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused), before any change, with `E_FORBIDDEN_ROLE`,
+    /// `E_FORCE_NOT_DELETING`, `E_DELETED` or `E_FORCE_TOO_EARLY` (which gives the remaining time), and the errors of
+    /// [`Driver::delete`].
     pub fn force_delete(&self, name: &str, reason: &str) -> Operation<DeletedCluster> {
         let reason = reason.to_owned();
         start_deletion(&self.context, name, DeletionMode::Force { reason })
     }
 
-    /// Reads back which of these things exist, and under which uid; with them the machines that an existing cluster holds.
+    /// Returns the resources in `created` that still exist, with their UIDs and the machines of an existing cluster.
     ///
-    /// For after an operation that was stopped or failed.
+    /// Use this after an operation has failed or was stopped.
     ///
     /// # Errors
-    /// Those of the two clients.
+    /// Any error from the MAAS or Palette client.
     pub fn read_back<'a>(&'a self, created: &'a Created) -> BoxFuture<'a, Result<Created, Error>> {
         Box::pin(find_existing_resources(&self.context, created))
     }
 
-    /// A cluster as Palette and MAAS show it now: its state, nodes and machines.
+    /// Returns the current state, nodes and machines of a cluster.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); those of the two clients.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
         Box::pin(fetch_status(&self.context, name))
     }
 
-    /// Reports what a cluster is like now and each change from there on, until it is gone. Nothing is changed.
+    /// Reports the status of a cluster and then each change, until the cluster is deleted. Changes nothing.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) at the beginning; those of the two clients that do not pass.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the cluster does not exist, or a permanent client error.
     pub fn follow(&self, name: &str) -> Operation<()> {
         start_follow(&self.context, name)
     }
 
-    /// The document of a cluster that exists: applying it changes nothing. Write it to a file with [`document::write`](crate::document::write).
+    /// Exports an existing cluster as a document, which [`document::write`](crate::document::write) can format.
     ///
-    /// Values of secret variables are not in it; the cluster keeps them.
+    /// Applying the document changes nothing. It omits the values of secret variables, which the cluster keeps.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); those of the two clients.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
         Box::pin(describe_cluster(&self.context, name))
     }
 
-    /// The same for Cluster API, to go on without Palette: with the image that the machines have and the version of Kubernetes, which in Palette are
-    /// the profile's. It describes another cluster of this name; nothing is moved.
+    /// Exports a Palette cluster as a Cluster API document, with the image and Kubernetes version of its profile.
+    ///
+    /// The document describes a new cluster with the same name. Nothing is migrated.
     ///
     /// # Errors
-    /// As [`Driver::describe`].
+    /// The errors of [`Driver::describe`].
     pub fn describe_for_cluster_api<'a>(
         &'a self,
         name: &'a str,
@@ -357,18 +367,19 @@ impl Driver {
         Box::pin(describe_for_cluster_api(&self.context, name))
     }
 
-    /// The kubeconfig of a cluster, with the rights of an administrator. It prints as `***`.
+    /// Returns the admin kubeconfig of a cluster. The value prints as `***`.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if there is no such cluster, or as long as it has no API server; those of the client.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the cluster or its API server does not exist, or any client
+    /// error.
     pub fn kubeconfig<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Kubeconfig, Error>> {
         Box::pin(fetch_kubeconfig(&self.context, name))
     }
 
-    /// In which project the cluster of this name is: `in the project Default`. Nothing if Palette does not tell.
+    /// Describes the project of a cluster, such as `in the project Default`. Returns `None` if the project is unknown.
     ///
     /// # Errors
-    /// As [`Driver::status`].
+    /// The errors of [`Driver::status`].
     pub fn place_of<'a>(
         &'a self,
         cluster: &'a str,
@@ -376,19 +387,18 @@ impl Driver {
         Box::pin(describe_cluster_project(&self.context, cluster))
     }
 
-    /// What MAAS and Palette show of the things that a document names, as the world that the engine judges: the machines of its resource
-    /// pools, its subnet, its gateway and, if it exists, the cluster.
+    /// Returns the engine's input for a document: its candidate machines, subnet, gateway and any existing cluster.
     ///
     /// # Errors
-    /// Those of the two clients.
+    /// Any error from the MAAS or Palette client.
     pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
         observe_world(&self.context, document).await
     }
 
-    /// The same plan for people: each action is a sentence with the host names that they know, and bookkeeping is left out.
+    /// Rewrites a plan for display: each action becomes a sentence with hostnames, and internal actions are omitted.
     ///
     /// # Errors
-    /// Those of the client of MAAS, which knows the host names.
+    /// Any error from the MAAS client, which looks up the hostnames.
     pub fn plan_in_words<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
         Box::pin(render::describe_plan(plan, &self.context.maas))
     }
@@ -407,21 +417,23 @@ impl Driver {
         )
     }
 
-    /// The same, for calls that take the name of a gateway and not its document.
+    /// Returns a driver for the Palette URL and API key in a gateway document. Use it for methods that take a gateway
+    /// name.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document's key is missing, or names a Palette for which this driver has none.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the key is missing, or the driver has no key for
+    /// that URL.
     pub fn for_gateway(&self, gateway: &GatewayDocument) -> Result<Self, Error> {
         require_gateway_context(&self.context, gateway).map(|context| Self { context })
     }
 
-    /// What to ask next for the document of a gateway, or the document when all is answered. An answer that does not do is asked for again, with
-    /// what is wrong with it.
+    /// Returns the next question of the gateway wizard, or the finished document. An invalid answer repeats its
+    /// question.
     ///
-    /// The order is that of the vendor's installer; zones, domains and pools are those that MAAS has, with how many machines fit.
+    /// Questions follow the order of the vendor's installer. Zones, domains and resource pools come from MAAS.
     ///
     /// # Errors
-    /// Those of the client of MAAS, which is asked for what there is to choose.
+    /// Any error from the MAAS client.
     pub fn gateway_question<'a>(
         &'a self,
         answers: &'a GatewayAnswers,
@@ -429,10 +441,10 @@ impl Driver {
         Box::pin(next_wizard_step(&self.context, answers))
     }
 
-    /// Asks one question after the other until the document is complete.
+    /// Runs the gateway wizard: calls `ask` for each question until the document is complete.
     ///
     /// # Errors
-    /// Those of `ask`, which is how to stop, and of [`Driver::gateway_question`].
+    /// An error from `ask`, which is the way to cancel, or from [`Driver::gateway_question`].
     pub async fn guide_gateway<F>(
         &self,
         ask: impl FnMut(GatewayQuestion) -> F,
@@ -443,10 +455,10 @@ impl Driver {
         run_wizard(&self.context, ask).await
     }
 
-    /// Looks at everything that the installation of a gateway needs, changes nothing, and says everything that it found at once.
+    /// Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing.
     ///
-    /// Of a gateway that exists, it looks at what [`install_gateway`](Driver::install_gateway) would still add. It never fails: what cannot be read is a
-    /// finding. `positions` are those of the document's text, so that findings have a line.
+    /// For an existing gateway, checks what [`Driver::install_gateway`] would add. This method never fails: a read
+    /// error is reported as a finding. `positions` gives findings their line numbers.
     pub fn preflight_gateway<'a>(
         &'a self,
         gateway: &'a GatewayDocument,
@@ -455,10 +467,11 @@ impl Driver {
         Box::pin(preflight_gateway(&self.context, gateway, positions))
     }
 
-    /// What [`Driver::apply_gateway`] would do with this document: whether it can be done, what differs, and which nodes are replaced. Changes nothing.
+    /// Returns the plan for [`Driver::apply_gateway`], including [`ClusterPreview::blockers`], without changing
+    /// anything.
     ///
     /// # Errors
-    /// Those of the two clients. What stands in the way is in [`ClusterPreview::blockers`].
+    /// Any error from the MAAS or Palette client.
     pub fn preview_gateway<'a>(
         &'a self,
         gateway: &'a GatewayDocument,
@@ -467,20 +480,20 @@ impl Driver {
         Box::pin(preview_gateway(&self.context, gateway, positions))
     }
 
-    /// Installs a gateway as its document describes it, and waits until it can take on work: about forty minutes.
+    /// Installs a private cloud gateway and waits until it is running, which takes about 40 minutes.
     ///
-    /// Palette begins on a small cluster that the caller brings (`kind create cluster` will do, on a machine that reaches both Palette and MAAS)
-    /// and moves to machines of MAAS from there. What has to be applied to it is written to the file `manifest`, which only its owner can read; the event
-    /// [`ApplyManifest`](crate::EventKind::ApplyManifest) says when. Whoever listens applies it, or a person does.
+    /// You provide a bootstrap cluster that reaches Palette and MAAS, for example with `kind create cluster`. The
+    /// driver writes the file `manifest`, readable only by its owner, and emits
+    /// [`ApplyManifest`](crate::EventKind::ApplyManifest). Apply the file to the bootstrap cluster. Palette then moves
+    /// the gateway to MAAS machines.
     ///
-    /// The same call goes on with an installation that was broken off, and answers at once for a gateway that runs as described. One that does not is made so,
-    /// as [`Driver::update`] does it with clusters: it grows from one node to three once there are machines and addresses for them, and gets other machines,
-    /// SSH keys, NTP servers and patching.
+    /// Repeat the call to resume an interrupted installation or to update a gateway. An update can grow the gateway
+    /// from one node to three, and change its machines, SSH keys, NTP servers and OS patching.
     ///
     /// # Errors
-    /// Everything that [`Driver::preflight_gateway`] finds, before anything is done; `E_PCG_SHRINK` for a smaller gateway; `E_UNSUPPORTED` for what Palette
-    /// cannot change of one that runs, such as its domain; the clients' errors;
-    /// [`Timeout`](sdk_transport::ErrorKind::Timeout) with the state in which the gateway was seen last.
+    /// - The findings of [`Driver::preflight_gateway`], before any change.
+    /// - `E_PCG_SHRINK` for a smaller size, and `E_UNSUPPORTED` for a change to a fixed field such as the domain.
+    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout) with the last observed state, or any client error.
     pub fn install_gateway(
         &self,
         gateway: &GatewayDocument,
@@ -491,11 +504,11 @@ impl Driver {
         start_gateway_install(&self.context, gateway, positions, manifest.into(), options)
     }
 
-    /// The same, but nodes of a gateway that runs are not replaced unless the options allow it, as [`Driver::apply`] does it with clusters.
+    /// Installs or updates a gateway like [`Driver::install_gateway`], but replaces nodes only if `options` approves.
     ///
     /// # Errors
-    /// As [`Driver::install_gateway`]; [`Refused`](sdk_transport::ErrorKind::Refused) with the code `APPROVAL_NEEDED` and the nodes that would be replaced, before anything is
-    /// changed.
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED` and the affected nodes, before any change,
+    /// and the errors of [`Driver::install_gateway`].
     pub fn apply_gateway(
         &self,
         gateway: &GatewayDocument,
@@ -512,26 +525,27 @@ impl Driver {
         )
     }
 
-    /// The nodes and machines of a gateway as Palette and MAAS show them now; none while it is being registered.
+    /// Returns the current state, nodes and machines of a gateway. A gateway that is still registering has no nodes.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); those of the two clients.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn gateway_status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
         Box::pin(fetch_gateway_status(&self.context, name))
     }
 
-    /// The same for a gateway.
+    /// Reports the status of a gateway and then each change, until the gateway is deleted. Changes nothing.
     ///
     /// # Errors
-    /// As [`Driver::follow`].
+    /// The errors of [`Driver::follow`].
     pub fn follow_gateway(&self, name: &str) -> Operation<()> {
         start_follow_gateway(&self.context, name)
     }
 
-    /// What [`Driver::delete_gateway`] would do. Changes nothing.
+    /// Returns the plan for [`Driver::delete_gateway`], including [`DeletionPreview::blockers`], without changing
+    /// anything.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound); those of the two clients. What stands in the way is in [`DeletionPreview::blockers`].
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn preview_delete_gateway<'a>(
         &'a self,
         name: &'a str,
@@ -539,12 +553,13 @@ impl Driver {
         Box::pin(preview_gateway_deletion(&self.context, name))
     }
 
-    /// Deletes a private cloud gateway, and waits until MAAS has its machines back. What does not come back is named as left over, with the
-    /// command that releases it.
+    /// Deletes a private cloud gateway and waits until MAAS has released its machines.
+    ///
+    /// A machine that is not released is reported as a leftover, with the command that releases it.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound); [`StateConflict`](ErrorKind::StateConflict) that names the clusters that need the gateway; those of the
-    /// two clients.
+    /// - [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
+    /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) with the clusters that still use the gateway.
     pub fn delete_gateway(&self, name: &str) -> Operation<DeletedCluster> {
         start_gateway_deletion(&self.context, name)
     }

@@ -1,4 +1,4 @@
-//! The requests by which Palette takes machines or gives them back. Nobody makes one without a [`Permit`].
+//! The Palette requests that allocate or release machines, and the agreements that an operation needs for a [`Permit`].
 #![expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
 
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use crate::plan::limits::Permit;
 use crate::status::Look;
 use crate::{Lost, Resource, ResourceKind};
 
-/// Each request with what it is sent to and what it takes.
+/// Defines a [`Permit`] method for each guarded request.
 macro_rules! requests {
     ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
         impl Permit {
@@ -47,7 +47,7 @@ requests! {
     delete_gateway = GatewayHandle.delete() -> ();
 }
 
-/// The same driver for the cluster of a gateway, whose document somebody has agreed to.
+/// Rebinds a saved plan from a gateway document to the cluster document derived from it.
 pub(crate) fn with_agreement_for_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
     let agreed = scoped.limits.agreement.as_deref().cloned();
@@ -56,7 +56,6 @@ pub(crate) fn with_agreement_for_cluster(context: &Context, cluster: &ClusterDoc
     scoped
 }
 
-/// What the creation of a cluster takes.
 pub(crate) fn agreement_for_create(context: &Context, document: &ClusterDocument) -> Agreement {
     let mut required = Agreement::for_apply(document, context.endpoints());
     for pool in document.plan().pools() {
@@ -65,7 +64,6 @@ pub(crate) fn agreement_for_create(context: &Context, document: &ClusterDocument
     required.seal()
 }
 
-/// What a change of a cluster takes and costs.
 pub(crate) fn agreement_for_update(
     context: &Context,
     document: &ClusterDocument,
@@ -83,7 +81,7 @@ pub(crate) fn agreement_for_update(
     required.seal()
 }
 
-/// What an earlier deletion has left.
+/// Covers a cloud account that an interrupted deletion left behind.
 pub(crate) fn agreement_for_orphaned_account(
     context: &Context,
     name: &str,
@@ -95,7 +93,6 @@ pub(crate) fn agreement_for_orphaned_account(
     required.seal()
 }
 
-/// What the deletion of a cluster costs.
 pub(crate) fn agreement_for_delete(
     context: &Context,
     name: &str,

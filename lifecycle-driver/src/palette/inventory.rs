@@ -1,4 +1,4 @@
-//! What Palette holds.
+//! The Palette resources that a document refers to: gateways, cloud accounts, profiles and backup locations.
 
 use std::cmp::Reverse;
 
@@ -15,22 +15,20 @@ use super::cluster::{ClusterMatch, find_cluster};
 use crate::Problem;
 use crate::problem::{if_found, suggest_name};
 
-/// What Palette holds of the things that a document names, as far as it could be read.
+/// The Palette resources for one document. Each has its own result, so one failure does not hide the others.
 #[derive(Debug)]
 pub(crate) struct PaletteInventory {
     pub(crate) user: User,
-    /// All gateways: the wanted one may be among them.
     pub(crate) gateways: Result<Vec<Gateway>, Error>,
-    /// All MAAS accounts of the scope.
+    /// All MAAS cloud accounts in the scope.
     pub(crate) accounts: Result<Vec<CloudAccount>, Error>,
     pub(crate) profile: Result<ProfileLookup, Error>,
-    /// Where backups can go; not asked for if the document wants none.
+    /// Empty if the document has no backup policy.
     pub(crate) locations: Result<Vec<BackupLocation>, Error>,
-    /// A cluster of the document's name.
+    /// The existing cluster with the document's name.
     pub(crate) cluster: Result<Option<ClusterMatch>, Error>,
 }
 
-/// Whose the key is, for people.
 pub(crate) fn describe_palette_user(user: &User) -> String {
     match user.org_name.as_str() {
         "" => format!("accepted: user {}", user.user_uid),
@@ -38,30 +36,27 @@ pub(crate) fn describe_palette_user(user: &User) -> String {
     }
 }
 
-/// A place for backups.
 #[derive(Clone, Debug)]
 pub(crate) struct BackupLocation {
     pub(crate) uid: String,
     pub(crate) name: String,
-    /// `s3`, `minio`, …
+    /// The storage type, such as `s3` or `minio`.
     pub(crate) kind: String,
 }
 
-/// The outcome of looking for a profile.
+/// The result of looking up the document's cluster profile.
 #[derive(Debug)]
 pub(crate) enum ProfileLookup {
-    /// It is there.
     Profile(Box<ClusterProfile>),
-    /// There is no such profile; the names that there are.
+    /// Contains the profile names that do exist.
     UnknownName(Vec<String>),
-    /// There is no such version; the versions that there are.
+    /// Contains the versions that do exist.
     UnknownVersion(Vec<String>),
-    /// The document names none.
     Unspecified,
 }
 
 impl PaletteInventory {
-    /// Asks Palette. A server that does not answer, or not to this key, is the error; what else cannot be read is said in its place.
+    /// Fails only if Palette is unreachable or rejects the API key. Other errors are stored in their fields.
     pub(crate) async fn fetch(
         palette: &palette_client::Client,
         document: &ClusterDocument,
@@ -100,7 +95,7 @@ impl PaletteInventory {
     }
 }
 
-/// A cluster of this name; an error, too, if there is none and Palette does not take the name.
+/// Finds the cluster. If there is none, fails if Palette would reject the name.
 async fn find_cluster_or_validate_name(
     palette: &palette_client::Client,
     name: &str,
@@ -127,7 +122,7 @@ pub(crate) async fn list_cloud_accounts(
         .complete()
 }
 
-/// A list that the client has no noun for yet.
+/// Uses a raw request, because the client has no typed call for backup locations.
 pub(crate) async fn list_backup_locations(
     palette: &palette_client::Client,
     document: &ClusterDocument,
@@ -150,7 +145,6 @@ pub(crate) async fn list_backup_locations(
         .collect())
 }
 
-/// The profile that a document names.
 pub(crate) async fn find_profile(
     palette: &palette_client::Client,
     desired: Option<&ProfileDocument>,
@@ -176,7 +170,7 @@ pub(crate) async fn find_profile(
     }
 }
 
-/// The uid of the profile in this version, or in the latest one.
+/// Returns the UID of the given profile version, or of the latest version.
 fn select_profile_version(
     all: &[ClusterProfileSummary],
     name: &str,
@@ -186,7 +180,7 @@ fn select_profile_version(
         let names = all.iter().map(|profile| profile.metadata.name.clone());
         return Err(ProfileLookup::UnknownName(names.collect()));
     }
-    // A list shows one version of a profile and names the others.
+    // The list has one entry per profile, which names the other versions.
     let mut versions: Vec<(&str, &str)> = Vec::new();
     for profile in all.iter().filter(|profile| profile.metadata.name == name) {
         versions.push((&profile.spec.version, &profile.metadata.uid));
@@ -205,7 +199,7 @@ fn select_profile_version(
     Ok((*uid).to_owned())
 }
 
-/// Orders versions as numbers, part by part: 1.10 comes after 1.9.
+/// Compares versions numerically, so that 1.10 sorts after 1.9.
 fn version_sort_key(version: &str) -> (Vec<u64>, String) {
     let numbers = version
         .split(|c: char| !c.is_ascii_digit())
@@ -213,7 +207,6 @@ fn version_sort_key(version: &str) -> (Vec<u64>, String) {
     (numbers.collect(), version.to_owned())
 }
 
-/// What to say of a profile that is not there.
 pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &ProfileLookup) -> Problem {
     let called = desired.name.as_ref().or(desired.uid.as_ref());
     let called = called.cloned().unwrap_or_default();
@@ -240,7 +233,6 @@ pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &Profile
     Problem::new(Code::NotFound, path, message).hint(suggest_name(&wrong, known))
 }
 
-/// The document's backups have nowhere to go.
 pub(crate) fn missing_location_problem(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
     let message = format!("there is no backup location named {}", policy.location);
     let known = known.iter().map(|location| location.name.as_str());

@@ -1,4 +1,6 @@
-//! Machines in maintenance. Palette knows of none: it may take the free ones, and gives those back whose nodes go.
+//! Maintenance of cluster machines: checks for machines in maintenance, and worker access for rolling restarts.
+//!
+//! Palette ignores maintenance. It may allocate a free machine, or release the machine of a removed node.
 
 use std::collections::BTreeSet;
 
@@ -24,16 +26,13 @@ use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
 use crate::status::{Look, MachineSeen};
 
-/// Whether nobody works on a machine of a cluster, before all of them are given back.
-///
-/// # Errors
-/// [`Refused`](ErrorKind::Refused) with their host names.
+/// Fails with the hostnames if any machine of the cluster is in maintenance.
 pub(crate) async fn check_not_in_maintenance(
     context: &Context,
     look: &Look,
     consequence: &str,
 ) -> Result<(), Error> {
-    // Palette goes on with a deletion, whoever refuses to wait for it.
+    // Palette continues a deletion regardless, so there is nothing left to protect.
     if is_deletion_started(look) {
         return Ok(());
     }
@@ -47,7 +46,7 @@ pub(crate) async fn check_not_in_maintenance(
     )
 }
 
-/// Warns of free machines in maintenance that Palette may take for the pools of a document.
+/// Warns about free machines in maintenance that Palette may allocate to the document's pools.
 pub(crate) fn maintenance_allocation_warnings(
     context: &Context,
     document: &ClusterDocument,
@@ -59,7 +58,7 @@ pub(crate) fn maintenance_allocation_warnings(
     let in_maintenance: Vec<&Machine> = in_maintenance.filter(|it| it.tags.contains(tag)).collect();
     let plan = document.plan();
     let pools = pool_paths(&plan).into_iter().filter_map(|(path, pool)| {
-        // Palette asks MAAS for neither.
+        // Palette passes neither disk size nor architecture to MAAS.
         let mut constraints = pool.clone();
         (constraints.min_disk_gb, constraints.arch) = (0, None);
         let fitting = in_maintenance.iter().filter(|machine| machine.fits(&constraints));
@@ -80,7 +79,7 @@ pub(crate) fn maintenance_allocation_warnings(
     pools.collect()
 }
 
-/// Each machine, and whether it may leave without another one in its place.
+/// The machines that an update may release. The flag is true if a machine leaves without a replacement.
 pub(crate) struct OutgoingMachines<'l>(Vec<(&'l MachineSeen, bool)>);
 
 impl<'l> OutgoingMachines<'l> {
@@ -104,7 +103,6 @@ impl<'l> OutgoingMachines<'l> {
         Self(going.collect())
     }
 
-    /// Warns of those on which somebody works.
     pub(crate) fn maintenance_warning(&self, in_maintenance: &BTreeSet<String>) -> Option<Problem> {
         let machines = self.0.iter().map(|(machine, _)| machine);
         let machines = machines.filter(|machine| in_maintenance.contains(&machine.system_id));
@@ -114,7 +112,7 @@ impl<'l> OutgoingMachines<'l> {
         Some(Problem::from_error(&refusal.err()?).into_warning())
     }
 
-    /// What becomes of the virtual machines on them.
+    /// Reports the effect on virtual machines that the outgoing machines host.
     pub(crate) fn check_vm_guests(
         &self,
         guests: &Guests,
@@ -129,7 +127,7 @@ impl<'l> OutgoingMachines<'l> {
     }
 }
 
-/// That Palette takes a server for a failed one after a time, and gives it back. A pool can override what holds for the cluster.
+/// Describes when Palette's health check replaces an unreachable node. A pool can override the cluster's settings.
 fn remediation_warning<'a>(
     pools: impl Iterator<Item = &'a NodePool>,
     health: &MachineHealthConfig,
@@ -161,7 +159,7 @@ fn remediation_warning<'a>(
     )
 }
 
-/// A value that all pools have, or that of each.
+/// Returns the value that all pools share, or else each pool's value.
 fn format_per_pool(values: &[(&str, String)]) -> String {
     let (_, first) = values.first().cloned().unwrap_or_default();
     if values.iter().all(|(_, value)| *value == first) {
@@ -222,7 +220,7 @@ impl ClusterManager for Context {
         Err(Error::refused("E_UNSUPPORTED", message))
     }
 
-    /// A server that starts again stays Deployed, and Palette has nothing that would hold it off a single one.
+    /// Does nothing: a restarted machine stays Deployed, and Palette cannot suspend remediation for one machine.
     async fn set_remediation_hold(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
         Ok(())
     }

@@ -1,4 +1,7 @@
 //! The Palette back end: clusters and private cloud gateways that Palette manages.
+//!
+//! `driver` delegates to the operations (`create`, `update`, `delete`, `preview`, `describe` and `gateway`). An update
+//! is planned in `plan`, compared and sent in `sections`, and run by `reconciler`, which polls through `watch`.
 
 mod cluster;
 mod context;

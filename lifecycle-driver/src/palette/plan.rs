@@ -1,4 +1,4 @@
-//! What an update would do with a cluster, before anything is sent.
+//! Update planning: reads a cluster, compares it with its document, and validates the update. Makes no writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -35,27 +35,27 @@ use crate::status::Look;
 use crate::status::engine_input::{EngineInput, current_spec};
 use crate::{Change, DocumentRef, Problem};
 
-/// How often a cluster is looked at before it is judged, if the answers come too late.
+/// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;
 
-/// A cluster beside its document, and what an update would do with it.
+/// A cluster diff, split into stages and validated by the engine.
 pub(crate) struct UpdatePlan {
     pub(crate) diff: ClusterDiff,
-    /// What comes before, one after the other: see [`turns`].
+    /// The stages that run before `diff`, in order. See [`intermediate_documents`].
     pub(crate) stages: Vec<ClusterDiff>,
-    /// Refused if it cannot be carried out.
+    /// The preview, or the reason why the update is rejected.
     pub(crate) outcome: Result<UpdatePreview, Error>,
 }
 
 impl UpdatePlan {
-    /// The cluster beside what it is to be after a turn, the last of which is the document itself.
+    /// Returns the diff of a stage. The last stage is the document itself.
     pub(crate) fn into_stage(self, stage: usize) -> ClusterDiff {
         let mut stages = self.stages.into_iter();
         stages.nth(stage).unwrap_or(self.diff)
     }
 }
 
-/// The cluster as it is and what an update would do; looks again if the answers took so long that they are too old by now.
+/// Reads the cluster and plans its update. Reads again if the engine rejects the input as stale.
 pub(crate) async fn build_update_plan(
     context: &Context,
     source: DocumentRef<'_>,
@@ -65,7 +65,7 @@ pub(crate) async fn build_update_plan(
     let document = source.document;
     let mut attempts = 1;
     loop {
-        // On the heap, as what is carried out: not everybody's stack has room for it.
+        // Boxed because the future is too large for a small stack.
         let found = Box::pin(observe_cluster(context, document, uid)).await?;
         let for_stages = (!document.update_order.is_empty()).then(|| found.clone());
         let diff = diff_cluster(context, found, document);
@@ -103,7 +103,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
         return Err(problems_to_error(&errors));
     }
     if diff.is_being_created() && !diff.changes.steps.is_empty() {
-        // The engine corrects a cluster that is being created; Palette does not.
+        // The engine can update a cluster during creation, but Palette cannot.
         let message = format!("Palette is still creating {}", diff.stored.name);
         return Err(
             Error::refused(Code::UpdateWhileProvisioning.as_str(), message)
@@ -124,7 +124,6 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
     })
 }
 
-/// Nothing, or why the plan can never end by itself.
 pub(crate) fn reject_blocked_plan(plan: &Plan) -> Result<(), Error> {
     let blockers = plan_blockers(plan);
     if blockers.is_empty() {
@@ -135,27 +134,25 @@ pub(crate) fn reject_blocked_plan(plan: &Plan) -> Result<(), Error> {
     ))
 }
 
-/// What the two servers have of a cluster that exists, and of what its document names.
+/// The data from MAAS and Palette about an existing cluster and the resources that its document names.
 #[derive(Clone)]
 pub(crate) struct ObservedCluster {
     stored: StoredCluster,
     details: ClusterDetails,
     profile: Option<ClusterProfile>,
-    /// That there is no such profile.
+    /// Set if the document's profile does not exist.
     missing: Option<Problem>,
     gateways: Vec<Gateway>,
     locations: Vec<BackupLocation>,
     machines: Vec<Machine>,
     subnets: Vec<Subnet>,
     look: Look,
-    /// Why Palette asks whether nodes may be replaced, if it does.
+    /// Palette's reasons for a pending repave.
     repave_reasons: Vec<RepaveReason>,
-    /// The system ids of machines in maintenance.
     in_maintenance: BTreeSet<String>,
     guests: Guests,
 }
 
-/// The profile that a document names.
 pub(crate) async fn require_profile(
     context: &Context,
     document: &ClusterDocument,
@@ -167,7 +164,6 @@ pub(crate) async fn require_profile(
     }
 }
 
-/// What Palette and MAAS have of a cluster, and of what its document names.
 pub(crate) async fn observe_cluster(
     context: &Context,
     document: &ClusterDocument,
@@ -211,7 +207,7 @@ pub(crate) async fn observe_cluster(
     })
 }
 
-/// The cluster as it is, beside what the document wants.
+/// Compares an observed cluster with a document, and builds the engine's input.
 pub(crate) fn diff_cluster(
     context: &Context,
     found: ObservedCluster,
@@ -262,11 +258,11 @@ pub(crate) fn diff_cluster(
     changes.problems.extend(pool_warnings);
     let mut target = scaled.plan();
     for pool in &mut target.workers {
-        // Other versions are skipped, other machines are not. Which it is has been settled.
+        // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
         pool.skip_update &= !changes.replaces_pool(&pool.id);
     }
     let spec = current_cluster_spec(&changes, &stored, &target);
-    // Of the others no address is used.
+    // The cluster uses addresses only from its own subnet.
     let mut subnets = found.subnets;
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
     let world = context.engine_world(EngineInput {
@@ -303,7 +299,7 @@ pub(crate) fn diff_cluster(
     }
 }
 
-/// The profile that a document names, or what to say if there is no such profile.
+/// Returns the profile, or a problem if it does not exist.
 fn split_profile_lookup(
     found: ProfileLookup,
     document: &ClusterDocument,
@@ -314,14 +310,13 @@ fn split_profile_lookup(
         missing => {
             let desired = document.cluster_profile.clone().unwrap_or_default();
             let mut problem = missing_profile_problem(&desired, &missing);
-            // As the client says it.
+            // Use the client's error code.
             ErrorKind::NotFound.code().clone_into(&mut problem.code);
             (None, Some(problem))
         }
     }
 }
 
-/// The cluster as Palette has it at present, as the engine sees it.
 fn current_cluster_spec(
     changes: &ChangeSet,
     stored: &StoredCluster,
@@ -354,9 +349,10 @@ fn current_cluster_spec(
     })
 }
 
-/// What comes before the document itself, in this order: the same with pools that are still to wait. Nothing if the order makes no difference.
+/// Returns the documents to apply before `document` to follow its `update_order`, or none if the order has no effect.
 ///
-/// Pools that wait already were left by an earlier run, whose last pool may still be at work: then a turn without them comes first.
+/// Palette has no update order, but pools can skip updates, so each stage lets one more group of pools update. If an
+/// interrupted run left pools skipping, its last group may still be updating, and an extra stage waits for that first.
 pub(crate) fn intermediate_documents(
     document: &ClusterDocument,
     changes: &ChangeSet,
@@ -404,7 +400,6 @@ pub(crate) async fn observe_world(
     world_before_creation(&scoped, maas, &palette)
 }
 
-/// The world in which a cluster is to be created.
 pub(crate) fn world_before_creation(
     context: &Context,
     maas: MaasInventory,
@@ -418,25 +413,24 @@ pub(crate) fn world_before_creation(
     }))
 }
 
-/// What a preview says where nodes are replaced.
 const NEEDS_APPROVAL: &str = "An approval is needed: give it with `approve_repave`, or in Palette";
 
-/// What an update would do.
+/// The changes and the plan for a cluster update.
 #[plain]
 pub struct UpdatePreview {
-    /// What differs between the cluster and the document.
+    /// The differences between the cluster and the document.
     pub changes: Vec<Change>,
-    /// Whether Palette asks for an approval before it replaces nodes: see [`UpdateOptions::approve_repave`](crate::UpdateOptions::approve_repave).
+    /// Whether Palette will ask for approval before it replaces nodes. See
+    /// [`UpdateOptions::approve_repave`](crate::UpdateOptions::approve_repave).
     #[serde(default)]
     pub needs_approval: bool,
-    /// What should be known before: risks, and fields of the document that change nothing on a running cluster or cannot be compared.
+    /// Risks, and document fields that have no effect on a running cluster or cannot be compared.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
-    /// Step by step, by the rules that Palette follows.
+    /// The steps that Palette is expected to take.
     pub plan: Plan,
 }
 
-/// What differs, what should be known, and the plan as its table.
 impl fmt::Display for UpdatePreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.changes.is_empty() {

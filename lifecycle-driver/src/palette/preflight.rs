@@ -1,4 +1,4 @@
-//! Everything that can be known before a cluster is created through Palette, in one go.
+//! Preflight checks for creating a cluster through Palette.
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
@@ -113,7 +113,7 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
     let problems: Vec<Problem> = document
         .check()
         .into_iter()
-        // The address plan is made again below, with MAAS's subnets.
+        // `check_network` validates the addresses again, with the subnets from MAAS.
         .filter(|finding| !is_address_code(finding.code))
         .map(Problem::from)
         .chain(unstored_field_warnings(document))
@@ -158,7 +158,7 @@ pub(crate) async fn run_palette_checks(
         check_backup_location(document, inventory),
     ];
     if let Err(error) = &inventory.accounts {
-        // The same refusal again is no other finding.
+        // Report an error that affects the whole project only once.
         for check in &mut checks {
             let is_same = check.problems.iter().any(|it| it.code == error.code());
             if is_same && check.name != CheckName::Project {
@@ -169,10 +169,10 @@ pub(crate) async fn run_palette_checks(
     checks
 }
 
-/// An account of the tenant's with this name, which the project does not see.
+/// Warns if the tenant has a cloud account with this name that the project cannot see.
 async fn unshared_account_warning(context: &Context, name: &str) -> Option<Problem> {
     let accounts = context.palette.tenant().cloud_accounts();
-    // Who may not look at the tenant's accounts is not told.
+    // There is no warning if the API key cannot read the tenant's accounts.
     accounts.find(name).await.ok()?;
     let message = format!(
         "the tenant has an account {name}, which it does not share with projects: another one is made"
@@ -184,7 +184,7 @@ async fn unshared_account_warning(context: &Context, name: &str) -> Option<Probl
     )
 }
 
-/// The profile, and what the document says of its variables.
+/// Checks the cluster profile and the document's values for its variables.
 async fn check_profile(
     context: &Context,
     document: &ClusterDocument,
@@ -230,7 +230,7 @@ async fn check_profile(
     check_profile_packs(document, inventory, problems)
 }
 
-/// An account that exists must lead to the same MAAS through the same gateway; otherwise the gateway tries the credentials.
+/// An existing account must have the same MAAS URL and gateway. For a new account, the gateway tests the credentials.
 async fn check_cloud_account(
     context: &Context,
     document: &ClusterDocument,

@@ -1,4 +1,4 @@
-//! What `apply` would do with a cluster in Palette, whether it exists or not.
+//! The preview and check of `apply`, for new and existing clusters.
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Code, PreviewOptions, preview};
@@ -18,7 +18,7 @@ use crate::plan::preview::worker_outage_s;
 use crate::problem::problems_from_error;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
-/// What is boxed and takes no type of the caller's is compiled here, and not once more in each crate that awaits it.
+/// Boxed and not generic, so that the future is compiled here rather than in each calling crate.
 pub(crate) fn preview_apply<'a>(
     context: &'a Context,
     source: DocumentRef<'a>,
@@ -69,7 +69,7 @@ pub(crate) async fn preview_existing_cluster(
     };
     match checked.outcome {
         Ok(update) => {
-            // The spare machines that an earlier operation found may be in use by what it has begun.
+            // A replacement in progress may be using the spare machines, which is not a blocker.
             if !diff.resumes_approved_repave() {
                 result.blockers = located_blockers(source, &update.plan);
             }

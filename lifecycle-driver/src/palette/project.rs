@@ -1,7 +1,7 @@
-//! In which project of Palette a cluster is, or is to be.
+//! Resolution of the Palette project of an existing or new cluster.
 //!
-//! Without a project Palette shows the clusters of all, and creates one outside of them. A cluster is therefore looked for where the client works and outside
-//! all projects, and a new one gets a project wherever there is one.
+//! Without a project, Palette lists the clusters of all projects and creates clusters at tenant scope. The driver
+//! therefore searches the client's scope and the tenant scope, and creates clusters in a project whenever there is one.
 
 use palette_client::{ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
@@ -11,16 +11,13 @@ use super::context::{Context, Project};
 use super::inventory::list_gateways;
 use crate::problem::tolerate;
 
-/// The answer; an empty one if this key may not ask.
 fn empty_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
     let allowed = tolerate(&[ErrorKind::Forbidden, ErrorKind::Scope], response)?;
     Ok(allowed.unwrap_or_default())
 }
 
-/// The cluster of this name, and a driver that works where it is; if there is none, one that works where it is to be created.
-///
-/// # Errors
-/// [`InvalidInput`](ErrorKind::InvalidInput) if there are several, and no project is named; those of the client.
+/// Finds a cluster and returns a context for its project or, if there is no cluster, for creating it. Fails if the name
+/// is ambiguous.
 pub(crate) async fn locate_cluster(
     context: &Context,
     name: &str,
@@ -50,7 +47,7 @@ pub(crate) async fn locate_cluster(
     Ok((scoped, found.map(ClusterMatch::from)))
 }
 
-/// The cluster of this name, and a driver that works where it is.
+/// Calls [`locate_cluster`], and fails with `NotFound` if there is no such cluster.
 pub(crate) async fn require_cluster(
     context: &Context,
     name: &str,
@@ -68,7 +65,7 @@ pub(crate) async fn require_cluster(
     Ok((scoped, found))
 }
 
-/// The driver that [`Driver::located`] finds, for a check, which says itself what is wrong with Palette.
+/// Returns the context from [`locate_cluster`], ignoring errors. Checks report Palette errors themselves.
 pub(crate) async fn locate_context_or_default(context: &Context, name: &str) -> Context {
     let located = locate_cluster(context, name).await;
     located.map_or_else(|_| context.clone(), |(scoped, _)| scoped)
@@ -82,7 +79,7 @@ pub(crate) async fn describe_cluster_project(
     Ok(scoped.project.describe_scope())
 }
 
-/// The clusters of this name in all projects and outside of them; none if this key may not ask.
+/// Lists the clusters with this name in every scope, or none if the API key lacks permission.
 async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<ClusterSummary>, Error> {
     let found = list_clusters_by_name(&context.palette.tenant(), name).await;
     let mut found = empty_if_forbidden(found)?;
@@ -90,7 +87,7 @@ async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<Cluste
         .iter()
         .any(|cluster| project_uid_and_name(cluster).is_none())
     {
-        // Those on which gateways run are nobody's clusters.
+        // Ignore the clusters that run gateways.
         let gateways = empty_if_forbidden(list_gateways(&context.palette).await)?;
         found.retain(|cluster| {
             let mut gateways = gateways.iter();
@@ -100,7 +97,7 @@ async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<Cluste
     Ok(found)
 }
 
-/// Where a cluster is created: in the project that is named, or else in the only one that there is.
+/// Returns a context for the client's project, or else for the tenant's only project.
 pub(crate) async fn context_for_new_cluster(context: &Context) -> Result<Context, Error> {
     if let Some(project) = context.palette.project_name_or_uid() {
         return Ok(
@@ -122,7 +119,6 @@ pub(crate) async fn context_for_new_cluster(context: &Context) -> Result<Context
     })
 }
 
-/// The name of a project that is known by its name or uid.
 async fn resolve_project_name(context: &Context, project: &str) -> String {
     let is_uid = project.len() == 24 && project.bytes().all(|it| it.is_ascii_hexdigit());
     if !is_uid {
@@ -135,10 +131,7 @@ async fn resolve_project_name(context: &Context, project: &str) -> String {
     found.map_or_else(|| project.to_owned(), |found| found.name)
 }
 
-/// The only one of these clusters.
-///
-/// # Errors
-/// [`InvalidInput`](ErrorKind::InvalidInput) if there are several, with where they are.
+/// Fails with the location of each cluster if there are several.
 fn at_most_one_cluster(mut found: Vec<ClusterSummary>) -> Result<Option<ClusterSummary>, Error> {
     if found.len() < 2 {
         return Ok(found.pop());
@@ -157,7 +150,7 @@ fn at_most_one_cluster(mut found: Vec<ClusterSummary>) -> Result<Option<ClusterS
     Err(Error::invalid_input(message).with_hint(hint))
 }
 
-/// The clusters of exactly this name that are not deleted, without those inside of others.
+/// Matches the exact name, and ignores deleted and nested clusters.
 async fn list_clusters_by_name(
     palette: &palette_client::Client,
     name: &str,
@@ -172,7 +165,6 @@ async fn list_clusters_by_name(
     Ok(found)
 }
 
-/// Uid and name of a cluster's project.
 fn project_uid_and_name(cluster: &ClusterSummary) -> Option<(String, String)> {
     let project = cluster.spec.project_meta.clone().unwrap_or_default();
     let uid = cluster

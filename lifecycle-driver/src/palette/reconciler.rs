@@ -1,4 +1,5 @@
-//! The way of a cluster in Palette to what its document describes: what differs decides what is sent next, so that any program can go on with it.
+//! The reconciler for cluster creation and updates. Each request follows from the current diff, so any process can
+//! resume.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::once;
@@ -25,16 +26,16 @@ use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::{Look, count};
 use crate::{Change, DocumentRef};
 
-/// The time between two comparisons with the document while nothing else calls for one: each takes a dozen calls.
+/// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
 const DRIFT_CHECK_INTERVAL_MS: Millis = 2 * 60_000;
 
-/// What was sent and differs again is somebody else's will when it is found so many times in a row: a change may take a moment to show.
+/// A sent change may take a moment to appear. After this many consecutive misses, it counts as a concurrent change.
 const MAX_DRIFT_CHECKS: u32 = 2;
 
-/// An obstacle counts when it is found so many times in a row: a gateway restarts, a machine is on its way back.
+/// Blockers can be temporary, such as a gateway restart. The update fails after this many consecutive blocked checks.
 const MAX_BLOCKED_CHECKS: u32 = 4;
 
-/// A cluster that is being made as described.
+/// Drives a cluster to the state in its document.
 pub(crate) struct UpdateReconciler<'a> {
     context: &'a Context,
     source: DocumentRef<'a>,
@@ -43,44 +44,39 @@ pub(crate) struct UpdateReconciler<'a> {
     pub(crate) watch: ClusterWatch<'a>,
     pub(crate) recorder: FiguresRecorder,
     goal: UpdateGoal,
-    /// The calls that were made, each with all that it sets.
+    /// The fingerprints of the requests that were sent.
     sent: BTreeSet<String>,
-    /// Whether this operation has created the cluster: then all of the document was sent.
+    /// Whether this operation created the cluster, which sent the whole document.
     is_created: bool,
     ends_when_created: bool,
-    /// What was found against it lately, and when the next comparison counts.
+    /// The numbers of consecutive checks that found drift and blockers.
     drift_count: u32,
     blocked_count: u32,
     next_drift_check_ms: Millis,
-    /// Whether something has changed since the last comparison.
+    /// Whether the cluster may have changed since the last update plan.
     needs_replan: bool,
-    /// Whether Palette's question was answered, or somebody else is asked to.
+    /// Whether the pending repave was approved, or the user was asked to approve it.
     is_repave_handled: bool,
-    /// Whether it was said what is waited for.
     has_reported_waiting: bool,
 }
 
-/// What one poll shows.
 pub(crate) struct UpdateObservation {
     look: Look,
-    /// The cluster beside its document, where that was asked for.
+    /// A fresh update plan, if one was due.
     checked: Option<Box<UpdatePlan>>,
     /// Whether what the comparison found against it counts.
     is_drift_check_due: bool,
 }
 
-/// What is sent to Palette.
 pub(crate) enum UpdateStep {
-    /// The answer to the question whether nodes may be replaced.
+    /// Approves a pending repave, or asks the user to.
     HandleRepave(Permit),
-    /// What differs, up to the next question.
+    /// Sends changes, up to the first one that may need repave approval.
     SendChanges(Box<ClusterDiff>, Permit),
-    /// Pools that nothing needs any more.
     RemovePools(Box<ClusterDiff>, Permit),
 }
 
 impl<'a> UpdateReconciler<'a> {
-    /// Begins with the cluster as it is.
     pub(crate) fn new(
         context: &'a Context,
         source: DocumentRef<'a>,
@@ -92,7 +88,7 @@ impl<'a> UpdateReconciler<'a> {
         goal.expect_sizes(&diff.target);
         goal.autoscaled.clone_from(&diff.autoscaled);
         if diff.changes.steps.is_empty() {
-            // An earlier change may still be on its way.
+            // An earlier change may still be in progress.
             goal.expect_changes(diff);
             if diff.stored.approved.is_some() {
                 goal.mark_possibly_outdated(look);
@@ -111,7 +107,7 @@ impl<'a> UpdateReconciler<'a> {
         }
     }
 
-    /// Only waits until Palette has created a cluster: what differs is changed afterwards.
+    /// Creates a reconciler that only waits for Palette to finish creating the cluster.
     pub(crate) fn until_created(
         context: &'a Context,
         source: DocumentRef<'a>,
@@ -123,7 +119,7 @@ impl<'a> UpdateReconciler<'a> {
         reconciler
     }
 
-    /// Begins with a cluster that was asked for as described a moment ago.
+    /// Creates a reconciler for a cluster that this operation has just submitted.
     pub(crate) fn for_new_cluster(
         context: &'a Context,
         source: DocumentRef<'a>,
@@ -172,27 +168,26 @@ impl<'a> UpdateReconciler<'a> {
         }
     }
 
-    /// Goes on until the cluster is as described.
     pub(crate) async fn run(&mut self, report: &Reporter) -> Result<(), Error> {
         let context = self.context;
-        // What there is before anything is done is no news.
+        // Do not report the initial state as changes.
         if !self.is_created {
             self.watch.take_baseline().await?;
         }
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
-    /// Whether nothing is left to do, as far as the nodes show it.
+    /// Returns whether the nodes show that nothing is left to do.
     pub(crate) fn is_complete(&self, look: &Look) -> bool {
         self.goal.is_reached(look)
     }
 
-    /// Whether the call was made already, with the same content. The size of a pool that an autoscaler changes is no part of it.
+    /// Returns whether an identical request was sent. The size of an autoscaled pool is ignored.
     fn was_sent(&self, request: &UpdateRequest, diff: &ClusterDiff) -> bool {
         self.is_created || self.sent.contains(&request_fingerprint(request, diff))
     }
 
-    /// What of these changes was not sent yet, and what was and differs all the same.
+    /// Returns whether there are unsent changes, and the changes that were sent but still differ.
     fn partition_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
         let steps = diff.changes.steps.iter();
         let steps = steps.filter(|step| step.request != UpdateRequest::RemovePool);
@@ -201,10 +196,7 @@ impl<'a> UpdateReconciler<'a> {
         (!new.is_empty(), drifted.collect())
     }
 
-    /// Counts what stands against it.
-    ///
-    /// # Errors
-    /// `StateConflict` that names what somebody else has changed; `FailedState` that names what is missing.
+    /// Counts consecutive drift and blockers. At the limit, fails with `StateConflict` or `FailedState` respectively.
     fn check_drift(
         &mut self,
         drifted: &[Change],
@@ -251,7 +243,7 @@ impl<'a> UpdateReconciler<'a> {
             .with_hint("remove the cause and apply the document again: Palette goes on by itself meanwhile"))
     }
 
-    /// Whether somebody has agreed to what is left to do.
+    /// Checks the remaining work against the saved plan and the loss limit.
     fn permit(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
         let required = agreement_for_update(self.context, self.source.document(), final_diff);
         let is_begun =
@@ -294,7 +286,7 @@ impl<'a> UpdateReconciler<'a> {
                 step.request,
                 UpdateRequest::Profile | UpdateRequest::Variables
             ) {
-                // Palette may ask now whether nodes may be replaced.
+                // Palette may now ask for repave approval.
                 break;
             }
         }
@@ -302,7 +294,6 @@ impl<'a> UpdateReconciler<'a> {
     }
 }
 
-/// A call with all that it sets.
 fn request_fingerprint(request: &UpdateRequest, diff: &ClusterDiff) -> String {
     match request {
         UpdateRequest::Pool(pool) if diff.autoscaled.contains_key(&pool.name) => {
@@ -340,7 +331,7 @@ impl Reconciler for UpdateReconciler<'_> {
         let look = &observation.look;
         if self.is_repave_handled && !look.repave_pending {
             save_external_approval(self.context, &self.watch.uid, &self.approval).await;
-            // What is changed while nodes are replaced is asked for anew.
+            // A change made during the repave needs its own approval.
             self.is_repave_handled = false;
             self.needs_replan = true;
         }
@@ -372,7 +363,7 @@ impl Reconciler for UpdateReconciler<'_> {
             ClusterState::Deleting | ClusterState::Deleted => {
                 return Err(self.watch.failure_error("somebody deletes the cluster"));
             }
-            // A condition that failed may heal: Palette tries for ever. This state does not.
+            // Palette retries failed conditions indefinitely, but never leaves this state.
             ClusterState::Error => {
                 return Err(self.watch.failure_error(&describe_unmet_conditions(look)));
             }
@@ -397,7 +388,7 @@ impl Reconciler for UpdateReconciler<'_> {
         for (stage, diff) in checked.stages.iter().chain(once(final_diff)).enumerate() {
             let (has_new, sent) = self.partition_changes(diff);
             if has_new {
-                // Palette changes no cluster that it is still creating; and each turn ends before the next one begins.
+                // Palette cannot update a cluster during creation, and each stage must finish before the next.
                 let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
                 if !may_begin {
                     return Ok(Next::Wait);
@@ -417,7 +408,7 @@ impl Reconciler for UpdateReconciler<'_> {
         if final_diff.changes.removed_pools().is_empty() {
             return Ok(Next::Done);
         }
-        // What takes the place of a pool runs before the pool goes.
+        // Pools are removed last, when their replacements are running.
         let permit = self.permit(final_diff)?;
         let final_diff = Box::new(checked.diff);
         Ok(Next::Execute(UpdateStep::RemovePools(final_diff, permit)))
@@ -437,7 +428,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 self.is_repave_handled =
                     handle_pending_repave(self.context, uid, approval, permit, report).await?;
                 if !self.approval.options.approve_repave {
-                    // Somebody else is asked.
+                    // The user must approve the repave in Palette.
                     return Ok(Requeue::AfterInterval);
                 }
             }
@@ -474,29 +465,28 @@ impl Reconciler for UpdateReconciler<'_> {
     }
 }
 
-/// So long nothing moves on a cluster before it counts as settled, where it is not sure that Palette has anything to do.
+/// If Palette may have nothing to do, the cluster counts as settled once its nodes are unchanged for this long.
 const SETTLE_TIME_MS: Millis = 10 * 60_000;
 
-/// When an update is done.
+/// The completion criteria of an update.
 #[derive(Default)]
 pub(crate) struct UpdateGoal {
     sizes: BTreeMap<String, u32>,
-    /// Least and most nodes of the pools that an autoscaler may change meanwhile.
+    /// The minimum and maximum size of each autoscaled pool.
     pub(crate) autoscaled: BTreeMap<String, (u32, u32)>,
-    /// Nodes that must be gone, by uid.
+    /// The UIDs of the nodes that must be replaced.
     outdated: BTreeSet<String>,
-    /// Nodes of which Palette may find that they have already what they are to get.
+    /// The UIDs of the nodes that Palette may find to be up to date.
     possibly_outdated: BTreeSet<String>,
-    /// The nodes as they were seen last, and since when.
+    /// The UID and readiness of each node, unchanged since `since_ms`.
     last_nodes: Vec<(String, bool)>,
     since_ms: Millis,
     replaced: BTreeSet<String>,
-    /// Pools that must have no node left.
     pub(crate) removed_pools: Vec<String>,
 }
 
 impl UpdateGoal {
-    /// Nothing is expected yet of a cluster that was seen like this.
+    /// Creates an empty goal for a cluster with this initial status.
     pub(crate) fn new(before: &Look) -> Self {
         Self {
             since_ms: before.at_ms,
@@ -504,13 +494,12 @@ impl UpdateGoal {
         }
     }
 
-    /// The nodes that are wanted.
     pub(crate) fn expect_sizes(&mut self, target: &ClusterSpec) {
         let sizes = target.pools().map(|pool| (pool.id.clone(), pool.size));
         self.sizes = sizes.collect();
     }
 
-    /// What becomes of the cluster once these changes are sent.
+    /// Adds the expected effects of the changes in `diff`.
     pub(crate) fn expect_changes(&mut self, diff: &ClusterDiff) {
         self.expect_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
@@ -531,13 +520,12 @@ impl UpdateGoal {
         self.replaced.extend(replaced.cloned());
     }
 
-    /// Another operation may have left nodes to replace: nobody knows which.
+    /// An interrupted operation may have left any of the nodes outdated.
     pub(crate) fn mark_possibly_outdated(&mut self, look: &Look) {
         let nodes = look.nodes.iter().map(|node| node.uid.clone());
         self.possibly_outdated.extend(nodes);
     }
 
-    /// Notes whether anything moves.
     pub(crate) fn track_node_changes(&mut self, look: &Look) {
         let nodes = look.nodes.iter();
         let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
@@ -546,8 +534,8 @@ impl UpdateGoal {
         }
     }
 
-    /// All nodes are new where they are replaced, as many as wanted, ready; and the machines of the old ones are back in MAAS, or come back when their disks are
-    /// erased, which can take a day.
+    /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
+    /// for disk erasure, which can take a day.
     pub(crate) fn is_reached(&self, look: &Look) -> bool {
         let complete = self.sizes.iter().all(|(pool, size)| {
             let (min, max) = self.autoscaled.get(pool).copied().unwrap_or((*size, *size));

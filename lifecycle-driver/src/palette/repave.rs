@@ -1,4 +1,4 @@
-//! What Palette and the user have to say before nodes are replaced. Palette calls that a repave, and asks only when a profile changes.
+//! Approval of node replacement. Palette calls a replacement a repave, and asks for approval only of profile changes.
 
 use call_definitions::Setters;
 use palette_client::{RepaveCheck, RepaveState};
@@ -17,25 +17,24 @@ use crate::plan::limits::Permit;
 use crate::reconcile::operation::Reporter;
 use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 
-/// How an operation goes on, and which nodes it replaces.
+/// The approval state of an operation, and the nodes that it replaces.
 #[derive(Default)]
 pub(crate) struct Approval {
-    /// With the approval that an earlier operation had for the same.
+    /// The effective options, including an earlier operation's approval of the same replacement.
     pub(crate) options: UpdateOptions,
-    /// As they were given.
     requested: UpdateOptions,
     replacement: ReplacementTargets,
     nodes: Vec<String>,
 }
 
 impl Approval {
-    /// Whether the cluster says what is approved until all is done: for [`Driver::apply`], which asks for an approval before it begins.
+    /// Returns whether the approval is kept in a cluster annotation. This applies to `apply`, which asks before it
+    /// starts.
     pub(crate) fn needs_annotation(&self) -> bool {
         !self.replacement.is_empty() && self.options.unapproved != ApprovalPolicy::Proceed
     }
 }
 
-/// Whether [`Driver::apply`] needs an approval of the user for what it would do.
 pub(crate) async fn needs_user_approval(
     context: &Context,
     diff: &ClusterDiff,
@@ -47,7 +46,7 @@ pub(crate) async fn needs_user_approval(
     Ok(!diff.is_approved(&replacement))
 }
 
-/// Whether Palette will ask before it replaces nodes: only Palette knows.
+/// Returns whether Palette will ask for repave approval. Only Palette can determine that for a new change.
 pub(crate) async fn palette_requires_approval(
     context: &Context,
     diff: &ClusterDiff,
@@ -68,10 +67,7 @@ pub(crate) async fn palette_requires_approval(
     Ok(cluster.validate_repave(&check).await?.is_repave_required)
 }
 
-/// How an operation may go on. Changes nothing.
-///
-/// # Errors
-/// [`Refused`](ErrorKind::Refused) with `APPROVAL_NEEDED` and the nodes that would be replaced.
+/// Determines whether the operation may proceed, without changing anything. Fails with `APPROVAL_NEEDED` if not.
 pub(crate) async fn resolve_approval(
     context: &Context,
     diff: &ClusterDiff,
@@ -105,10 +101,7 @@ pub(crate) async fn resolve_approval(
     }
 }
 
-/// The approval for changes that are found later. What replaces other nodes than before needs an approval of its own.
-///
-/// # Errors
-/// As [`Driver::approval_for`].
+/// Returns a new approval if changes that were found later replace other nodes than those already approved.
 pub(crate) async fn renew_approval(
     context: &Context,
     diff: &ClusterDiff,
@@ -125,7 +118,7 @@ pub(crate) async fn renew_approval(
     Ok(Some(renewed))
 }
 
-/// Says which nodes go, and notes on the cluster that this is approved, before anything is changed.
+/// Reports the nodes to be replaced and saves the approval on the cluster, before any change.
 pub(crate) async fn announce_replacement(
     context: &Context,
     diff: &ClusterDiff,
@@ -155,7 +148,7 @@ async fn save_approval(context: &Context, uid: &str, approval: &Approval) -> Res
         .await
 }
 
-/// Takes the note away once the cluster is as described: the next replacement needs an approval of its own.
+/// Removes the approval annotation after the update, so that the next replacement needs its own approval.
 pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Reporter) {
     let cluster = context.palette.cluster(uid);
     let cleared = async {
@@ -170,8 +163,8 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
     }
 }
 
-/// Notes what somebody has approved in Palette, since some of it may still have to be sent. Without the note the next operation asks once more, which does
-/// no harm.
+/// Saves an approval that was given in Palette, because some changes may still be unsent. Errors are ignored: without
+/// the annotation, the next operation merely asks again.
 pub(crate) async fn save_external_approval(context: &Context, uid: &str, approval: &Approval) {
     if approval.options.approve_repave || !approval.needs_annotation() {
         return;
@@ -182,7 +175,7 @@ pub(crate) async fn save_external_approval(context: &Context, uid: &str, approva
     }
 }
 
-/// Tells what Palette asks, and answers; false if nobody knows whether the answer arrived.
+/// Reports a pending repave and approves it if allowed. Returns false if the outcome of the request is unknown.
 pub(crate) async fn handle_pending_repave(
     context: &Context,
     uid: &str,
@@ -214,10 +207,10 @@ pub(crate) async fn handle_pending_repave(
     }
     report.announce("approving that nodes are replaced").await;
     match permit.approve_repave(&cluster).await {
-        // Whether it was carried out shows at the next look; if not, it is asked again.
+        // The next poll shows whether the approval arrived. If not, it is sent again.
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),
         Err(error) if error.kind() == ErrorKind::BadRequest => {
-            // Another program that wants the same may have been quicker.
+            // Another process may have approved the repave first.
             let state = cluster.repave().await?.status.state;
             match state == Some(RepaveState::Pending) {
                 true => Err(error),
@@ -228,16 +221,16 @@ pub(crate) async fn handle_pending_repave(
     }
 }
 
-/// How an update is carried out.
+/// Options for [`Driver::update`](crate::Driver::update).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct UpdateOptions {
-    /// Whether to approve that nodes are replaced, if Palette asks. Otherwise the update waits until somebody does.
+    /// Approve a repave if Palette asks. Otherwise the update waits until the repave is approved in Palette.
     pub approve_repave: bool,
-    /// Whether to begin although the plan has a blocker, such as too few machines: Palette then waits until it is gone.
+    /// Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is removed.
     pub despite_blockers: bool,
-    /// What to do where nobody has approved that nodes are replaced.
+    /// The behaviour when a node replacement is not approved.
     #[serde(skip)]
     pub(crate) unapproved: ApprovalPolicy,
 }

@@ -1,4 +1,4 @@
-//! Changing a cluster: preview, carry out, watch, compare.
+//! The `update` and `apply` operations.
 
 use std::fmt;
 
@@ -60,7 +60,6 @@ pub(crate) fn start_update(
     })
 }
 
-/// Makes the cluster of this uid as the document describes it.
 pub(crate) async fn update_cluster(
     context: &Context,
     source: DocumentRef<'_>,
@@ -72,7 +71,7 @@ pub(crate) async fn update_cluster(
     let checked = build_update_plan(context, source, uid).await?;
     let (diff, outcome) = (checked.diff, checked.outcome);
     if matches!(&outcome, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
-        // Whoever waits for the cluster first hears now what is missing afterwards.
+        // Report a missing approval now, before the caller waits for the creation to finish.
         resolve_approval(context, &diff, options).await?;
     }
     let preview = outcome?;
@@ -107,7 +106,7 @@ pub(crate) async fn update_cluster(
         context.limits.permit(&required, now)?;
     }
     let was_approved = diff.stored.approved.is_some();
-    // The spare machines that an earlier operation found may be in use by what it has begun.
+    // A replacement in progress may be using the spare machines, which is not a blocker.
     if !nothing_differs && !options.despite_blockers && !diff.resumes_approved_repave() {
         reject_blocked_plan(&preview.plan)?;
     }
@@ -128,7 +127,7 @@ pub(crate) async fn update_cluster(
     }
     let mut comparison = reconciler.recorder.compare(&preview.plan);
     if nothing_differs {
-        // What was waited for is not what was planned here.
+        // The run waited for an earlier operation, which this plan does not describe.
         comparison.differences.clear();
     }
     for difference in &comparison.differences {
@@ -177,7 +176,7 @@ pub(crate) fn start_apply(
     })
 }
 
-/// Creates a cluster. If another program is quicker, that one's is made as described.
+/// Creates a cluster. If another process creates it first, updates that cluster instead.
 async fn create_or_update(
     context: &Context,
     source: DocumentRef<'_>,
@@ -199,7 +198,7 @@ async fn create_or_update(
     if !is_taken {
         return Err(error);
     }
-    // It may take a moment to be found.
+    // A new cluster may take a moment to appear in searches.
     let is_missing = |found: &Result<_, Error>| matches!(found, Ok(None));
     let find = || find_cluster(&context.palette, &document.name);
     match retry(&context.clock, &context.watch, None, is_missing, find).await? {
@@ -220,7 +219,7 @@ fn new_applied_cluster(name: &str, uid: String, look: Look) -> AppliedCluster {
     }
 }
 
-/// Makes a cluster that there is as described. One that is still being created is waited for first.
+/// Updates an existing cluster, after waiting for its creation if necessary.
 async fn apply_to_existing(
     context: &Context,
     source: DocumentRef<'_>,
@@ -249,27 +248,26 @@ async fn apply_to_existing(
     })
 }
 
-/// An update that was carried out.
+/// The result of updating a cluster.
 #[plain]
 pub struct UpdatedCluster {
-    /// The cluster's name.
+    /// The cluster name.
     pub name: String,
-    /// Its uid in Palette.
+    /// The cluster's UID in Palette.
     pub uid: String,
-    /// What was changed; nothing if the cluster was as the document says.
+    /// The changes that were made. Empty if the cluster was up to date.
     pub changes: Vec<Change>,
-    /// What was to be known before; see [`UpdatePreview::warnings`].
+    /// The warnings from before the update. See [`UpdatePreview::warnings`].
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
-    /// What had been planned.
+    /// The plan from before the update.
     pub plan: Plan,
-    /// The plan beside what happened.
+    /// A comparison of the plan with the actual run.
     pub comparison: Comparison,
-    /// The cluster as it was seen last.
+    /// The last observed status of the cluster.
     pub look: Look,
 }
 
-/// What was changed, and how long it took.
 impl fmt::Display for UpdatedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let waited_s = self.comparison.observed.duration_s;

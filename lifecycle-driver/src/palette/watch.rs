@@ -1,4 +1,4 @@
-//! Looking at a cluster again and again, until it is where it should be.
+//! Read-only status polling for a cluster, its nodes and their machines.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -23,24 +23,22 @@ use crate::status::machines::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
-/// A cluster under watch: remembers what was seen, so that each look tells only what is new.
+/// Polls a cluster and remembers the last status, so that each poll reports only changes.
 pub(crate) struct ClusterWatch<'a> {
     pub(crate) context: &'a Context,
-    /// The cluster's.
     pub(crate) uid: String,
     name: String,
     config_uid: Option<String>,
     pools: Vec<String>,
-    /// Pool by host name, of every node that was seen: a machine is followed until MAAS has it back.
+    /// The pool of every node observed so far. Machines stay here so that their release can be tracked.
     pool_by_hostname: BTreeMap<String, String>,
-    /// By MAAS's id.
+    /// Keyed by system ID.
     ownership: BTreeMap<String, MachineOwnership>,
-    /// Names of the workload annotations that were seen to name this cluster.
+    /// The workload annotation keys that have been observed to name this cluster.
     cluster_annotations: BTreeSet<String>,
-    /// Machines whose annotations name another one.
+    /// The system IDs of machines whose annotations name another cluster.
     foreign: BTreeSet<String>,
     reported_events: BTreeSet<String>,
-    /// What Palette's last event said.
     last_message: String,
     pub(crate) last: Look,
     allocations: AllocationTracker,
@@ -69,7 +67,6 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    /// For a cluster with the pools that it has at present.
     pub(crate) fn from_stored(context: &'a Context, name: &str, stored: &StoredCluster) -> Self {
         Self::new(context, name, &stored.uid, stored.pool_names())
     }
@@ -78,7 +75,6 @@ impl<'a> ClusterWatch<'a> {
         self.context.palette.cluster(&self.uid)
     }
 
-    /// Follows these pools, too.
     pub(crate) fn track_pools(&mut self, pools: impl Iterator<Item = String>) {
         for pool in pools {
             if !self.pools.contains(&pool) {
@@ -87,7 +83,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    /// Looks once; what is new is told.
+    /// Reads the current status, and reports changes if `report` is set.
     pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
         let at_ms = self.context.now_ms();
         let mut look = match self.cluster().get().await {
@@ -120,7 +116,7 @@ impl<'a> ClusterWatch<'a> {
         look.machines = self.fetch_machines(at_ms).await?;
         let is_deleting = deleted || state == ClusterState::Deleting;
         for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
-            // A cluster that lives may take a machine again that it had given back.
+            // A live cluster may allocate a machine again after releasing it.
             if machine.back
                 && look.nodes.iter().any(|node| node.name == machine.hostname)
                 && !is_free(machine.status)
@@ -144,10 +140,9 @@ impl<'a> ClusterWatch<'a> {
         Ok(look)
     }
 
-    /// Reports Palette's events.
     fn emit_events(&mut self, events: Vec<palette_client::Event>, look: &Look, report: &Reporter) {
         for event in events.into_iter().rev() {
-            // Conditions are told below, and what is said again and again is told once.
+            // Conditions are reported separately, and a repeated message is reported once.
             let is_duplicate = look.conditions.iter().any(|it| it.message == event.message)
                 || self.last_message == event.message;
             if self.reported_events.insert(event.metadata.uid.clone()) && !is_duplicate {
@@ -161,7 +156,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    /// A machine that was seen, as what an operation has to answer for.
+    /// Converts an observed machine to a resource, with its recorded owner.
     pub(crate) fn machine_resource(&self, machine: &MachineSeen) -> Resource {
         let holder = self
             .ownership
@@ -172,7 +167,7 @@ impl<'a> ClusterWatch<'a> {
     }
 
     async fn fetch_health(&self, running: bool) -> Result<Option<String>, Error> {
-        // Health is told by the overview alone, and while a cluster is provisioned there is none.
+        // Only the overview has the health, and only after provisioning.
         if !running {
             return Ok(None);
         }
@@ -194,7 +189,7 @@ impl<'a> ClusterWatch<'a> {
         Ok(try_join_all(lists).await?.concat())
     }
 
-    /// Palette's events that were not seen yet, the newest first.
+    /// Returns the Palette events that have not been reported, newest first.
     async fn fetch_new_events(&self, deleted: bool) -> Result<Vec<palette_client::Event>, Error> {
         if deleted {
             return Ok(Vec::new());
@@ -205,7 +200,7 @@ impl<'a> ClusterWatch<'a> {
             match event {
                 Ok(event) if self.reported_events.contains(&event.metadata.uid) => break,
                 Ok(event) => fresh.push(event),
-                // One event that cannot be read, or a record that is gone by now, is no reason to stop watching.
+                // An undecodable event or a deleted cluster does not stop the watch.
                 Err(error) if error.kind() == ErrorKind::Decode => {}
                 Err(error) if is_palette_not_found(&error) => break,
                 Err(error) => return Err(error),
@@ -261,7 +256,6 @@ impl<'a> ClusterWatch<'a> {
         Ok(machines)
     }
 
-    /// The error of an operation that takes too long.
     pub(crate) fn timeout_error(&self) -> Error {
         let ready = count(self.last.nodes.iter().filter(|node| node.ready));
         let progress = format!("{ready} of {} nodes are ready", self.last.nodes.len());
@@ -278,7 +272,7 @@ impl<'a> ClusterWatch<'a> {
             .with_hint(hint)
     }
 
-    /// The error of an operation that cannot succeed any more.
+    /// Returns the error for an operation that can no longer succeed.
     pub(crate) fn failure_error(&self, reason: &str) -> Error {
         let message = format!(
             "cluster {}: the state is {}: {reason}{}",
@@ -289,7 +283,7 @@ impl<'a> ClusterWatch<'a> {
         Error::new(ErrorKind::FailedState, message)
     }
 
-    /// The look before anything is done: what there is by now is not told as news later.
+    /// Takes the initial status, so that existing events and machines are not reported as new.
     pub(crate) async fn take_baseline(&mut self) -> Result<Look, Error> {
         let events = self.fetch_new_events(false).await?;
         self.reported_events
@@ -303,7 +297,7 @@ impl<'a> ClusterWatch<'a> {
 async fn list_pool_nodes(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSeen>, Error> {
     let all = palette_client::MachineFilter::default();
     let machines = match pool.machines(&all).collect_all().await {
-        // A pool can vanish between two calls.
+        // The pool may have been deleted since the last request.
         Err(error) if is_palette_not_found(&error) => return Ok(Vec::new()),
         machines => machines?.complete()?,
     };
@@ -339,7 +333,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     }
 }
 
-/// Of a machine that a cluster holds or held: whose it was, and whether it was on its way back.
+/// The owner and release progress of a machine that belongs or belonged to the cluster.
 #[derive(Default)]
 pub(crate) struct MachineOwnership {
     pub(crate) holder: Holder,
@@ -348,21 +342,22 @@ pub(crate) struct MachineOwnership {
 }
 
 impl MachineOwnership {
-    /// Takes in what MAAS says now; whether it has the machine back. `lost`: it is somebody else's.
+    /// Records the latest status and returns whether the cluster has released the machine. `lost` means it has a new
+    /// owner.
     pub(crate) fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
-        // What is being deployed was let go of in between if it was deployed before.
+        // A deployed machine that is deploying again must have been released in between.
         let is_reallocated = self.status == MachineStatus::Deployed
             && matches!(status, MachineStatus::Allocated | MachineStatus::Deploying);
         self.status = status;
         self.is_releasing |= is_reallocated || lost || is_free(status) || is_being_released(status);
-        // One on its way back that somebody uses is used by somebody else.
+        // A machine that is in use after its release started belongs to another user.
         is_free(status) || lost || (self.is_releasing && is_in_use(status))
     }
 }
 
-/// At rest a cluster is looked at once in so many pauses.
+/// An idle cluster is polled once per this many poll intervals.
 const IDLE_INTERVAL_FACTOR: u32 = 3;
-/// After so many looks the names of its pools are read again.
+/// The pool names are read again after this many polls.
 const POOL_REFRESH_POLLS: u32 = 10;
 
 pub(crate) fn start_follow(context: &Context, name: &str) -> Operation<()> {
@@ -390,7 +385,7 @@ async fn follow_cluster(
 ) -> Result<(), Error> {
     let mut watch = ClusterWatch::from_stored(context, name, &fetch_cluster(context, uid).await?);
     watch.take_baseline().await?;
-    // What is there is the first news.
+    // Report the initial state as the first changes.
     watch.last = Look::default();
     let mut follower = StatusFollower {
         watch,

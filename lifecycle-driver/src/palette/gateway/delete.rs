@@ -1,4 +1,4 @@
-//! The deletion of a gateway, after which MAAS has its machines back.
+//! Gateway deletion, including the release of its machines.
 
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
@@ -33,7 +33,7 @@ pub(crate) async fn preview_gateway_deletion(
     Ok(DeletionPreview::new(required, blockers))
 }
 
-/// What the deletion of a gateway costs, and why it cannot go.
+/// Returns the agreement that deleting the gateway requires, and the blocker if there is one.
 async fn plan_gateway_deletion(
     context: &Context,
     gateway: &Gateway,
@@ -103,7 +103,7 @@ async fn run_gateway_deletion(
         report.set_resume_hint(format!(
             "Palette goes on giving back the machines of {name}: the same call waits for it"
         ));
-        // Palette forgets the machines of a gateway that is deleted before.
+        // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
         let look = wait_for_deletion(context, &mut watch, report).await?;
         leftovers = leftover_machines(&look, |machine| watch.machine_resource(machine));

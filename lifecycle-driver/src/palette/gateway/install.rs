@@ -1,4 +1,4 @@
-//! The installation of a gateway through Palette's API. Every step looks first, so that one that was broken off goes on where it stood.
+//! Gateway registration and installation. Each step checks the current state first, so an interrupted run can resume.
 
 use std::fmt;
 use std::ops::ControlFlow;
@@ -37,22 +37,22 @@ use crate::reconcile::poll::poll_until;
 use crate::stored_file::Readers;
 use crate::{Change, Created, EventKind, Problem, Resource, stored_file};
 
-/// A gateway that was installed.
+/// The result of installing or updating a gateway.
 #[plain(Eq)]
 pub struct InstalledGateway {
-    /// Its name.
+    /// The gateway name.
     pub name: String,
-    /// Its uid in Palette.
+    /// The cluster's UID in Palette.
     pub uid: String,
-    /// The cluster that it runs on.
+    /// The UID of the cluster that runs the gateway.
     pub cluster_uid: String,
-    /// The cloud account that came with it.
+    /// The UID of the gateway's cloud account.
     pub account_uid: String,
-    /// How long it took, seconds on the driver's clock.
+    /// The duration of the operation in seconds, on the driver's clock.
     pub duration_s: u32,
-    /// What exists now because of this.
+    /// The resources that the operation created.
     pub created: Created,
-    /// What was changed of a gateway that had been installed before.
+    /// The changes made to a gateway that was already installed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<Change>,
 }
@@ -147,7 +147,7 @@ async fn run_gateway_install(
                     optional_search_result(context.palette.gateways().find(&document.name).await)?;
                 gateway = other.ok_or(error)?;
                 let permit = context.limits.permit(&required, None)?;
-                // Somebody else installs it as well, and was faster: a second one would serve nobody.
+                // A concurrent installation created the account first, so this registration is redundant.
                 permit.delete_gateway(&handle).await?;
                 report.record_removed(&Resource::gateway(&own, Some(own_uid)));
                 let uid = Some(gateway.metadata.uid.clone());
@@ -167,7 +167,7 @@ async fn run_gateway_install(
         if let Some(problem) = unset {
             report.warn(problem);
         }
-        // What it takes by itself for being registered is nothing.
+        // Registration allocates no machines, so the permit is needed only from here on.
         let permit = context.limits.permit(&required, None)?;
         report.announce("creating the gateway's cluster").await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
@@ -178,7 +178,7 @@ async fn run_gateway_install(
             document.name
         ));
         gateway = handle.get().await?;
-        // Who installs it as well may have begun a moment ago.
+        // Ignore the error if a concurrent installation has just created the cluster.
         if gateway.spec.spectro_cluster_uid.is_empty() {
             begun?;
         }
@@ -209,7 +209,7 @@ async fn run_gateway_install(
     ))
 }
 
-/// Waits until the gateway itself, not only its cluster, says that it works.
+/// Waits until the gateway itself, not only its cluster, reports that it is running.
 async fn wait_until_gateway_running(
     context: &Context,
     uid: &str,
@@ -221,7 +221,7 @@ async fn wait_until_gateway_running(
     context.palette.gateway(uid).wait_running(&wait).await
 }
 
-/// Writes a file that only its owner can read, whatever was there before.
+/// Replaces the manifest file with one that only its owner can read.
 pub(crate) fn write_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
     let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
     result.map_err(|error| {
@@ -256,7 +256,7 @@ fn gateway_config_options(
     options
 }
 
-/// Packs whose values say other ranges or proxies than the document, with those of the document; and what no pack has a place for.
+/// Returns the pack overrides for the document's CIDRs and proxy, and a warning about values that no pack has.
 fn network_pack_overrides(
     document: &GatewayDocument,
     packs: &[palette_client::Pack],
@@ -289,10 +289,9 @@ fn network_pack_overrides(
     (changed, problem)
 }
 
-/// How a manifest begins that was written for a gateway of this name.
 const MANIFEST_HEADER: &str = "# Manifest of the gateway ";
 
-/// The gateway of this installation's own manifest: the one of an earlier attempt, or a new one.
+/// Returns the gateway that registered with this installation's manifest, in this run or an earlier one.
 pub(crate) async fn register_gateway(
     context: &Context,
     document: &GatewayDocument,
@@ -365,14 +364,13 @@ pub(crate) async fn register_gateway(
     .await?
 }
 
-/// Whether a file was written for the gateway of this name, and not for another one that is installed from the same folder.
+/// Returns whether a manifest belongs to this gateway, rather than to another one installed from the same folder.
 fn is_manifest_for(name: &str, manifest: &str) -> bool {
     let first = manifest.lines().next().unwrap_or_default();
     let named = first.strip_prefix(MANIFEST_HEADER);
     !manifest.is_empty() && named.is_none_or(|named| named == name)
 }
 
-/// The uid of the gateway that registers when this manifest is applied.
 fn parse_gateway_uid(manifest: &str) -> Option<String> {
     let (_, rest) = manifest.split_once("overlordUid")?;
     let rest = rest.trim_start_matches(['\\', '"', '\'', ':', ' ']);
@@ -381,7 +379,7 @@ fn parse_gateway_uid(manifest: &str) -> Option<String> {
     (!uid.is_empty()).then(|| uid.to_owned())
 }
 
-/// The gateways that have registered and that nobody has given a name and an account yet.
+/// Keeps the gateways that have registered but have no name or cloud account yet.
 fn gateways_without_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
     gateways.retain(|gateway| {
         let spec = &gateway.spec;
@@ -390,7 +388,7 @@ fn gateways_without_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
     gateways
 }
 
-/// Asks which gateway is meant, where the manifest does not say it.
+/// The error for a manifest that does not identify its gateway.
 fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
     let uids = uids.join(", ");
@@ -412,7 +410,7 @@ fn gateway_claimed_error(name: &str, gateway: &Gateway) -> Error {
         .with_hint("repeat the call to install another one")
 }
 
-/// That a gateway is left to whoever installs it.
+/// The warning about a registered gateway that belongs to another installation.
 fn foreign_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let uid = &gateway.metadata.uid;
     let message = format!(

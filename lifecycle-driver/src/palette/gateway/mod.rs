@@ -1,4 +1,4 @@
-//! Private cloud gateways: asked for, checked, installed, resized, deleted.
+//! Private cloud gateways: installer instructions, the setup wizard, credentials and installation results.
 
 pub(super) mod delete;
 pub(super) mod install;
@@ -26,15 +26,14 @@ use crate::Problem;
 use crate::document::{decode, looks_like_path};
 use crate::problem::problems_to_error;
 
-/// The least boot disk of a gateway's machine, in GiB.
 pub(crate) const MIN_DISK_GIB: u32 = 60;
 
-/// Whether a cluster is described by a gateway's document: Palette itself chooses its profile.
+/// Returns whether a cluster document was derived from a gateway. Palette chooses a gateway's profile itself.
 pub(crate) const fn is_gateway(cluster: &ClusterDocument) -> bool {
     cluster.cluster_profile.is_none()
 }
 
-/// Gives what is said of a gateway's cluster its place in the gateway's document, where the one pool has no level of its own.
+/// Maps a problem's path from the derived cluster document to the gateway document, which has no pool level.
 pub(crate) fn to_gateway_path(problem: &mut Problem) {
     if let Some(path) = problem.path.strip_prefix("/control_plane") {
         problem.path = path.to_owned();
@@ -43,7 +42,7 @@ pub(crate) fn to_gateway_path(problem: &mut Problem) {
     }
 }
 
-/// A gateway is placed as the cluster of one pool that it is.
+/// Converts a gateway to the equivalent single-pool cluster.
 pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument {
     let control_plane = ControlPlaneDocument {
         name: "gateway".to_owned(),
@@ -65,7 +64,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
     }
 }
 
-/// Whether a document means the key that the program has given to its client or its driver: programs can have it from elsewhere than this variable.
+/// Returns whether `source` means the key that the driver already has, which need not have come from `variable`.
 pub(crate) fn refers_to_driver_key(source: &SecretSource, variable: &str) -> bool {
     match source {
         SecretSource::Env(name) => name == variable,
@@ -74,10 +73,8 @@ pub(crate) fn refers_to_driver_key(source: &SecretSource, variable: &str) -> boo
     }
 }
 
-/// The same driver over the Palette, and with the key, that a gateway's document names.
-///
-/// # Errors
-/// What is wrong with the document: its key is missing, or its Palette is another one than that of this driver's key.
+/// Returns a context for the Palette URL and API key in a gateway document. Fails if the key is missing, or if the
+/// driver's key belongs to another Palette.
 pub(crate) fn context_for_gateway(
     context: &Context,
     gateway: &GatewayDocument,
@@ -115,7 +112,6 @@ pub(crate) fn context_for_gateway(
     }
 }
 
-/// Calls [`context_for_gateway`] and converts its problem to an error.
 pub(crate) fn require_gateway_context(
     context: &Context,
     gateway: &GatewayDocument,
@@ -123,7 +119,7 @@ pub(crate) fn require_gateway_context(
     context_for_gateway(context, gateway).map_err(|problem| problems_to_error(&[*problem]))
 }
 
-/// Whether two addresses are those of one Palette: the vendor's has one for people and one for programs.
+/// Returns whether two URLs belong to one Palette. The vendor's service has separate API and console hosts.
 fn is_same_palette(one: &Url, other: &Url) -> bool {
     let is_vendors = |url: &Url| {
         let hosts = ["api.spectrocloud.com", "console.spectrocloud.com"];
@@ -132,7 +128,6 @@ fn is_same_palette(one: &Url, other: &Url) -> bool {
     one.origin() == other.origin() || is_vendors(one) && is_vendors(other)
 }
 
-/// Whose certificates are accepted.
 fn tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
     let options = TlsOptions::new();
     match &access.ca_certificate {
@@ -141,7 +136,7 @@ fn tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
     }
 }
 
-/// How the gateway will reach MAAS: at the address and with the key that its document names.
+/// Returns the MAAS URL and API key that the gateway will use.
 pub(crate) fn gateway_maas_credentials(
     context: &Context,
     gateway: &GatewayDocument,
@@ -158,16 +153,16 @@ pub(crate) fn gateway_maas_credentials(
     Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))
 }
 
-/// Reads a secret from where a document says it is; `name` is the field, for the message.
+/// Reads a secret from the source that a document names. `name` is the field name for error messages.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if there is nothing, and for [`SecretSource::Prompt`]: only the caller can ask
-/// a person.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the secret is missing or empty. [`SecretSource::Prompt`]
+/// always fails, because only the caller can prompt the user.
 pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
     let (text, place) = match source {
         SecretSource::Env(variable) => (
             environment::text(variable).ok_or_else(|| "it is not set".to_owned()),
-            // The name may be the secret itself, given by mistake.
+            // Do not print a name that may be the secret itself, given by mistake.
             match variable
                 .chars()
                 .all(|it| matches!(it, 'A'..='Z' | '0'..='9' | '_'))
@@ -190,7 +185,7 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
                 .with_hint("give it to the driver, or name a variable or a file in the document"));
         }
     };
-    // What a shell has read from a file may begin with a byte order mark, which nobody sees.
+    // A value that a shell read from a file may start with an invisible byte order mark.
     let text = text.as_deref();
     match text.map(|text| text.trim_start_matches('\u{feff}').trim()) {
         Ok("") => Err(Error::invalid_input(format!("{name}: {place} is empty"))),
@@ -201,7 +196,7 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
     }
 }
 
-/// The cluster of a gateway that was installed: what Palette chose for it is no wish of the document to change it.
+/// Converts an installed gateway to a cluster document. Keeps the values that Palette chose, so they cause no diff.
 pub(crate) fn to_installed_cluster_document(
     gateway: &GatewayDocument,
     pool: Option<NodePool>,

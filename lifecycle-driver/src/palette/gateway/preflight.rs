@@ -1,4 +1,4 @@
-//! Everything that can be known before an installation of some forty minutes begins.
+//! Read-only gateway queries: preflight checks, preview and status.
 
 use std::time::Duration;
 
@@ -28,7 +28,7 @@ use crate::palette::watch::ClusterWatch;
 use crate::preflight::{access_failure_checks, is_address_code, maas};
 use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinished};
 
-/// More than this apart, certificates and signed requests begin to be refused.
+/// With a larger clock skew, certificates and signed requests start to be rejected.
 const MAX_CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 pub(crate) async fn preflight_gateway(
@@ -42,7 +42,7 @@ pub(crate) async fn preflight_gateway(
     let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
     let began = context.clock.now();
     let maas = context.maas.with_response_log(maas_log.clone());
-    // What is wrong with what it names is found below.
+    // `check_gateway_endpoints` reports an invalid URL or key.
     let named = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
     let palette = named.palette.with_response_log(palette_log.clone());
     let (mut maas, palette, dns, elsewhere) = tokio::join!(
@@ -62,7 +62,7 @@ pub(crate) async fn preflight_gateway(
             ));
             if let Some(now @ 1..) = existing.map(|it| it.size) {
                 cluster.control_plane.size = gateway.size.saturating_sub(now);
-                // Its nodes and its endpoint have theirs.
+                // The existing nodes and the API endpoint already have their addresses.
                 for subnet in inventory.subnets.iter_mut().flatten() {
                     subnet.free_ips += now + 1;
                 }
@@ -118,7 +118,7 @@ pub(crate) async fn preflight_gateway(
     Preflight::from_checks(checks, addresses).located(positions)
 }
 
-/// Who asks, and what there is of the gateway.
+/// Returns a description of the Palette user, and the gateway if it exists.
 async fn fetch_user_and_gateway(
     context: &Context,
     palette: &palette_client::Client,
@@ -136,7 +136,6 @@ async fn fetch_user_and_gateway(
     Ok((describe_palette_user(&user), existing))
 }
 
-/// The number of nodes that a gateway has or is getting.
 pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> Result<u32, Error> {
     let cluster = &gateway.spec.spectro_cluster_uid;
     if cluster.is_empty() {
@@ -146,7 +145,7 @@ pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> 
     Ok(pools.iter().map(|pool| pool.size).sum())
 }
 
-/// The key that the gateway will have: its shape, and whose it is if it is this driver's own.
+/// Checks the format of the MAAS API key that the gateway will use.
 fn check_gateway_maas_key(
     context: &Context,
     gateway: &GatewayDocument,
@@ -166,7 +165,7 @@ fn check_gateway_maas_key(
     Check::passed(NAME, inventory.describe_user())
 }
 
-/// What is wrong with the servers that the document names.
+/// Checks the Palette and MAAS URLs in the document.
 async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -> Vec<Check> {
     let mut checks = Vec::new();
     if let Err(problem) = context_for_gateway(context, gateway) {
@@ -192,7 +191,7 @@ async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -
     checks
 }
 
-/// Whether both servers' names are known to DNS here; the gateway's nodes ask the same.
+/// Checks that the Palette and MAAS hostnames resolve locally, as they must on the gateway's nodes.
 async fn check_dns(context: &Context, gateway: &GatewayDocument) -> Check {
     let of_gateway = gateway
         .maas
@@ -224,11 +223,9 @@ async fn check_dns(context: &Context, gateway: &GatewayDocument) -> Check {
     Check::new(CheckName::Dns, summary, problems)
 }
 
-/// What there is of a gateway.
 #[derive(Clone, Copy)]
 struct ExistingGateway {
     has_account: bool,
-    /// The nodes that it has or is getting.
     size: u32,
 }
 
@@ -237,7 +234,7 @@ fn check_gateway_document(gateway: &GatewayDocument) -> Check {
     let problems = findings
         .filter(|finding| !is_address_code(finding.code))
         .map(Problem::from);
-    // The document's own check names Cluster API.
+    // The document's own validation already rejects Cluster API.
     let is_for_engine = gateway.managed_by == ManagedBy::Engine;
     let problems =
         problems.chain(check_managed_by_palette(gateway.managed_by).filter(|_| is_for_engine));
@@ -267,7 +264,7 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
     }
 }
 
-/// The clocks of the servers beside ours, which the answers' dates tell.
+/// Compares the local clock with the `Date` header of each API's last response.
 fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) -> Check {
     let mut problems = Vec::new();
     let mut comparison = Vec::new();

@@ -1,20 +1,20 @@
-//! The vendor's own ways to install a gateway, for those who prefer them.
+//! Instructions for installing a gateway with the vendor's own installers.
 
 use std::fmt;
 
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
 use sdk_transport::write_line;
 
-/// One of the vendor's installers: what to type, and what to answer.
+/// The commands and answers for one of the vendor's installers.
 ///
-/// Its configuration file is made by the installer itself: the format is not published, and the secrets in it are encrypted.
+/// The installer writes its own configuration file, because the format is unpublished and contains encrypted secrets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VendorInstaller {
-    /// What it is.
+    /// A description of the installer.
     pub title: &'static str,
-    /// What to type, in this order.
+    /// The commands to run, in order.
     pub commands: Vec<String>,
-    /// What it asks, in its order, and what the document answers. Secrets are named by their place.
+    /// The installer's prompts in order, with the answers from the document. Secrets are shown by their source.
     pub answers: Vec<(&'static str, String)>,
 }
 
@@ -33,7 +33,7 @@ impl fmt::Display for VendorInstaller {
     }
 }
 
-/// What the document answers to both of the vendor's installers: the command line of today and the container of 2021.
+/// Returns instructions for both vendor installers: the current Palette CLI and the container from 2021.
 #[must_use]
 pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
     [cli_installer(gateway), container_installer(gateway)]

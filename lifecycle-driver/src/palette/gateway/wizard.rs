@@ -1,7 +1,6 @@
-//! The questions of Palette's installer, with what really exists to choose from.
+//! The wizard that builds a gateway document from the questions of Palette's installer, with choices from MAAS.
 //!
-//! The guide keeps nothing: from the answers so far follows the next question, or the document. So a caller can go back by taking an answer out, stop
-//! and go on another day, and ask in a terminal, a form or a chat alike.
+//! It is stateless: the answers determine the next question, so a caller can go back by removing an answer.
 
 use call_definitions::plain;
 use lifecycle_core::spec::tree::Node;
@@ -18,7 +17,7 @@ use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_en
 use crate::palette::context::Context;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 
-/// What Palette's gateways need of a machine, and what the guide does not ask.
+/// Returns the fields that the wizard does not ask for, including the minimum machine size.
 fn initial_draft(palette: &str) -> Value {
     json!({
         "schema_version": 1,
@@ -47,7 +46,7 @@ pub(crate) async fn next_wizard_step(
             set_at_path(&mut document, entry.path, answer.clone());
         }
         answered.push(entry);
-        // A later answer can make an earlier one wrong: pods, for instance, must be reached without the proxy.
+        // A later answer can invalidate an earlier one. For example, the pod CIDR must be in `no_proxy`.
         let findings = validate_draft(&document);
         let invalid = answered.iter().find_map(|entry| {
             let own: Vec<Problem> = findings
@@ -119,7 +118,6 @@ async fn build_question(
     })))
 }
 
-/// What there is to choose, and what is meant if nothing is said.
 async fn choices_and_default(
     context: &Context,
     entry: &QuestionTemplate,
@@ -215,7 +213,7 @@ async fn choices_and_default(
     })
 }
 
-/// Free machines of the size that a gateway needs, in the zones and the pool that were chosen.
+/// Lists the Ready machines that are large enough for a gateway, in the chosen zones and resource pool.
 async fn list_eligible_machines(
     context: &Context,
     document: &Value,
@@ -244,7 +242,7 @@ async fn list_eligible_machines(
         .collect())
 }
 
-/// The first of these ranges that meets no subnet of MAAS.
+/// Returns the first of `ranges` that overlaps no MAAS subnet.
 async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String, Error> {
     let taken = list_subnet_cidrs(&context.maas).await?;
     let free = ranges.iter().find(|range| {
@@ -258,7 +256,7 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
     Ok(free.copied().unwrap_or_default().to_owned())
 }
 
-/// What has to be reached without a proxy, as far as it is known.
+/// Returns the known hosts, domains and CIDRs that must bypass the proxy.
 async fn default_no_proxy(context: &Context) -> Result<Value, Error> {
     let host = context.maas.base_url().host_str();
     let mut direct = Vec::from_iter(host.map(str::to_owned));
@@ -273,14 +271,13 @@ async fn default_no_proxy(context: &Context) -> Result<Value, Error> {
     Ok(json!(direct))
 }
 
-/// Ranges for pods, that of Palette's packs first.
+/// The default of Palette's packs comes first in both lists.
 const POD_CIDR_CANDIDATES: &[&str] = &[
     "192.168.0.0/16",
     "10.244.0.0/16",
     "172.20.0.0/16",
     "100.64.0.0/16",
 ];
-/// Ranges for services, that of Palette's packs first.
 const SERVICE_CIDR_CANDIDATES: &[&str] = &["10.96.0.0/12", "172.24.0.0/16", "100.96.0.0/16"];
 
 fn format_matching_count(count: usize) -> String {
@@ -290,7 +287,7 @@ fn format_matching_count(count: usize) -> String {
     }
 }
 
-/// Whether something is said: neither nothing, nor an empty text or list, nor no.
+/// Returns false for a missing value, `null`, `false`, a blank string or an empty list.
 fn is_filled(value: Option<&Value>) -> bool {
     match value {
         None | Some(Value::Null | Value::Bool(false)) => false,
@@ -305,7 +302,7 @@ fn is_within_path(path: &str, place: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// Fills a place; groups on the way are made.
+/// Sets the value at a JSON pointer, and creates missing parent objects.
 fn set_at_path(document: &mut Value, path: &str, value: Value) {
     let mut place = document;
     for name in path.split('/').skip(1) {
@@ -314,7 +311,7 @@ fn set_at_path(document: &mut Value, path: &str, value: Value) {
     *place = value;
 }
 
-/// What is wrong with the answers so far; what was not asked yet is no mistake.
+/// Returns the validation errors of a partly filled document.
 fn validate_draft(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
     let findings = collect_findings(&root, GatewayDocument::read, GatewayDocument::check);
@@ -324,40 +321,41 @@ fn validate_draft(document: &Value) -> Vec<Finding> {
         .collect()
 }
 
-/// Answers by the place in the document that they fill, a JSON pointer: `{"/name": "edge-gateway", "/size": 3}`. An empty text, `null` or an empty
-/// list leaves the place out.
+/// Wizard answers, keyed by the JSON pointer of the document field: `{"/name": "edge-gateway", "/size": 3}`.
+///
+/// An empty string, an empty list or `null` omits the field.
 pub type GatewayAnswers = Map<String, Value>;
 
-/// A question of the guide.
+/// A question of the gateway wizard.
 #[plain]
 pub struct GatewayQuestion {
-    /// The place in the document that the answer fills, and its name among the answers.
+    /// The JSON pointer of the document field, which is also the key of the answer.
     pub path: String,
-    /// The question, in a few words.
+    /// The short prompt.
     pub text: String,
-    /// What the answer decides.
+    /// An explanation of the answer's effect.
     pub explanation: String,
-    /// What an answer looks like.
+    /// The type of answer that a wizard question expects.
     pub kind: AnswerKind,
-    /// What there is to choose from.
+    /// The available choices.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub choices: Vec<Choice>,
-    /// What to take if nothing else is said; `null`: nothing.
+    /// The default answer, or `null` if there is none.
     #[serde(default)]
     pub proposal: Value,
-    /// The question before, by its place: taking its answer out goes back to it.
+    /// The path of the previous question. Remove its answer to go back.
     pub before: Option<String>,
-    /// What is wrong with the answer that was given.
+    /// The validation errors of the answer that was given.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
 }
 
-/// What an answer looks like.
+/// The type of answer that a wizard question expects.
 #[plain(Copy, Eq)]
 pub enum AnswerKind {
-    /// Text.
+    /// A string.
     Text,
-    /// A list of texts.
+    /// A list of strings.
     Texts,
     /// `true` or `false`.
     YesNo,
@@ -365,39 +363,39 @@ pub enum AnswerKind {
     One,
     /// A list of values of choices.
     Several,
-    /// Where a secret is read from, see [`SecretSource`](lifecycle_core::spec::SecretSource): the value of a choice, or another place of this form.
+    /// A [`SecretSource`](lifecycle_core::spec::SecretSource): the value of a choice, or another source in that format.
     Secret,
 }
 
-/// Something to choose.
+/// One possible answer to a wizard question.
 #[plain]
 pub struct Choice {
-    /// What to answer.
+    /// The value to submit as the answer.
     pub value: Value,
-    /// What is known of it, such as `5 machines fit`.
+    /// Additional information, such as `5 machines fit`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub detail: String,
 }
 
-/// What comes next.
+/// The next step of the gateway wizard.
 #[plain]
 pub enum GatewayStep {
-    /// This has to be answered.
+    /// The question to ask next.
     Ask(Box<GatewayQuestion>),
-    /// All is said.
+    /// The finished document.
     Done(Box<GatewayDocument>),
 }
 
-/// What a person says to a question.
+/// The user's reply to a wizard question.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
-    /// The answer.
+    /// The answer to the question.
     Answer(Value),
-    /// The question before, again.
+    /// A request to return to the previous question.
     Back,
 }
 
-/// A question as it stands in the table; `when` tells from the answers so far whether it is asked at all.
+/// A row of [`QUESTIONS`]. If `requires` is set, the question is asked only if that field is filled.
 pub(crate) struct QuestionTemplate {
     pub(crate) path: &'static str,
     pub(crate) text: &'static str,
@@ -422,14 +420,13 @@ const fn question_template(
 }
 
 impl QuestionTemplate {
-    /// Asked only if this place was filled.
     const fn only_if_set(mut self, path: &'static str) -> Self {
         self.requires = Some(path);
         self
     }
 }
 
-/// In the order of the vendor's installer.
+/// The wizard's questions, in the order of the vendor's installer.
 pub(crate) const QUESTIONS: &[QuestionTemplate] = &[
     question_template(
         "/ubuntu_pro_token",

@@ -1,4 +1,6 @@
-//! The parts of a cluster's document. Each part knows its fields, describes what the cluster has of them, tells what differs, and sends that.
+//! Comparison and update of a cluster, one document section at a time.
+//!
+//! Each section has functions to `describe` the current state, `compare` it with the document, and `send` the changes.
 
 pub(crate) mod node_pool_spec;
 pub(crate) mod node_pools;
@@ -41,10 +43,10 @@ use super::gateway::is_gateway;
 use crate::plan::diff::diff_fields;
 use crate::{Change, Edit, Problem};
 
-/// The parts in the order in which their changes are sent.
+/// The sections, in the order in which their changes are sent.
 ///
-/// A pool that is to skip updates has to say so before there is one. What else brings new nodes comes after the profile has been approved: otherwise
-/// they would be made with the old versions, and once more with the new ones.
+/// A pool must be set to skip updates before the profile changes. Other changes that create nodes follow the profile,
+/// or those nodes would be deployed with the old versions and then replaced again.
 const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
     compare_metadata,
     compare_schedules,
@@ -55,7 +57,7 @@ const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
     compare_removed_pools,
 ];
 
-/// Whether a gateway's document mentions this place of [`gateway::as_cluster`](crate::gateway). What else its cluster has is Palette's.
+/// Returns whether a gateway document controls this cluster field. Palette controls all other fields.
 pub(crate) fn is_gateway_field(path: &str) -> bool {
     let mut places = [
         GATEWAY_ACCESS_PATHS,
@@ -68,8 +70,8 @@ pub(crate) fn is_gateway_field(path: &str) -> bool {
     places.any(|place| path.starts_with(place))
 }
 
-/// The cluster as it is. Lists have the order of `wanted`, and what `wanted` leaves to others is left out. Its cluster profile and what
-/// recurs on it are compared by their own parts.
+/// Describes the cluster in the shape of `desired`: lists keep its order, and fields that it leaves open are omitted.
+/// The cluster profile and the schedules are compared separately.
 pub(crate) fn describe_current_cluster(
     sources: &DiffSources<'_>,
     desired: &ClusterDocument,
@@ -98,7 +100,7 @@ pub(crate) async fn fetch_cluster_details(
     })
 }
 
-/// Makes one change. Each call sets the whole of what it is about, so that it can be repeated.
+/// Sends one change. Each request sets its whole section, so it is safe to repeat.
 pub(crate) async fn send_update(
     sender: &UpdateSender<'_>,
     request: &UpdateRequest,
@@ -116,7 +118,7 @@ pub(crate) async fn send_update(
     }
 }
 
-/// What has to be done so that the cluster becomes what `document` describes.
+/// Computes the changes that make the cluster match `document`. Performs no I/O.
 pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocument) -> ChangeSet {
     let stored = sources.stored;
     let findings = document.check().into_iter().map(Problem::from);
@@ -165,7 +167,7 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
     changes
 }
 
-/// Takes in why Palette waits for an approval. `wanted` is what the document says of the profile.
+/// Adjusts `changes` for a repave that is waiting for approval. `desired` is the document's profile.
 pub(crate) fn account_for_pending_repave(
     changes: &mut ChangeSet,
     reasons: &[RepaveReason],
@@ -187,14 +189,14 @@ pub(crate) fn account_for_pending_repave(
             *replaces_nodes = false;
         }
         changes.pending_repave = PendingRepave::Reverted;
-        // Then nothing waits any more, and the others can be sent.
+        // Send the revert first, because it clears the pending repave that blocks other changes.
         changes
             .steps
             .sort_by_key(|step| step.request != UpdateRequest::Profile);
     }
 }
 
-/// Refuses a profile with an older Kubernetes than the cluster has: Palette never goes back, and would say so only when half is sent.
+/// Rejects a Kubernetes downgrade up front. Palette would reject it only after other changes had been sent.
 pub(crate) fn reject_kubernetes_downgrade(
     changes: &mut ChangeSet,
     stored: &StoredCluster,
@@ -213,7 +215,7 @@ pub(crate) fn reject_kubernetes_downgrade(
     }
     let message = format!("the cluster has Kubernetes {running} and cannot go back to {desired}");
     let hint = format!("name a version of the profile with Kubernetes {running} or a later one");
-    // Advice to write down the older version would not help either.
+    // Drop the advice to write the older version into the document, which would not help.
     changes
         .problems
         .retain(|problem| problem.path != "/kubernetes_version");

@@ -1,4 +1,4 @@
-//! A node pool in the terms that a document and Palette share: read from Palette, and sent to it.
+//! Conversion of node pools between documents, Palette and the engine.
 
 use std::collections::BTreeSet;
 use std::ops::{Deref, DerefMut};
@@ -16,12 +16,12 @@ use serde_json::{Value, json};
 
 use crate::Edit;
 
-/// A node pool as a document asks for it or as Palette has it.
+/// A node pool from a document or from Palette.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NodePoolSpec {
     pub(crate) is_control_plane: bool,
     pub(crate) allow_workloads: bool,
-    /// A control plane is described like workers, too.
+    /// The control plane uses the worker pool format too.
     pub(crate) document: WorkerPoolDocument,
 }
 
@@ -39,7 +39,7 @@ impl DerefMut for NodePoolSpec {
     }
 }
 
-/// The pools of a document, the control plane first.
+/// Returns the pools of a document, starting with the control plane.
 pub(crate) fn pools_from_document(document: &ClusterDocument) -> Vec<NodePoolSpec> {
     let workers = document.workers.iter().map(|pool| NodePoolSpec {
         is_control_plane: false,
@@ -65,7 +65,7 @@ pub(crate) fn pool_from_control_plane(pool: &ControlPlaneDocument) -> NodePoolSp
     }
 }
 
-/// Disks are counted in 10⁹ bytes by MAAS and in GiB by Palette. Rounded down: what fits by MAAS's count must fit by Palette's.
+/// MAAS uses GB (10⁹ bytes) and Palette uses GiB. Rounds down, so a disk that fits in MAAS also fits in Palette.
 pub(crate) fn gb_to_gib(gb: u32) -> u32 {
     u32::try_from(u64::from(gb) * 1_000_000_000 / (1 << 30)).unwrap_or(u32::MAX)
 }
@@ -74,14 +74,14 @@ pub(crate) fn gib_to_gb(gib: u32) -> u32 {
     u32::try_from((u64::from(gib) << 30).div_ceil(1_000_000_000)).unwrap_or(u32::MAX)
 }
 
-/// Least and most nodes of a pool as Palette has it; without autoscaling both are missing, 0 or its size.
+/// Returns the minimum and maximum size. Without autoscaling, Palette has both missing, zero or equal to the size.
 pub(crate) fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
     let max = pool.max_size.filter(|max| *max > 0)?;
     let bounds = (pool.min_size.unwrap_or(0), max);
     Some(bounds).filter(|bounds| *bounds != (pool.size, pool.size))
 }
 
-/// Least and most nodes that a pool will have: those that Palette has, unless the document speaks of them.
+/// Returns the document's bounds if it sets any, and otherwise those in Palette.
 pub(crate) fn desired_autoscaling_bounds(
     pool: &WorkerPoolDocument,
     current: &NodePool,
@@ -92,13 +92,13 @@ pub(crate) fn desired_autoscaling_bounds(
     }
 }
 
-/// A pool as Palette has it.
 pub(crate) fn pool_from_palette(pool: &NodePool) -> NodePoolSpec {
     let machines = MachineRequirements::new("", 0, 0);
     describe_pool(pool, &WorkerPoolDocument::new("", 0, machines))
 }
 
-/// What a document has to say of a pool for [`described`] to complete it: that leaves out what stays as it is unless a document speaks of it.
+/// Builds a minimal pool for [`describe_pool`] to complete. Includes the optional fields, which it would otherwise
+/// omit.
 pub(crate) fn skeleton_pool(pool: &NodePool) -> Value {
     let machines = json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
     let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
@@ -113,7 +113,7 @@ pub(crate) fn skeleton_pool(pool: &NodePool) -> Value {
     fields
 }
 
-/// A pool as Palette has it. All else is as in `wanted`, as are the order of lists and the size of disks where both mean the same.
+/// Converts a Palette pool. Other fields come from `desired`, as do list order and disk size if they are equivalent.
 pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> NodePoolSpec {
     let strategy = pool.update_strategy.clone().unwrap_or_default();
     let share = |text: &Option<String>| {
@@ -132,7 +132,7 @@ pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> No
         min_cpu: min.min_cpu.unwrap_or(0),
         min_memory_mib: min.min_memory_mib.unwrap_or(0),
         min_disk_gb: match (pool.use_lxd_vm, min.min_disk_gib.unwrap_or(0)) {
-            // Without a size both mean the same one.
+            // No size and the default size are equivalent.
             (true, 0 | VIRTUAL_DISK_GB) if desired.machines.min_disk_gb == 0 => 0,
             (true, gb) => gb,
             (false, gib) => equivalent_disk_gb(desired.machines.min_disk_gb, gib),
@@ -142,9 +142,9 @@ pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> No
         ..desired.machines.clone()
     };
     let (min_size, max_size) = match autoscaling_bounds(pool) {
-        // Neither is autoscaled, however that is said.
+        // Neither side is autoscaled, so keep the document's notation.
         None if desired.bounds().is_none() => (desired.min_size, desired.max_size),
-        // Bounds that the document does not speak of stay as they are.
+        // Bounds are compared only if the document sets them.
         Some((min, max)) if desired.max_size.is_some() => (Some(min), Some(max)),
         _ => (None, None),
     };
@@ -188,13 +188,12 @@ pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> No
     }
 }
 
-/// Each once, in one order.
 fn sorted_unique<T: Clone + Ord>(items: &[T]) -> Vec<T> {
     let items: BTreeSet<&T> = items.iter().collect();
     items.into_iter().cloned().collect()
 }
 
-/// Taints by their meaning: an empty value is none, and their order says nothing.
+/// Sorts taints and treats an empty value as no value.
 fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
     let taints = taints.iter().cloned().map(|taint| Taint {
         value: taint.value.filter(|value| !value.is_empty()),
@@ -203,7 +202,7 @@ fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
     sorted_unique(&taints.collect::<Vec<_>>())
 }
 
-/// The wanted size of disks if Palette's means the same.
+/// Returns `desired` if it converts to `gib`, so that rounding causes no diff.
 fn equivalent_disk_gb(desired: u32, gib: u32) -> u32 {
     match gb_to_gib(desired) == gib {
         true => desired,
@@ -211,7 +210,7 @@ fn equivalent_disk_gb(desired: u32, gib: u32) -> u32 {
     }
 }
 
-/// The wanted list if it holds the same as the one that there is, in whatever order.
+/// Returns `desired` if both lists have the same items in any order, and otherwise `current`.
 pub(crate) fn prefer_order(desired: &[String], current: &[String]) -> Vec<String> {
     match sorted_unique(desired) == sorted_unique(current) {
         true => desired.to_vec(),
@@ -219,7 +218,7 @@ pub(crate) fn prefer_order(desired: &[String], current: &[String]) -> Vec<String
     }
 }
 
-/// A document in which all that Palette does not hold of pools has its default, by the table of fields.
+/// Resets the pool fields that Palette does not store to their defaults, according to `CLUSTER_FIELDS`.
 pub(crate) fn reset_unstored_fields(document: &ClusterDocument) -> ClusterDocument {
     let mut fields = serde_json::to_value(document).unwrap_or_default();
     let unstored = CLUSTER_FIELDS
@@ -237,7 +236,7 @@ pub(crate) fn reset_unstored_fields(document: &ClusterDocument) -> ClusterDocume
     let mut normalized: ClusterDocument =
         serde_json::from_value(fields).unwrap_or_else(|_| document.clone());
     for (pool, desired) in normalized.workers.iter_mut().zip(&document.workers) {
-        // With numbers of its own a strategy cannot do without it.
+        // A custom strategy is invalid without `max_parallel`.
         if let Strategy::Custom { .. } = desired.rolling_update {
             pool.max_parallel = desired.max_parallel;
         }
@@ -256,7 +255,6 @@ fn remove_field(pool: &mut Value, field: &str) {
 }
 
 impl NodePoolSpec {
-    /// As the engine plans with it.
     pub(crate) fn to_spec(&self) -> PoolSpec {
         let role = match self.is_control_plane {
             true => PoolRole::ControlPlane,
@@ -267,7 +265,7 @@ impl NodePoolSpec {
         spec
     }
 
-    /// Puts what Palette knows of a pool in the place of what `spec` says.
+    /// Overwrites the fields of `spec` that Palette stores.
     pub(crate) fn overlay(&self, spec: &mut PoolSpec) {
         let pool = &self.document;
         *spec = PoolSpec {
@@ -288,11 +286,11 @@ impl NodePoolSpec {
         };
     }
 
-    /// As Palette takes it: `base` keeps what a document does not speak of.
+    /// Builds the Palette request. `base` supplies the fields that the document does not set.
     pub(crate) fn to_options(&self, base: NodePoolOptions) -> NodePoolOptions {
         let pool = &self.document;
         let machines = &pool.machines;
-        // Bounds that are the size mean no autoscaling, and go with it.
+        // Bounds equal to the size mean no autoscaling, so they follow the size.
         let is_fixed = base.size > Some(0) && [base.min_size, base.max_size] == [base.size; 2];
         let fixed = is_fixed.then_some((pool.size, pool.size));
         let mut options = base
@@ -310,7 +308,8 @@ impl NodePoolSpec {
             options = options.min_size(min).max_size(max);
         }
         options.use_lxd_vm = pool.on_vm_hosts;
-        // MAAS gives a virtual machine so many GB. Of servers Palette keeps the number only, in GiB, and the next comparison needs it.
+        // MAAS reads this as GB for a virtual machine. Otherwise Palette only stores it, in GiB, for the next
+        // comparison.
         let disk = match pool.on_vm_hosts {
             true => machines.min_disk_gb,
             false => gb_to_gib(machines.min_disk_gb),

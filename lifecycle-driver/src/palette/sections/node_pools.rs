@@ -1,4 +1,4 @@
-//! Node pools: what differs, and how it is sent.
+//! Comparison and update of node pools.
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
@@ -23,7 +23,8 @@ use crate::{Change, Edit, Problem};
 
 pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/control_plane/machines"];
 
-/// The pools as they are. What Palette does not hold of them has its default; one that is new stays as it is wanted.
+/// Describes the current pools. Fields that Palette does not store get their defaults, and new pools are left
+/// unchanged.
 pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let normalized = reset_unstored_fields(current);
     let stored = &sources.stored.pools;
@@ -57,7 +58,6 @@ pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDoc
     }
 }
 
-/// The pools that skip updates, at present or from now on.
 pub(crate) fn compare_pools_skipping_updates(
     comparison: &FieldComparison<'_>,
     changes: &mut ChangeSet,
@@ -65,7 +65,6 @@ pub(crate) fn compare_pools_skipping_updates(
     compare_pools(comparison, true, changes);
 }
 
-/// All others.
 pub(crate) fn compare_updating_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     compare_pools(comparison, false, changes);
 }
@@ -141,7 +140,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         }
         let changes_machines =
             comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
-        // Its nodes get what they have skipped, if there was anything.
+        // A pool that stops skipping updates receives any update that it missed.
         let look = comparison.sources.look;
         let catches_up =
             skips_now && !pool.skip_update && may_have_outdated_nodes(look, &name, stored);
@@ -162,7 +161,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
     }
 }
 
-/// Whether nodes of a pool may have an older version than the control plane, whose nodes each update replaces: some of these are newer then.
+/// Returns whether a pool has nodes older than the newest control plane node, which every upgrade replaces.
 fn may_have_outdated_nodes(look: &Look, pool: &str, stored: &StoredCluster) -> bool {
     let control_plane = stored.pools.iter().find(|pool| pool.is_control_plane);
     let created = |pool: &str| {
@@ -177,7 +176,7 @@ fn may_have_outdated_nodes(look: &Look, pool: &str, stored: &StoredCluster) -> b
     nodes.into_iter().any(|created| Some(created) < newest)
 }
 
-/// The nodes that the document lets go first, as many as the pool loses; and names that are no nodes of it, if more have to go.
+/// Returns the `remove_first` nodes for a scale-down, and the unknown names if more nodes must be removed.
 fn select_nodes_to_remove<'a>(
     desired: &'a WorkerPoolDocument,
     from: u32,
@@ -190,7 +189,7 @@ fn select_nodes_to_remove<'a>(
         if removed.len() == max {
             return (removed, Vec::new());
         }
-        // MAAS shows a machine with its domain.
+        // The document may use the FQDN that MAAS shows.
         let host = name.split('.').next().unwrap_or_default();
         match look.pool(&desired.name).find(|node| node.name == host) {
             Some(node) => removed.push(node),
@@ -200,20 +199,19 @@ fn select_nodes_to_remove<'a>(
     (removed, unknown)
 }
 
-/// Whether a node of this name may go with those that the pool loses: Palette chooses them unless enough others are named.
+/// Returns whether a scale-down may remove this node. Palette chooses freely unless `remove_first` names enough nodes.
 pub(crate) fn may_be_removed_by_scale_down(
     desired: &WorkerPoolDocument,
     from: u32,
     hostname: &str,
 ) -> bool {
     let surplus = from.saturating_sub(desired.size) as usize;
-    // MAAS shows a machine with its domain.
+    // The document may use the FQDN that MAAS shows.
     let named = desired.remove_first.iter().take(surplus);
     let mut named = named.filter_map(|name| name.split('.').next());
     surplus > desired.remove_first.len() || named.any(|name| name == hostname)
 }
 
-/// The pools that the document no longer has.
 pub(crate) fn compare_removed_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let workers = comparison.sources.stored.pools.iter();
     for current in workers.filter(|current| !current.is_control_plane) {
@@ -232,7 +230,7 @@ pub(crate) fn compare_removed_pools(comparison: &FieldComparison<'_>, changes: &
     }
 }
 
-/// What a document says of pools and Palette does not hold: nothing of the cluster will show it.
+/// Warns about pool fields in the document that Palette does not store, and that therefore have no effect.
 pub(crate) fn unstored_field_warnings(document: &ClusterDocument) -> Vec<Problem> {
     let mut normalized = reset_unstored_fields(document);
     normalized.addons.clear();
@@ -266,15 +264,15 @@ pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) ->
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
-        // The autoscaler may have been at work since the cluster was looked at.
+        // The autoscaler may have resized the pool since it was read.
         pool.size = clamp_to_bounds(bounds, handle.get().await?.size);
     }
-    // A PUT of the whole pool: repeating it does no harm, so the client has done that already.
+    // This PUT of the whole pool is idempotent, so the client retries it.
     let mut options = pool.to_options(current.to_options());
-    // Another order of the same would replace the nodes.
+    // Reordering the same items would replace the nodes.
     options.zones = prefer_order(&current.azs, &options.zones);
     options.tags = prefer_order(&current.tags, &options.tags);
-    // Cluster API counts a node that is being deleted among those that a smaller pool loses.
+    // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
         match sender.permit.delete_node(&handle, &node.uid).await {
             Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
@@ -284,7 +282,6 @@ pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) ->
     sender.permit.update_pool(&handle, &options).await
 }
 
-/// Removes pools that nothing needs any more.
 pub(crate) async fn delete_removed_pools(
     context: &Context,
     diff: &ClusterDiff,
@@ -300,8 +297,7 @@ pub(crate) async fn delete_removed_pools(
     Ok(())
 }
 
-/// The document with its autoscaled pools at the size that they have: an edit of another field must not set it back. What the document says
-/// otherwise is told.
+/// Sets autoscaled pools to their current size, so that other edits do not reset it. Warns about ignored sizes.
 pub(crate) fn with_autoscaled_sizes(
     document: &ClusterDocument,
     stored: &StoredCluster,
@@ -366,7 +362,7 @@ mod tests {
         assert_eq!((removed, unknown), (vec!["node01"], vec![]));
     }
 
-    /// Some versions of Palette send the last one only, so whoever writes a document chooses which that is.
+    /// Some Palette versions send only the last tag to MAAS, so the document must control the order.
     #[test]
     fn pool_tags_are_sent_in_document_order() {
         let text = include_str!("../../../../examples/cluster.yaml");

@@ -1,4 +1,5 @@
-//! What packs bring, and whose nodes a change of one replaces.
+//! Packs of a cluster profile and their YAML values. Values are edited line by line where possible, to preserve
+//! comments.
 
 use lifecycle_core::spec::{
     ClusterDocument, ClusterProfile as ProfileDocument, NetworkDocument, PackOverride,
@@ -11,13 +12,12 @@ use crate::Problem;
 use crate::document::{read_tree, write};
 use crate::problem::suggest_name;
 
-/// The packs that clusters get from a profile.
 pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     let published = profile.spec.published.as_ref();
     published.map_or(&[], |published| &published.packs)
 }
 
-/// What a document says of a profile's packs and the profile does not hold.
+/// Validates the profile, and the document's pack overrides and Kubernetes version against it.
 pub(crate) fn profile_mismatches(
     document: &ClusterDocument,
     profile: &ClusterProfile,
@@ -67,13 +67,13 @@ pub(crate) fn profile_mismatches(
     problems
 }
 
-/// Whether this OS pack is known to bring this image.
+/// Returns true only if the OS pack is known to provide the image.
 pub(crate) fn os_pack_provides_image(pack: &Pack, image: &str) -> bool {
     let release = ubuntu_release(image);
     release.is_some() && release == pack_ubuntu_release(pack)
 }
 
-/// The release of an image by MAAS's name for it: `ubuntu/jammy` is 22.04.
+/// Maps a MAAS image name to its release: `ubuntu/jammy` is 22.04.
 pub(crate) fn ubuntu_release(image: &str) -> Option<&'static str> {
     match image {
         "ubuntu/focal" => Some("20.04"),
@@ -83,7 +83,7 @@ pub(crate) fn ubuntu_release(image: &str) -> Option<&'static str> {
     }
 }
 
-/// The release in the version of an Ubuntu pack: `22.04`, `22.04.4`.
+/// Extracts the release from an Ubuntu pack version such as `22.04` or `22.04.4`.
 pub(crate) fn pack_ubuntu_release(pack: &Pack) -> Option<&str> {
     if !pack.name.contains("ubuntu") {
         return None;
@@ -106,7 +106,6 @@ pub(crate) fn pack_version(pack: &Pack) -> &str {
     }
 }
 
-/// The first of these packs that is of this layer.
 pub(crate) fn find_pack_by_layer<'p>(
     packs: impl IntoIterator<Item = &'p Pack>,
     layer: &PackLayer,
@@ -115,13 +114,12 @@ pub(crate) fn find_pack_by_layer<'p>(
     packs.find(|pack| pack.layer.as_ref() == Some(layer))
 }
 
-/// The version of Kubernetes that these packs bring.
 pub(crate) fn kubernetes_version<'p>(packs: impl IntoIterator<Item = &'p Pack>) -> Option<Version> {
     let pack = find_pack_by_layer(packs, &PackLayer::Kubernetes)?;
     pack.version.parse().ok().or_else(|| pack.tag.parse().ok())
 }
 
-/// The values that a document gives a pack, or else those that it has in its profile.
+/// Returns the document's override for a pack, or else the pack's values in the profile.
 pub(crate) fn desired_pack_values<'a>(
     pack: &'a Pack,
     desired: Option<&'a ProfileDocument>,
@@ -131,7 +129,7 @@ pub(crate) fn desired_pack_values<'a>(
     own.map_or(&pack.values, |own| &own.values)
 }
 
-/// The address ranges by the names that Kubernetes packs have for them.
+/// Returns the document's CIDRs under the keys that Kubernetes packs use.
 pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, String)> {
     let ranges = [
         ("podCIDR", network.pod_cidr),
@@ -143,7 +141,7 @@ pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, 
         .collect()
 }
 
-/// The text with these values wherever it has others under their names.
+/// Rewrites each `key: value` line whose key is in `desired` and whose value differs.
 pub(crate) fn replace_value_lines(text: &str, desired: &[(&str, String)]) -> String {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
@@ -161,14 +159,13 @@ pub(crate) fn replace_value_lines(text: &str, desired: &[(&str, String)]) -> Str
     lines.join("\n") + if text.ends_with('\n') { "\n" } else { "" }
 }
 
-/// Whether the text gives a value this name.
 pub(crate) fn has_value_line(text: &str, name: &str) -> bool {
     text.lines()
         .filter_map(|line| line.split_once(':'))
         .any(|(known, _)| known.trim_start() == name)
 }
 
-/// Whether these values have their names wherever these stand, and somewhere at least.
+/// Returns whether each key occurs at least once, and always with the desired value.
 fn contains_values(text: &str, desired: &[(&str, String)]) -> bool {
     let tree = read_tree(text).map(|tree| tree.to_json());
     let tree = tree.unwrap_or_default();
@@ -179,7 +176,6 @@ fn contains_values(text: &str, desired: &[(&str, String)]) -> bool {
     })
 }
 
-/// All values with a name, at any depth.
 fn collect_values_by_key<'v>(value: &'v Value, name: &str, found: &mut Vec<&'v Value>) {
     match value {
         Value::Object(fields) => {
@@ -195,7 +191,7 @@ fn collect_values_by_key<'v>(value: &'v Value, name: &str, found: &mut Vec<&'v V
     }
 }
 
-/// The text with these values: line by line where it is written so, and otherwise written anew.
+/// Sets values line by line if possible, and otherwise serializes the YAML again.
 fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
     let text = text.trim_start_matches('\u{feff}');
     let tree = read_tree(text).map(|tree| tree.to_json());
@@ -209,7 +205,7 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
         match values.find("pack:\n") {
             Some(at) => values.replace_range(at..at + "pack:\n".len(), &line),
             None if tree.get("pack").is_none() => values.insert_str(0, &line),
-            // It is there in another style.
+            // The `pack` key exists in another YAML style.
             None => {}
         }
     }
@@ -249,7 +245,7 @@ fn replace_values_by_key(value: &mut Value, name: &str, desired: &str) {
     }
 }
 
-/// The document with its address ranges in the values of the profile's Kubernetes pack, which is where nodes get them from.
+/// Copies the document's CIDRs into an override of the Kubernetes pack, which is where nodes read them.
 pub(crate) fn with_cidr_overrides(
     document: &ClusterDocument,
     profile: &ClusterProfile,
@@ -262,7 +258,7 @@ pub(crate) fn with_cidr_overrides(
     let own = desired.packs.iter_mut().find(|own| own.name == pack.name);
     let current = own.as_ref().map_or(&pack.values, |own| &own.values);
     let ranges = cidr_pack_values(&document.network);
-    // However it is written.
+    // Keep the existing text if it already has these values, in any style.
     if contains_values(current, &ranges) {
         return document;
     }

@@ -1,4 +1,4 @@
-//! The cluster profile: its version, the values of its packs, its variables, and what these bring to the nodes.
+//! Comparison and update of the cluster profile: its version, pack values and variables.
 
 use std::ops::ControlFlow;
 
@@ -31,10 +31,10 @@ use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::{Change, Problem};
 
-/// So long after a change of the profile Palette may still find that it replaces nodes.
+/// Palette may take this long after a profile change to request a repave.
 const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
 
-/// Profile and Kubernetes stay as wanted: they are compared pack by pack. The image is the one that is wanted if the OS pack is known to bring it.
+/// Keeps the desired image only if the OS pack provides it. The profile and Kubernetes version are compared per pack.
 pub(crate) fn describe_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let os = find_pack_by_layer(
         sources.profile.into_iter().flat_map(published_packs),
@@ -55,7 +55,7 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
             .extend(profile_mismatches(document, profile));
         check_pack_overrides(sources.stored, document, profile, changes);
         profile_diff = diff_profile(sources.stored, document, profile);
-        // An exchange is applied at once, and what was downloaded before it is dropped.
+        // A profile change is applied immediately, and discards a deferred change.
         if profile_diff.is_none() && sources.stored.has_deferred_profile_change {
             let message = "somebody had a change of the cluster's profile downloaded to be applied later, and Palette waits for that";
             let hint = "apply it in Palette, or with `apply_changes()` of the cluster";
@@ -75,7 +75,7 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
         changes.add_settings_change(UpdateRequest::Variables, variables.collect(), by_variable);
         return;
     };
-    // They go to Palette together with the profile.
+    // Variables are sent in the same request as the profile.
     profile_diff.packs.extend(variables);
     let replaces = profile_diff.replaces.clone().max(by_variable);
     changes.steps.push(ChangeStep {
@@ -91,7 +91,6 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
     });
 }
 
-/// What becomes of the profile that a cluster has.
 struct ProfileDiff {
     from: String,
     to: String,
@@ -139,7 +138,7 @@ fn diff_profile(
                 ),
                 nodes_replaced_by_pack(pack),
             ),
-            // Some answers leave the values out: that says nothing.
+            // Some responses omit the values, which is not a difference.
             Some(other)
                 if !other.values.is_empty()
                     && !values.is_empty()
@@ -169,7 +168,7 @@ fn diff_profile(
     })
 }
 
-/// Overrides of packs that cannot be carried out or compared.
+/// Reports pack overrides that are unsupported or cannot be compared.
 fn check_pack_overrides(
     stored: &StoredCluster,
     document: &ClusterDocument,
@@ -207,7 +206,7 @@ fn check_pack_overrides(
     }
 }
 
-/// Whether the document gives back to the cluster what it had before the change that waits for an approval, for these reasons.
+/// Returns whether the document restores the packs as they were before the pending repave.
 pub(crate) fn reverts_pending_repave(
     reasons: &[RepaveReason],
     desired: Option<&ProfileDocument>,
@@ -234,13 +233,13 @@ pub(crate) fn reverts_pending_repave(
     !reasons.is_empty() && reasons.iter().all(is_as_before)
 }
 
-/// Whether two packs differ by what is written in their values, and not by a version or a variable.
+/// Returns whether two packs differ in their values text, rather than in a version or a variable.
 fn differs_only_in_values(before: &Pack, after: &Pack) -> bool {
     pack_version(before) == pack_version(after)
         && pack_values(&before.values) != pack_values(&after.values)
 }
 
-/// Whose nodes the change replaces that waits for an approval, for these reasons; and the version of Kubernetes that nodes have until then.
+/// Returns the nodes that the pending repave replaces, and the Kubernetes version that they run until then.
 pub(crate) fn pending_repave_effect(reasons: &[RepaveReason]) -> (ReplacedNodes, Option<Version>) {
     let packs = reasons.iter().filter_map(|reason| reason.pack.as_ref());
     let replaces = packs
@@ -284,8 +283,8 @@ pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error>
     wait_for_profile_download(sender).await
 }
 
-/// Waits until the cluster's agent has what was changed, and Palette asks for an approval if it replaces nodes: before that, the cluster looks as if nothing
-/// were to be done. What waits for an approval, or a cluster that does not run, is left to whoever watches it.
+/// Waits until the cluster's agent has the change and Palette has requested any repave. Until then the cluster appears
+/// up to date. Returns early if a repave is pending or the cluster is not running.
 async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let (context, report) = (sender.context, sender.report);
     let (name, start_ms) = (&sender.document.name, context.now_ms());
@@ -326,7 +325,7 @@ async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Erro
     .await?
 }
 
-/// The attached profile that this one would replace.
+/// Finds the attached profile that `desired` would replace.
 pub(crate) fn find_attached_profile<'a>(
     stored: &'a StoredCluster,
     desired: &ClusterProfile,
@@ -337,8 +336,8 @@ pub(crate) fn find_attached_profile<'a>(
         .or_else(|| stored.infra_profile())
 }
 
-/// The wanted profile as it is sent to a cluster. Values that mean the same as those on the cluster keep their spelling, so that nothing is replaced for
-/// it. Packs that have others there than the profile get the profile's: where an override was taken away, leaving the pack out could leave them as they are.
+/// Adjusts pack overrides for sending. Equivalent values keep the cluster's text, so that no nodes are replaced. A
+/// removed override is reset to the profile's values, because omitting the pack could leave it unchanged.
 pub(crate) fn normalize_pack_overrides(
     stored: &StoredCluster,
     desired: &ProfileDocument,
@@ -373,7 +372,6 @@ pub(crate) fn normalize_pack_overrides(
     desired
 }
 
-/// A profile with the document's pack overrides and variables.
 pub(crate) fn to_profile_options(desired: &ProfileDocument, uid: &str) -> ProfileOptions {
     let packs = desired.packs.iter().map(|pack| {
         let options = PackOptions::new(&pack.name, &pack.values);
@@ -389,7 +387,7 @@ pub(crate) fn to_profile_options(desired: &ProfileDocument, uid: &str) -> Profil
     ProfileOptions::new(uid).packs(packs).variables(variables)
 }
 
-/// The exchange of an attached profile for this one, or for other values of the same.
+/// Builds the request that swaps the attached profile for `profile`, or changes its values.
 pub(crate) fn profile_swap_options(
     desired: &ProfileDocument,
     profile: Option<&ClusterProfile>,
@@ -398,7 +396,7 @@ pub(crate) fn profile_swap_options(
     let uid = profile.map_or("", |profile| profile.metadata.uid.as_str());
     let mut options = to_profile_options(desired, uid);
     for pack in &mut options.packs {
-        // Palette's own clients name the pack by these, too.
+        // Palette's own clients also identify a pack by tag and type.
         let mut theirs = profile.into_iter().flat_map(published_packs);
         if let Some(theirs) = theirs.find(|theirs| theirs.name == pack.name) {
             pack.tag = Some(pack_version(theirs).to_owned()).filter(|tag| !tag.is_empty());
@@ -414,7 +412,6 @@ pub(crate) fn profile_swap_options(
         .resolve_notification(true)
 }
 
-/// The wanted profile as Palette takes it; none if the document names none.
 pub(crate) fn desired_profile_options(diff: &ClusterDiff) -> Option<ProfilesOptions> {
     let (desired, profile) = (diff.desired.as_ref()?, diff.profile.as_ref()?);
     let attached = find_attached_profile(&diff.stored, profile).map(|current| current.uid.as_str());
@@ -424,7 +421,7 @@ pub(crate) fn desired_profile_options(diff: &ClusterDiff) -> Option<ProfilesOpti
 
 const VARIABLES: &str = "/cluster_profile/variables";
 
-/// The variables of a cluster, and why they could not be read.
+/// Returns the cluster's variables, or a warning if they are unreadable.
 pub(crate) async fn read_variables(
     palette: &palette_client::Client,
     uid: &str,
@@ -449,7 +446,7 @@ pub(crate) async fn read_variables(
     Ok((variables.collect(), Vec::new()))
 }
 
-/// Whether a variable stands in the values of a pack that nodes are made from.
+/// Returns whether a pack that is part of the node image uses the variable.
 pub(crate) fn variable_affects_nodes(comparison: &FieldComparison<'_>, name: &str) -> bool {
     let desired = comparison.document.cluster_profile.as_ref();
     let packs = comparison
@@ -461,7 +458,7 @@ pub(crate) fn variable_affects_nodes(comparison: &FieldComparison<'_>, name: &st
     packs.any(|pack| references_variable(desired_pack_values(pack, desired), name))
 }
 
-/// Whether a text has `{{.spectro.var.NAME}}` in it.
+/// Returns whether `values` contains `{{.spectro.var.NAME}}`.
 fn references_variable(values: &str, name: &str) -> bool {
     let mut references = values.split(".spectro.var.").skip(1);
     references.any(|rest| {
@@ -470,7 +467,7 @@ fn references_variable(values: &str, name: &str) -> bool {
     })
 }
 
-/// The variables that have other values on the cluster. Their values may be secrets, and are not told.
+/// Returns the names of the variables that differ. Their values may be secret, and are never reported.
 pub(crate) fn changed_variables(
     comparison: &FieldComparison<'_>,
     has_new_profile: bool,
@@ -530,13 +527,13 @@ pub(crate) async fn send_variables(sender: &UpdateSender<'_>) -> Result<(), Erro
     let mut profiles: Vec<ProfileValuesOptions> = Vec::new();
     for variable in &sender.diff.details.variables {
         let value = desired.and_then(|desired| desired.get(&variable.name));
-        // A secret that the document does not give stays what it is.
+        // A secret that the document omits keeps its value.
         let value = match value {
             Some(value) => value,
             None if variable.is_secret => continue,
             None => &variable.default,
         };
-        // Some may never change, and are refused also with the value that they have.
+        // Palette rejects an immutable variable even if its value is unchanged.
         if *value == variable.value {
             continue;
         }

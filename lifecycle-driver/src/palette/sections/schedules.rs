@@ -1,4 +1,4 @@
-//! What recurs on a cluster: patching, scans, backups.
+//! Comparison and update of the schedules for OS patching, scans and backups.
 
 use lifecycle_core::spec::{
     BackupPolicy as BackupDocument, ClusterDocument, IncludeClusterResources, OsPatching, Scan,
@@ -23,7 +23,7 @@ const BACKUPS: &str = "/features/backup_policy";
 
 pub(crate) const GATEWAY_SCHEDULE_PATHS: &[&str] = &[PATCHING];
 
-/// The schedules of a cluster, and what of them could not be read.
+/// Returns the cluster's schedules, and a warning for each part that is unreadable.
 pub(crate) async fn read_schedules(
     palette: &palette_client::Client,
     uid: &str,
@@ -54,7 +54,7 @@ pub(crate) async fn read_schedules(
     Ok((schedules, unreadable))
 }
 
-/// A cron expression as a document holds it.
+/// Collapses the whitespace in a cron expression, as documents do.
 fn normalize_cron(value: &Value) -> String {
     let fields: Vec<&str> = value
         .as_str()
@@ -64,7 +64,7 @@ fn normalize_cron(value: &Value) -> String {
     fields.join(" ")
 }
 
-/// From `v1ClusterBackupConfig`.
+/// Converts a `v1ClusterBackupConfig`.
 fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
     if config.is_null() {
         return Value::Null;
@@ -82,12 +82,12 @@ fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
     json!({
         "location": location, "schedule": normalize_cron(&config["schedule"]["scheduledRunTime"]), "prefix": config["backupPrefix"],
         "ttl_hours": config["durationInHours"], "namespaces": config["namespaces"], "include_all_disks": config["includeAllDisks"],
-        // The document leaves its default out.
+        // Documents omit the default.
         "include_cluster_resources": if mode == "auto" { String::new() } else { mode },
     })
 }
 
-/// From the `driverSpec` of `v1ClusterComplianceScan`, whose keys are `kube-bench`, …
+/// Converts the `driverSpec` of a `v1ClusterComplianceScan`, which has keys such as `kube-bench`.
 fn scan_policy_to_document(drivers: &Value) -> Value {
     let scans: Map<String, Value> = ["kube_bench", "kube_hunter", "sonobuoy"]
         .into_iter()
@@ -100,7 +100,7 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
     Value::Object(scans)
 }
 
-/// What recurs on the cluster, as the document tells it.
+/// Returns the cluster's schedules in the format of the document's `features`.
 pub(crate) fn describe_schedules(sources: &DiffSources<'_>) -> Value {
     let schedules = &sources.details.schedules;
     let patching = sources.stored.settings.os_patch_config();
@@ -144,7 +144,6 @@ fn find_backup_location<'a>(
     all.iter().find(|location| location.name == policy.location)
 }
 
-/// For a cluster that is to be created.
 pub(crate) fn with_schedules(
     document: &ClusterDocument,
     location: Option<&BackupLocation>,

@@ -1,4 +1,4 @@
-//! The name of a cluster, its description and its tags.
+//! Comparison and update of cluster-wide settings: metadata, SSH keys, NTP servers, VM hosts and the network.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -15,7 +15,7 @@ use crate::palette::diff::{
 };
 use crate::{Problem, document};
 
-/// A document for somebody else: through Palette it would make a cluster that nobody meant.
+/// Returns a problem if the document is meant for another back end.
 pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem> {
     let (message, hint) = match managed_by {
         ManagedBy::Palette => return None,
@@ -36,7 +36,7 @@ pub(crate) fn describe_metadata(sources: &DiffSources<'_>, current: &mut Cluster
     current.name.clone_from(&stored.name);
     current.description = Some(stored.description.clone());
     current.addons.clear();
-    // Nothing else is said of a document that is not for Palette at all.
+    // `check_managed_by_palette` reports another back end, so avoid a second problem for this field.
     if check_managed_by_palette(current.managed_by).is_none() {
         current.managed_by = ManagedBy::Palette;
     }
@@ -52,7 +52,6 @@ pub(crate) fn compare_metadata(comparison: &FieldComparison<'_>, changes: &mut C
     changes.add_settings_change(UpdateRequest::Metadata, fields, ReplacedNodes::Nothing);
 }
 
-/// For a cluster that is to be created.
 pub(crate) fn with_metadata(document: &ClusterDocument, options: ClusterOptions) -> ClusterOptions {
     let mut options = options.tags(&document.tags);
     if let Some(description) = &document.description {
@@ -82,7 +81,7 @@ pub(crate) fn describe_node_access(sources: &DiffSources<'_>, current: &mut Clus
     let stored = sources.stored;
     let normalized =
         |keys: &[String]| -> BTreeSet<String> { keys.iter().map(|key| ssh_key(key)).collect() };
-    // Keys that let the same people in are the same: sending others would replace every node.
+    // Equivalent keys are not a difference, because sending them would replace every node.
     if normalized(&current.ssh_keys) != normalized(&stored.config.ssh_keys) {
         current.ssh_keys.clone_from(&stored.config.ssh_keys);
     }
@@ -102,7 +101,6 @@ pub(crate) fn compare_node_access(comparison: &FieldComparison<'_>, changes: &mu
     );
 }
 
-/// For a cluster that is to be created.
 pub(crate) fn with_node_access(
     document: &ClusterDocument,
     options: ClusterOptions,
@@ -113,7 +111,7 @@ pub(crate) fn with_node_access(
         .enable_lxd_vm(document.vm_hosts)
 }
 
-/// In one call: keys and time servers replace all nodes.
+/// Uses one request, because changing SSH keys or NTP servers replaces every node.
 pub(crate) async fn send_node_access(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
     let palette = &sender.context.palette;
@@ -158,7 +156,7 @@ pub(crate) fn describe_network(sources: &DiffSources<'_>, current: &mut ClusterD
                 .filter(|_| !addresses.iter().any(|address| subnet.contains(address)));
             elsewhere.map_or(subnet, |address| (*address).into())
         }),
-        // A range that the document does not give is the profile's business.
+        // The profile controls any CIDR that the document omits.
         pod_cidr: current.network.pod_cidr.and(ranges.pod_cidr),
         service_cidr: current.network.service_cidr.and(ranges.service_cidr),
         vip: None,
@@ -167,7 +165,7 @@ pub(crate) fn describe_network(sources: &DiffSources<'_>, current: &mut ClusterD
     };
 }
 
-/// Those of pods and of services, by the values of the Kubernetes pack.
+/// Reads the pod and service CIDRs from the values of the Kubernetes pack.
 pub(crate) fn current_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
     let values = find_pack_by_layer(sources.stored.packs(), &PackLayer::Kubernetes)
         .and_then(|pack| document::read_tree(&pack.values).ok())
