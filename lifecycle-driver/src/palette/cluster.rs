@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use lifecycle_core::{ClusterSpec, Code, Version};
 use maas_client::Method;
 use palette_client::{
-    ApplyAction, ApplyStatus, Cluster, ClusterConfig, ClusterProfileTemplate, ClusterSummary,
-    MaasConfig, NodePool, Pack, ProfileType,
+    ApplyAction, ApplyStatus, Client, Cluster, ClusterConfig, ClusterProfileTemplate,
+    ClusterSummary, Gateway, MaasConfig, NodePool, Pack, ProfileType,
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
@@ -56,6 +56,12 @@ pub(crate) struct ClusterMatch {
     pub(crate) state: String,
 }
 
+impl ClusterMatch {
+    pub(crate) fn state(&self) -> ClusterState {
+        ClusterState::parse(&self.state)
+    }
+}
+
 impl From<ClusterSummary> for ClusterMatch {
     fn from(cluster: ClusterSummary) -> Self {
         let state = format_state(cluster.status.state.as_ref());
@@ -68,15 +74,19 @@ impl From<ClusterSummary> for ClusterMatch {
 
 /// Finds a cluster by name, ignoring deleted clusters.
 pub(crate) async fn find_cluster(
-    palette: &palette_client::Client,
+    palette: &Client,
     name: &str,
 ) -> Result<Option<ClusterMatch>, Error> {
     let found = optional_search_result(palette.clusters().find(name).await)?;
     Ok(found.map(ClusterMatch::from))
 }
 
+pub(crate) async fn find_gateway(palette: &Client, name: &str) -> Result<Option<Gateway>, Error> {
+    optional_search_result(palette.gateways().find(name).await)
+}
+
 /// Maps a search without a match to `None`. An HTTP 404 remains an error.
-pub(crate) fn optional_search_result<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
+fn optional_search_result<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
     match found {
         Err(error) if error.kind() == ErrorKind::NotFound && error.status().is_none() => Ok(None),
         found => found.map(Some),
@@ -158,6 +168,10 @@ impl StoredCluster {
         profiles.find(|it| matches!(it.kind, Some(ProfileType::Cluster | ProfileType::Infra)))
     }
 
+    pub(crate) fn pool(&self, name: &str) -> Option<&NodePool> {
+        self.pools.iter().find(|pool| pool.name == name)
+    }
+
     pub(crate) fn pool_names(&self) -> Vec<String> {
         self.pools.iter().map(|pool| pool.name.clone()).collect()
     }
@@ -199,7 +213,7 @@ pub(crate) fn is_palette_not_found(error: &Error) -> bool {
             .is_some_and(|code| code.parse::<u16>().is_err())
 }
 
-pub(crate) fn format_state(state: Option<&palette_client::ClusterState>) -> Option<String> {
+fn format_state(state: Option<&palette_client::ClusterState>) -> Option<String> {
     state.map(|state| state.as_str().to_owned())
 }
 
@@ -282,29 +296,25 @@ pub(crate) struct Variable {
 /// Fetches the data for a document field, or `Null` if the cluster has none. The inner error is a warning that the
 /// field is unreadable.
 pub(crate) async fn fetch_optional_field(
-    palette: &palette_client::Client,
+    palette: &Client,
     field: &str,
     path: &str,
 ) -> Result<Result<Value, Problem>, Error> {
+    let is_unset = |error: &Error| {
+        let code = error.server_code();
+        matches!(code, Some("ResourceNotFound" | "BackupNotConfigured"))
+    };
     match palette.call(Method::GET, path, &[], None).await {
         Ok(response) => Ok(Ok(response)),
-        Err(error)
-            if matches!(
-                error.server_code(),
-                Some("ResourceNotFound" | "BackupNotConfigured")
-            ) =>
-        {
-            Ok(Ok(Value::Null))
-        }
+        Err(error) if is_unset(&error) => Ok(Ok(Value::Null)),
         Err(error) if error.is_retryable() || error.kind() == ErrorKind::Unauthorized => Err(error),
         Err(error) => {
             let message = format!(
                 "what the cluster has cannot be read, so that an edit is not seen: {}",
                 error.message()
             );
-            Ok(Err(Problem::new(Code::Unsupported, field, message)
-                .hint("look at it in Palette, at the cluster's settings")
-                .into_warning()))
+            let hint = "look at it in Palette, at the cluster's settings";
+            Ok(Err(warning(Code::Unsupported, field, message, hint)))
         }
     }
 }
@@ -315,4 +325,8 @@ pub(crate) fn string_or_empty(value: &Value) -> String {
 
 pub(crate) fn is_deletion_started(look: &Look) -> bool {
     look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
+}
+
+pub(crate) fn warning(code: Code, path: &str, message: String, hint: &str) -> Problem {
+    Problem::new(code, path, message).hint(hint).into_warning()
 }

@@ -157,7 +157,6 @@ impl Context {
     }
 }
 
-/// Two ways to write one endpoint are one endpoint.
 fn normalize_maas_endpoint(endpoint: &str) -> String {
     let endpoint = endpoint.trim().trim_end_matches('/');
     let root = endpoint.strip_suffix("/api/2.0").unwrap_or(endpoint);

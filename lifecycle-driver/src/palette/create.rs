@@ -9,7 +9,7 @@ use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, previe
 use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePoolOptions};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
-use super::cluster::{find_cluster, optional_search_result};
+use super::cluster::{find_cluster, find_gateway};
 use super::context::Context;
 use super::guard::agreement_for_create;
 use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
@@ -80,8 +80,7 @@ impl CreationPlan {
     pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
         let (refusal, plan, _) = self.planned?;
         let problems = self.preflight.problems().cloned();
-        let (mut blockers, warnings): (Vec<Problem>, Vec<Problem>) =
-            problems.partition(Problem::is_error);
+        let (mut blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
         if let Some(refusal) = refusal.filter(|_| blockers.is_empty()) {
             blockers = problems_from_error(&refusal);
         }
@@ -211,12 +210,9 @@ async fn ensure_cloud_account(
     let gateway = inventory
         .gateway(&desired.gateway)
         .ok_or_else(|| missing("gateway that exists"))?;
-    let options = CloudAccountOptions::new(
-        &desired.name,
-        &gateway.metadata.uid,
-        context.maas_credentials()?,
-    )
-    .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
+    let credentials = context.maas_credentials()?;
+    let options = CloudAccountOptions::new(&desired.name, &gateway.metadata.uid, credentials)
+        .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
     let resource = Resource::cloud_account(&desired.name, None);
     report
         .announce(format!("creating the cloud account {}", desired.name))
@@ -307,20 +303,16 @@ pub(crate) async fn find_resource_uid(
     context: &Context,
     resource: &Resource,
 ) -> Result<Option<String>, Error> {
+    let (palette, name) = (&context.palette, &resource.name);
     Ok(match resource.kind {
-        ResourceKind::Cluster => find_cluster(&context.palette, &resource.name)
-            .await?
-            .map(|found| found.uid),
+        ResourceKind::Cluster => find_cluster(palette, name).await?.map(|found| found.uid),
         ResourceKind::CloudAccount => {
-            let accounts = list_cloud_accounts(&context.palette).await?;
-            accounts
-                .into_iter()
-                .find(|account| account.metadata.name == resource.name)
-                .map(|account| account.metadata.uid)
+            let mut accounts = list_cloud_accounts(palette).await?.into_iter();
+            let found = accounts.find(|account| account.metadata.name == *name);
+            found.map(|account| account.metadata.uid)
         }
         ResourceKind::Gateway => {
-            let found =
-                optional_search_result(context.palette.gateways().find(&resource.name).await)?;
+            let found = find_gateway(palette, name).await?;
             found.map(|gateway| gateway.metadata.uid)
         }
         ResourceKind::Machine | ResourceKind::DnsName | ResourceKind::Object => {
@@ -342,7 +334,7 @@ pub(crate) async fn wait_for_creation(
 }
 
 /// Builds the create request. `inventory` maps the names in the document to Palette UIDs.
-pub(crate) fn cluster_create_options(
+fn cluster_create_options(
     document: &ClusterDocument,
     account_uid: &str,
     inventory: &PaletteInventory,

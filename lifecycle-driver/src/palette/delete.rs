@@ -11,7 +11,7 @@ use super::cluster::{
 };
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
-use super::guard::{agreement_for_delete, agreement_for_orphaned_account};
+use super::guard::{agreement_for_delete, agreement_for_orphaned_account, permit_deletion};
 use super::inventory::list_cloud_accounts;
 use super::maintenance::check_not_in_maintenance;
 use super::project::{
@@ -64,7 +64,7 @@ pub(crate) async fn find_existing_resources(
                     if machine.back {
                         back.insert(machine.system_id.clone());
                     } else {
-                        exists.put(watch.machine_resource(machine));
+                        exists.put(watch.resource_for(machine));
                     }
                 }
             }
@@ -109,7 +109,7 @@ pub(crate) async fn preview_deletion(
         Err(error) if error.kind() == ErrorKind::NotFound => {
             // An interrupted deletion may have left the cloud account behind.
             let scoped = locate_context_or_default(context, name).await;
-            let account = find_driver_created_account(&scoped, name, None)
+            let account = find_managed_account(&scoped, name, None)
                 .await?
                 .ok_or(error)?;
             let required = agreement_for_orphaned_account(&scoped, name, &account);
@@ -120,18 +120,12 @@ pub(crate) async fn preview_deletion(
     let (stored, watch) = observe_before_deletion(&scoped, name, &found.uid).await?;
     let (stored, before) = (stored.as_ref(), watch.last);
     let account = stored.and_then(|stored| stored.account_uid.as_deref());
-    let account = find_driver_created_account(&scoped, name, account).await?;
-    let admission = admit_deletion(
-        &scoped,
-        name,
-        &DeletionMode::Delete,
-        Role::Other,
-        stored,
-        &before,
-    );
+    let account = find_managed_account(&scoped, name, account).await?;
+    let mode = DeletionMode::Delete;
+    let admission = admit_deletion(&scoped, name, &mode, Role::Other, stored, &before);
     let consequence = format!("{name} is not deleted");
     let maintenance = check_not_in_maintenance(&scoped, &before, &consequence).await;
-    let has_no_guests = check_no_vm_guests(&scoped, &before, &consequence).await;
+    let has_no_guests = check_no_vms(&scoped, &before, &consequence).await;
     let outcomes = [admission, maintenance, has_no_guests];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
@@ -145,10 +139,8 @@ async fn observe_before_deletion<'a>(
     name: &str,
     uid: &str,
 ) -> Result<(Option<StoredCluster>, ClusterWatch<'a>), Error> {
-    let stored = tolerate(
-        &[ErrorKind::StateConflict],
-        fetch_cluster(context, uid).await,
-    )?;
+    let stored = fetch_cluster(context, uid).await;
+    let stored = tolerate(&[ErrorKind::StateConflict], stored)?;
     let pools = stored.as_ref().map(StoredCluster::pool_names);
     let mut watch = ClusterWatch::new(context, name, uid, pools.unwrap_or_default());
     watch.take_baseline().await?;
@@ -183,12 +175,11 @@ async fn run_deletion(
     };
     // An interrupted deletion may have left the cloud account behind.
     let scoped = locate_context_or_default(context, name).await;
-    let account = find_driver_created_account(&scoped, name, None)
+    let account = find_managed_account(&scoped, name, None)
         .await?
         .ok_or(error)?;
-    let permit = scoped
-        .limits
-        .permit_leftovers(&agreement_for_orphaned_account(&scoped, name, &account))?;
+    let required = agreement_for_orphaned_account(&scoped, name, &account);
+    let permit = scoped.limits.permit_leftovers(&required)?;
     let leftovers = delete_account_if_unused(&scoped, &account, permit, report).await?;
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -211,32 +202,30 @@ async fn delete_existing_cluster(
 ) -> Result<DeletedCluster, Error> {
     let (stored, mut watch) = observe_before_deletion(context, name, &found.uid).await?;
     let before = watch.last.clone();
+    let is_forced = matches!(mode, DeletionMode::Force { .. });
     let role = match mode {
         DeletionMode::Force { .. } => fetch_user_role(context).await?,
         DeletionMode::Delete | DeletionMode::Abort => Role::Other,
     };
     admit_deletion(context, name, &mode, role, stored.as_ref(), &before)?;
     // A forced deletion releases no machines.
-    if !matches!(mode, DeletionMode::Force { .. }) {
+    if !is_forced {
         let consequence = format!("{name} is not deleted");
         check_not_in_maintenance(context, &before, &consequence).await?;
-        check_no_vm_guests(context, &before, &consequence).await?;
+        check_no_vms(context, &before, &consequence).await?;
     }
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
-    AllocationTracker::default().record(&before, |machine| watch.machine_resource(machine), report);
+    AllocationTracker::default().record(&before, |machine| watch.resource_for(machine), report);
     let account_uid = stored
         .as_ref()
         .and_then(|stored| stored.account_uid.as_deref());
-    let account = find_driver_created_account(context, name, account_uid).await?;
+    let account = find_managed_account(context, name, account_uid).await?;
     if let Some(account) = &account {
         report.update_created(|created| created.put(account.clone()));
     }
     let required = agreement_for_delete(context, name, &found.uid, &before, account.as_ref());
-    context
-        .limits
-        .check(&required, required.machines_lost(), None)?;
-    let permit = context.limits.permit(&required, None)?;
+    let permit = permit_deletion(context, &required)?;
     let message = match &mode {
         DeletionMode::Delete => format!("deleting {name}"),
         DeletionMode::Abort => format!("aborting {name}"),
@@ -246,7 +235,7 @@ async fn delete_existing_cluster(
     report.set_resume_hint(format!(
         "Palette goes on deleting {name}: `delete` again waits for it and removes what is left"
     ));
-    let is_forced = matches!(mode, DeletionMode::Force { .. });
+
     // A forced deletion ends as soon as Palette has removed its record.
     if !is_forced && let Some(seconds) = estimate_deletion_s(context, &before).await {
         report.set_eta(seconds);
@@ -266,7 +255,7 @@ async fn delete_existing_cluster(
     report.step("looking for anything that is left over");
     leftovers.extend(find_leftover_cluster(context, name).await?);
     leftovers.extend(leftover_machines(&look, |machine| {
-        watch.machine_resource(machine)
+        watch.resource_for(machine)
     }));
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
@@ -281,18 +270,12 @@ async fn delete_existing_cluster(
 }
 
 /// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
-async fn check_no_vm_guests(
-    context: &Context,
-    look: &Look,
-    consequence: &str,
-) -> Result<(), Error> {
+async fn check_no_vms(context: &Context, look: &Look, consequence: &str) -> Result<(), Error> {
     if is_deletion_started(look) {
         return Ok(());
     }
-    let hosts = look
-        .unreleased_machines()
-        .map(|machine| &*machine.system_id)
-        .collect();
+    let machines = look.unreleased_machines();
+    let hosts = machines.map(|machine| &*machine.system_id).collect();
     check_no_guests(&context.maas, &hosts, consequence).await
 }
 
@@ -366,11 +349,8 @@ pub(crate) async fn wait_for_deletion(
 
 /// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
 async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
-    let erases = context
-        .maas
-        .configuration()
-        .get(ERASE_ON_RELEASE_SETTING)
-        .await;
+    let settings = context.maas.configuration();
+    let erases = settings.get(ERASE_ON_RELEASE_SETTING).await;
     if !erases.is_ok_and(|erases| erases != true) {
         return None;
     }
@@ -384,21 +364,19 @@ async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
 }
 
 /// Finds the driver-created cloud account with `uid` or, without a UID, the account that was created for `cluster`.
-async fn find_driver_created_account(
+async fn find_managed_account(
     context: &Context,
     cluster: &str,
     uid: Option<&str>,
 ) -> Result<Option<Resource>, Error> {
-    let ours = list_cloud_accounts(&context.palette)
-        .await?
-        .into_iter()
-        .find(|account| {
-            let made_for = account.metadata.labels.get(CREATED_FOR_LABEL);
-            match uid {
-                Some(uid) => made_for.is_some() && account.metadata.uid == uid,
-                None => made_for.is_some_and(|name| name == cluster),
-            }
-        });
+    let accounts = list_cloud_accounts(&context.palette).await?;
+    let ours = accounts.into_iter().find(|account| {
+        let made_for = account.metadata.labels.get(CREATED_FOR_LABEL);
+        match uid {
+            Some(uid) => made_for.is_some() && account.metadata.uid == uid,
+            None => made_for.is_some_and(|name| name == cluster),
+        }
+    });
     Ok(ours
         .map(|account| Resource::cloud_account(&account.metadata.name, Some(account.metadata.uid))))
 }
@@ -439,7 +417,7 @@ async fn delete_account_if_unused(
 
 async fn find_leftover_cluster(context: &Context, name: &str) -> Result<Option<Leftover>, Error> {
     let found = find_cluster(&context.palette, name).await?;
-    let leftover = found.filter(|found| ClusterState::parse(&found.state) != ClusterState::Deleted);
+    let leftover = found.filter(|found| found.state() != ClusterState::Deleted);
     Ok(leftover.map(|found| Leftover {
         resource: Resource::cluster(name, Some(found.uid)),
         detail: format!("it is still there, in state {}", found.state),

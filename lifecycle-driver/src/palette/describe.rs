@@ -19,7 +19,7 @@ use super::sections::packs::published_packs;
 use super::sections::schedules::describe_schedules;
 use super::sections::settings::current_cidrs;
 use super::sections::{describe_current_cluster, fetch_cluster_details};
-use super::watch::ClusterWatch;
+use super::watch::poll_once;
 use crate::Problem;
 use crate::document::cluster_of;
 use crate::status::Look;
@@ -38,9 +38,7 @@ pub(crate) async fn describe_cluster(
     if let Some(problem) = details.unreadable.first() {
         return Err(unreadable_field_error(problem));
     }
-    let look = ClusterWatch::from_stored(&scoped, name, &stored)
-        .take_baseline()
-        .await?;
+    let look = poll_once(&scoped, name, &stored).await?;
     let attached = stored.infra_profile();
     let sources = DiffSources {
         stored: &stored,
@@ -84,16 +82,14 @@ pub(crate) async fn describe_for_cluster_api(
 pub(crate) async fn fetch_status(context: &Context, name: &str) -> Result<Look, Error> {
     let (scoped, found) = require_cluster(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
-    ClusterWatch::from_stored(&scoped, name, &stored)
-        .take_baseline()
-        .await
+    poll_once(&scoped, name, &stored).await
 }
 
 pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Kubeconfig, Error> {
     let (scoped, found) = require_cluster(context, name).await?;
-    let kubeconfig = scoped.palette.cluster(found.uid).admin_kubeconfig().await;
+    let kubeconfig = scoped.palette.cluster(&found.uid).admin_kubeconfig().await;
     kubeconfig.map_err(|error| match error.kind() {
-        ErrorKind::NotFound if ClusterState::parse(&found.state) != ClusterState::Running => {
+        ErrorKind::NotFound if found.state() != ClusterState::Running => {
             let message = format!("{name} has no kubeconfig yet: it is {}", found.state);
             Error::new(ErrorKind::NotFound, message)
                 .with_hint("Palette has one as soon as the API server answers; try again then")

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{
-    ClusterDocument, ClusterProfile as ProfileDocument, Rebuild, rebuilds, worker_pack_values,
+    ClusterDocument, ClusterProfile as ProfileDocument, Rebuild, worker_pack_values,
 };
 use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
 use palette_client::{ClusterHandle, ClusterProfile, Gateway, Pack, PackLayer};
 
-use super::cluster::{ClusterDetails, ClusterState, StoredCluster};
+use super::cluster::{ClusterDetails, ClusterState, StoredCluster, warning};
 use super::context::Context;
 use super::gateway::is_gateway;
 use super::inventory::BackupLocation;
@@ -179,24 +179,15 @@ impl ChangeSet {
             Some(Edit::Refused(by_hand)) => by_hand,
             _ => "change it in Palette",
         };
-        self.problems.push(
-            Problem::new(
-                Code::Unsupported,
-                path,
-                format!("{message}, and an update does not change that"),
-            )
-            .hint(format!(
-                "{by_hand}; or make the document say what the cluster has"
-            )),
-        );
+        let message = format!("{message}, and an update does not change that");
+        let hint = format!("{by_hand}; or make the document say what the cluster has");
+        let problem = Problem::new(Code::Unsupported, path, message);
+        self.problems.push(problem.hint(hint));
     }
 
     pub(crate) fn warn(&mut self, path: &str, message: String, hint: &str) {
-        self.problems.push(
-            Problem::new(Code::Unsupported, path, message)
-                .hint(hint)
-                .into_warning(),
-        );
+        self.problems
+            .push(warning(Code::Unsupported, path, message, hint));
     }
 
     pub(crate) fn to_changes(&self) -> Vec<Change> {
@@ -209,12 +200,7 @@ impl ChangeSet {
             .steps
             .iter()
             .filter(|step| step.change.replaces_nodes());
-        replacing.all(|step| {
-            matches!(
-                step.request,
-                UpdateRequest::Profile | UpdateRequest::Variables
-            )
-        })
+        replacing.all(|step| step.request.changes_profile())
     }
 
     pub(crate) fn changed_pools(&self) -> impl Iterator<Item = &str> {
@@ -222,10 +208,6 @@ impl ChangeSet {
             UpdateRequest::Pool(pool) => Some(pool.name.as_str()),
             _ => None,
         })
-    }
-
-    pub(crate) fn has_request(&self, request: &UpdateRequest) -> bool {
-        self.steps.iter().any(|step| step.request == *request)
     }
 
     pub(crate) fn removed_pools(&self) -> Vec<String> {
@@ -287,6 +269,12 @@ pub(crate) enum UpdateRequest {
     RemovePool,
 }
 
+impl UpdateRequest {
+    pub(crate) fn changes_profile(&self) -> bool {
+        matches!(self, Self::Profile | Self::Variables)
+    }
+}
+
 /// The data from MAAS and Palette that a document is compared with.
 pub(crate) struct DiffSources<'a> {
     pub(crate) stored: &'a StoredCluster,
@@ -307,32 +295,11 @@ pub(crate) struct FieldComparison<'a> {
     pub(crate) rebuilds: Vec<Rebuild>,
 }
 
-impl<'a> FieldComparison<'a> {
-    pub(crate) fn new(
-        sources: &'a DiffSources<'a>,
-        described: &ClusterDocument,
-        document: &'a ClusterDocument,
-        fields: Vec<FieldDiff>,
-    ) -> Self {
-        Self {
-            sources,
-            document,
-            fields,
-            rebuilds: rebuilds(described, document),
-        }
-    }
-
+impl FieldComparison<'_> {
     /// Describes each changed field at or below one of the JSON pointers in `places`.
     pub(crate) fn describe_changes(&self, places: &[&str]) -> Vec<String> {
-        let is_here = |field: &&FieldDiff| {
-            let rests = places
-                .iter()
-                .filter_map(|place| field.path.strip_prefix(place));
-            rests
-                .into_iter()
-                .any(|rest| rest.is_empty() || rest.starts_with('/'))
-        };
-        let here = self.fields.iter().filter(is_here);
+        let is_here = |path: &str| places.iter().any(|place| is_within_path(path, place));
+        let here = self.fields.iter().filter(|field| is_here(&field.path));
         here.map(|field| format!("{} {}", field.name(), field.describe_change()))
             .collect()
     }
@@ -360,11 +327,12 @@ impl UpdateSender<'_> {
     }
 
     /// Reports the next request, and how to resume if the operation is interrupted.
-    pub(crate) async fn announce(&self, message: String) {
+    pub(crate) async fn announce(&self, message: &str) {
         self.report.announce(message).await;
-        let (name, call) = match is_gateway(self.document) {
-            true => (&self.document.name, "`install_gateway`"),
-            false => (&self.document.name, "`update`"),
+        let name = &self.document.name;
+        let call = match is_gateway(self.document) {
+            true => "`install_gateway`",
+            false => "`update`",
         };
         self.report.set_resume_hint(format!(
             "Palette goes on changing {name}: {call} with the same document waits for it"
@@ -386,6 +354,11 @@ pub(crate) fn nodes_replaced_by_values(pack: &Pack, before: &str, after: &str) -
         return ReplacedNodes::ControlPlane;
     }
     nodes_replaced_by_pack(pack)
+}
+
+pub(crate) fn is_within_path(path: &str, place: &str) -> bool {
+    path.strip_prefix(place)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 #[cfg(test)]

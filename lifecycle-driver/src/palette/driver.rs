@@ -516,13 +516,8 @@ impl Driver {
         manifest: impl Into<PathBuf>,
         options: &ApplyOptions,
     ) -> Operation<InstalledGateway> {
-        start_gateway_install(
-            &self.context,
-            gateway,
-            positions,
-            manifest.into(),
-            options.into(),
-        )
+        let options = options.into();
+        start_gateway_install(&self.context, gateway, positions, manifest.into(), options)
     }
 
     /// Returns the current state, nodes and machines of a gateway. A gateway that is still registering has no nodes.

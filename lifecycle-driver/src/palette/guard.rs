@@ -51,8 +51,8 @@ requests! {
 pub(crate) fn with_agreement_for_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
     let agreed = scoped.limits.agreement.as_deref().cloned();
-    let about = Agreement::for_apply(cluster, context.endpoints()).document;
-    scoped.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document(about)));
+    let fingerprint = Agreement::for_apply(cluster, context.endpoints()).document;
+    scoped.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document(fingerprint)));
     scoped
 }
 
@@ -75,8 +75,8 @@ pub(crate) fn agreement_for_update(
         required.add_lost_nodes(update.look.pool(&pool));
     }
     for pool in update.target.pools() {
-        let goes = |_: &_| update.changes.replaces_pool(&pool.id);
-        required.add_pool(&pool.id, update.look.pool(&pool.id), goes, pool.size);
+        let is_replaced = |_: &_| update.changes.replaces_pool(&pool.id);
+        required.add_pool(&pool.id, update.look.pool(&pool.id), is_replaced, pool.size);
     }
     required.seal()
 }
@@ -106,4 +106,10 @@ pub(crate) fn agreement_for_delete(
     required.lost.extend(account);
     required.add_lost_nodes(&look.nodes);
     required.seal()
+}
+
+pub(crate) fn permit_deletion(context: &Context, required: &Agreement) -> Result<Permit, Error> {
+    let limits = &context.limits;
+    limits.check(required, required.machines_lost(), None)?;
+    limits.permit(required, None)
 }

@@ -6,12 +6,12 @@ use lifecycle_core::Code;
 use lifecycle_core::spec::{BackupPolicy, ClusterDocument, ClusterProfile as ProfileDocument};
 use maas_client::Method;
 use palette_client::{
-    CloudAccount, CloudAccountFilter, ClusterProfile, ClusterProfileFilter, ClusterProfileSummary,
-    Gateway, User,
+    Client, CloudAccount, CloudAccountFilter, ClusterProfile, ClusterProfileFilter,
+    ClusterProfileSummary, Gateway, User,
 };
 use sdk_transport::Error;
 
-use super::cluster::{ClusterMatch, find_cluster};
+use super::cluster::{ClusterMatch, find_cluster, string_or_empty};
 use crate::Problem;
 use crate::problem::{if_found, suggest_name};
 
@@ -57,10 +57,7 @@ pub(crate) enum ProfileLookup {
 
 impl PaletteInventory {
     /// Fails only if Palette is unreachable or rejects the API key. Other errors are stored in their fields.
-    pub(crate) async fn fetch(
-        palette: &palette_client::Client,
-        document: &ClusterDocument,
-    ) -> Result<Self, Error> {
+    pub(crate) async fn fetch(palette: &Client, document: &ClusterDocument) -> Result<Self, Error> {
         let user = palette.whoami().await?;
         let (gateways, accounts, profile, locations, cluster) = tokio::join!(
             list_gateways(palette),
@@ -97,7 +94,7 @@ impl PaletteInventory {
 
 /// Finds the cluster. If there is none, fails if Palette would reject the name.
 async fn find_cluster_or_validate_name(
-    palette: &palette_client::Client,
+    palette: &Client,
     name: &str,
 ) -> Result<Option<ClusterMatch>, Error> {
     let found = find_cluster(palette, name).await?;
@@ -107,24 +104,19 @@ async fn find_cluster_or_validate_name(
     Ok(found)
 }
 
-pub(crate) async fn list_gateways(palette: &palette_client::Client) -> Result<Vec<Gateway>, Error> {
+pub(crate) async fn list_gateways(palette: &Client) -> Result<Vec<Gateway>, Error> {
     palette.gateways().list().await?.complete()
 }
 
-pub(crate) async fn list_cloud_accounts(
-    palette: &palette_client::Client,
-) -> Result<Vec<CloudAccount>, Error> {
-    palette
-        .cloud_accounts()
-        .list(&CloudAccountFilter::default())
-        .collect_all()
-        .await?
-        .complete()
+pub(crate) async fn list_cloud_accounts(palette: &Client) -> Result<Vec<CloudAccount>, Error> {
+    let filter = CloudAccountFilter::default();
+    let accounts = palette.cloud_accounts().list(&filter);
+    accounts.collect_all().await?.complete()
 }
 
 /// Uses a raw request, because the client has no typed call for backup locations.
 pub(crate) async fn list_backup_locations(
-    palette: &palette_client::Client,
+    palette: &Client,
     document: &ClusterDocument,
 ) -> Result<Vec<BackupLocation>, Error> {
     if document.features.backup_policy.is_none() {
@@ -134,19 +126,16 @@ pub(crate) async fn list_backup_locations(
         .call(Method::GET, "/v1/users/assets/locations", &[], None)
         .await?;
     let items = response["items"].as_array().cloned().unwrap_or_default();
-    let text = |value: &serde_json::Value| value.as_str().unwrap_or_default().to_owned();
-    Ok(items
-        .iter()
-        .map(|item| BackupLocation {
-            uid: text(&item["metadata"]["uid"]),
-            name: text(&item["metadata"]["name"]),
-            kind: text(&item["spec"]["type"]),
-        })
-        .collect())
+    let locations = items.iter().map(|item| BackupLocation {
+        uid: string_or_empty(&item["metadata"]["uid"]),
+        name: string_or_empty(&item["metadata"]["name"]),
+        kind: string_or_empty(&item["spec"]["type"]),
+    });
+    Ok(locations.collect())
 }
 
 pub(crate) async fn find_profile(
-    palette: &palette_client::Client,
+    palette: &Client,
     desired: Option<&ProfileDocument>,
 ) -> Result<ProfileLookup, Error> {
     let Some(desired) = desired else {
@@ -158,12 +147,9 @@ pub(crate) async fn find_profile(
         return Ok(found.map_or(ProfileLookup::UnknownName(Vec::new()), got));
     }
     let name = desired.name.as_deref().unwrap_or_default();
-    let all = palette
-        .cluster_profiles()
-        .list(&ClusterProfileFilter::default())
-        .collect_all()
-        .await?
-        .complete()?;
+    let filter = ClusterProfileFilter::default();
+    let profiles = palette.cluster_profiles().list(&filter);
+    let all = profiles.collect_all().await?.complete()?;
     match select_profile_version(&all, name, desired.version.as_deref()) {
         Ok(uid) => Ok(got(palette.cluster_profile(uid).get().await?)),
         Err(found) => Ok(found),

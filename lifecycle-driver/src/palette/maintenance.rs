@@ -17,7 +17,7 @@ use super::describe::fetch_kubeconfig;
 use super::diff::ChangeSet;
 use super::project::require_cluster;
 use super::sections::node_pools::may_be_removed_by_scale_down;
-use super::watch::ClusterWatch;
+use super::watch::poll_once;
 use crate::Problem;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::document::read_tree;
@@ -37,11 +37,11 @@ pub(crate) async fn check_not_in_maintenance(
         return Ok(());
     }
     let in_maintenance = list_ids_in_maintenance(&context.maas, &context.policy).await?;
-    let held = look
+    let affected = look
         .unreleased_machines()
         .filter(|it| in_maintenance.contains(&it.system_id));
     reject_machines_in_maintenance(
-        held.map(|machine| &*machine.hostname).collect(),
+        affected.map(|machine| &*machine.hostname).collect(),
         consequence,
     )
 }
@@ -90,9 +90,9 @@ impl<'l> OutgoingMachines<'l> {
         look: &'l Look,
     ) -> Self {
         let removed = changes.removed_pools();
-        let going = look.unreleased_machines().filter_map(|machine| {
+        let outgoing = look.unreleased_machines().filter_map(|machine| {
             let pool = &machine.pool;
-            let current = stored.pools.iter().find(|it| it.name == *pool);
+            let current = stored.pool(pool);
             let desired = document.workers.iter().find(|it| it.name == *pool);
             let may_be_surplus = current.zip(desired).is_some_and(|(current, desired)| {
                 may_be_removed_by_scale_down(desired, current.size, &machine.hostname)
@@ -100,7 +100,7 @@ impl<'l> OutgoingMachines<'l> {
             let leaves = may_be_surplus || removed.contains(pool);
             (leaves || changes.replaces_pool(pool)).then_some((machine, leaves))
         });
-        Self(going.collect())
+        Self(outgoing.collect())
     }
 
     pub(crate) fn maintenance_warning(&self, in_maintenance: &BTreeSet<String>) -> Option<Problem> {
@@ -180,9 +180,7 @@ impl ClusterManager for Context {
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
         let (context, found) = require_cluster(self, cluster).await?;
         let stored = fetch_cluster(&context, &found.uid).await?;
-        let look = ClusterWatch::from_stored(&context, cluster, &stored)
-            .take_baseline()
-            .await?;
+        let look = poll_once(&context, cluster, &stored).await?;
         let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
         let pools = workers.clone();
         let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S));

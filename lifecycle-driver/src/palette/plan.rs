@@ -25,7 +25,7 @@ use super::sections::packs::with_cidr_overrides;
 use super::sections::{
     account_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
 };
-use super::watch::ClusterWatch;
+use super::watch::poll_once;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, list_ids_in_maintenance};
 use crate::plan::plan_update;
@@ -66,9 +66,9 @@ pub(crate) async fn build_update_plan(
     let mut attempts = 1;
     loop {
         // Boxed because the future is too large for a small stack.
-        let found = Box::pin(observe_cluster(context, document, uid)).await?;
-        let for_stages = (!document.update_order.is_empty()).then(|| found.clone());
-        let diff = diff_cluster(context, found, document);
+        let observed = Box::pin(observe_cluster(context, document, uid)).await?;
+        let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
+        let diff = diff_cluster(context, observed, document);
         let outcome = validate_update(&diff, source);
         if attempts < MAX_PLANNING_ATTEMPTS
             && matches!(&outcome, Err(error) if error.code() == stale)
@@ -77,8 +77,8 @@ pub(crate) async fn build_update_plan(
             continue;
         }
         let stages = intermediate_documents(document, &diff.changes).into_iter();
-        let stages = for_stages.map_or_else(Vec::new, |found| {
-            let stages = stages.map(|stage| diff_cluster(context, found.clone(), &stage));
+        let stages = for_stages.map_or_else(Vec::new, |observed| {
+            let stages = stages.map(|stage| diff_cluster(context, observed.clone(), &stage));
             stages.collect()
         });
         return Ok(UpdatePlan {
@@ -97,7 +97,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
         source.locate(problem)
     };
     let problems = diff.changes.problems.iter().cloned();
-    let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) =
+    let (errors, mut warnings): (Vec<_>, Vec<_>) =
         problems.map(located).partition(Problem::is_error);
     if !errors.is_empty() {
         return Err(problems_to_error(&errors));
@@ -157,14 +157,14 @@ pub(crate) async fn require_profile(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<ClusterProfile>, Error> {
-    let found = find_profile(&context.palette, document.cluster_profile.as_ref()).await?;
-    match split_profile_lookup(found, document) {
+    let observed = find_profile(&context.palette, document.cluster_profile.as_ref()).await?;
+    match split_profile_lookup(observed, document) {
         (profile, None) => Ok(profile),
         (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
     }
 }
 
-pub(crate) async fn observe_cluster(
+async fn observe_cluster(
     context: &Context,
     document: &ClusterDocument,
     uid: &str,
@@ -178,18 +178,14 @@ pub(crate) async fn observe_cluster(
         list_backup_locations(&context.palette, document),
         list_ids_in_maintenance(&context.maas, &context.policy),
     )?;
-    let look = ClusterWatch::from_stored(context, &document.name, &stored)
-        .take_baseline()
-        .await?;
+    let look = poll_once(context, &document.name, &stored).await?;
     let repave_reasons = match look.repave_pending {
         true => context.palette.cluster(uid).repave().await?.spec.reasons,
         false => Vec::new(),
     };
-    let held = look
-        .unreleased_machines()
-        .map(|machine| &*machine.system_id)
-        .collect();
-    let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &held).await?;
+    let machines = look.unreleased_machines();
+    let system_ids = machines.map(|machine| &*machine.system_id).collect();
+    let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
     let (profile, missing) = split_profile_lookup(profile, document);
     Ok(ObservedCluster {
         stored,
@@ -208,18 +204,18 @@ pub(crate) async fn observe_cluster(
 }
 
 /// Compares an observed cluster with a document, and builds the engine's input.
-pub(crate) fn diff_cluster(
+fn diff_cluster(
     context: &Context,
-    found: ObservedCluster,
+    observed: ObservedCluster,
     document: &ClusterDocument,
 ) -> ClusterDiff {
-    let (stored, look, profile) = (found.stored, found.look, found.profile);
+    let (stored, look, profile) = (observed.stored, observed.look, observed.profile);
     let sources = DiffSources {
         stored: &stored,
-        details: &found.details,
-        gateways: &found.gateways,
+        details: &observed.details,
+        gateways: &observed.gateways,
         profile: profile.as_ref(),
-        locations: &found.locations,
+        locations: &observed.locations,
         look: &look,
     };
     let (mut scaled, size_warnings) = with_autoscaled_sizes(document, &stored);
@@ -227,30 +223,23 @@ pub(crate) fn diff_cluster(
         scaled = with_cidr_overrides(&scaled, profile);
     }
     let mut changes = compute_changes(&sources, &scaled);
-    changes.problems.extend(found.missing);
+    changes.problems.extend(observed.missing);
     changes.problems.extend(size_warnings);
     if look.repave_pending {
         let desired = scaled.cluster_profile.as_ref();
-        account_for_pending_repave(
-            &mut changes,
-            &found.repave_reasons,
-            desired,
-            profile.as_ref(),
-        );
+        let reasons = &observed.repave_reasons;
+        account_for_pending_repave(&mut changes, reasons, desired, profile.as_ref());
     }
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile.as_ref());
-    let going = OutgoingMachines::new(&changes, &stored, &scaled, &look);
-    let maintenance_warning = going.maintenance_warning(&found.in_maintenance);
+    let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
+    let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
     changes
         .problems
-        .extend(going.check_vm_guests(&found.guests, &scaled));
-    let mut pool_warnings = ignored_constraint_warnings(document, &found.machines);
-    pool_warnings.extend(maintenance_allocation_warnings(
-        context,
-        document,
-        &found.machines,
-    ));
+        .extend(outgoing.check_vm_guests(&observed.guests, &scaled));
+    let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
+    let allocatable = maintenance_allocation_warnings(context, document, &observed.machines);
+    pool_warnings.extend(allocatable);
     pool_warnings.retain(|problem| {
         let pool_name = problem.args.get("pool").and_then(serde_json::Value::as_str);
         changes.changed_pools().any(|pool| Some(pool) == pool_name)
@@ -263,21 +252,17 @@ pub(crate) fn diff_cluster(
     }
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.
-    let mut subnets = found.subnets;
+    let mut subnets = observed.subnets;
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
     let world = context.engine_world(EngineInput {
         spec: Some(&spec),
         look: Some(&look),
-        machines: Some(found.machines),
+        machines: Some(observed.machines),
         subnets,
-        gateways: &found.gateways,
+        gateways: &observed.gateways,
     });
     let bounds = scaled.workers.iter().filter_map(|pool| {
-        let current = stored
-            .pools
-            .iter()
-            .find(|current| current.name == pool.name);
-        let bounds = match current {
+        let bounds = match stored.pool(&pool.name) {
             Some(current) => desired_autoscaling_bounds(pool, current),
             None => pool.bounds(),
         }?;
@@ -292,8 +277,8 @@ pub(crate) fn diff_cluster(
         target,
         profile,
         desired: scaled.cluster_profile,
-        details: found.details,
-        locations: found.locations,
+        details: observed.details,
+        locations: observed.locations,
         changes,
         look,
     }
@@ -301,10 +286,10 @@ pub(crate) fn diff_cluster(
 
 /// Returns the profile, or a problem if it does not exist.
 fn split_profile_lookup(
-    found: ProfileLookup,
+    observed: ProfileLookup,
     document: &ClusterDocument,
 ) -> (Option<ClusterProfile>, Option<Problem>) {
-    match found {
+    match observed {
         ProfileLookup::Profile(profile) => (Some(*profile), None),
         ProfileLookup::Unspecified => (None, None),
         missing => {
@@ -325,16 +310,10 @@ fn current_cluster_spec(
     let kubernetes = changes
         .approved_version
         .or_else(|| stored.kubernetes_version());
-    let workers = stored
-        .pools
-        .iter()
-        .filter(|current| !current.is_control_plane);
-    let workers = workers
-        .map(|current| pool_from_palette(current).to_spec())
-        .collect();
+    let workers = stored.to_cluster_spec().workers;
     let is_replaced = |pool: &str| changes.replaces_pool(pool);
     current_spec(target, workers, is_replaced, |pool| {
-        if let Some(current) = stored.pools.iter().find(|current| current.name == pool.id) {
+        if let Some(current) = stored.pool(&pool.id) {
             let before = pool.clone();
             pool_from_palette(current).overlay(pool);
             if (&before.labels, &before.taints, before.allow_workloads)
@@ -353,10 +332,7 @@ fn current_cluster_spec(
 ///
 /// Palette has no update order, but pools can skip updates, so each stage lets one more group of pools update. If an
 /// interrupted run left pools skipping, its last group may still be updating, and an extra stage waits for that first.
-pub(crate) fn intermediate_documents(
-    document: &ClusterDocument,
-    changes: &ChangeSet,
-) -> Vec<ClusterDocument> {
+fn intermediate_documents(document: &ClusterDocument, changes: &ChangeSet) -> Vec<ClusterDocument> {
     let order = &document.update_order;
     let mut groups_by_rank = BTreeMap::<usize, BTreeSet<&str>>::new();
     let pools = document.workers.iter().filter(|pool| !pool.skip_update);
@@ -388,10 +364,10 @@ pub(crate) async fn observe_world(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<World, Error> {
-    let (scoped, found) = locate_cluster(context, &document.name).await?;
-    if let Some(found) = found {
-        let found = observe_cluster(&scoped, document, &found.uid).await?;
-        return Ok(diff_cluster(&scoped, found, document).world);
+    let (scoped, observed) = locate_cluster(context, &document.name).await?;
+    if let Some(observed) = observed {
+        let observed = observe_cluster(&scoped, document, &observed.uid).await?;
+        return Ok(diff_cluster(&scoped, observed, document).world);
     }
     let (maas, palette) = tokio::try_join!(
         MaasInventory::fetch(&scoped.maas, document),

@@ -6,6 +6,7 @@ use lifecycle_core::spec::tree::Positions;
 use palette_client::{Pack, PackLayer};
 use sdk_transport::Error;
 
+use super::cluster::warning;
 use super::context::Context;
 use super::inventory::{
     PaletteInventory, ProfileLookup, describe_palette_user, missing_location_problem,
@@ -61,22 +62,12 @@ pub(crate) async fn run_preflight_checks(
     let mut checks = vec![check_cluster_document(document)];
     match maas {
         Ok(inventory) => checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user())),
-        Err(error) => {
-            checks.extend(access_failure_checks(
-                CheckName::MaasServer,
-                CheckName::MaasKey,
-                error,
-            ));
-        }
+        Err(error) => checks.extend(maas_access_failure(error)),
     }
     match palette {
         Ok(inventory) => checks.extend(run_palette_checks(context, document, inventory).await),
         Err(error) => {
-            checks.extend(access_failure_checks(
-                CheckName::PaletteServer,
-                CheckName::PaletteKey,
-                error,
-            ));
+            checks.extend(palette_access_failure(error));
             let because = "Palette could not be asked";
             checks.extend(
                 [
@@ -95,11 +86,8 @@ pub(crate) async fn run_preflight_checks(
         checks.extend(maas::check_named_resources(document, inventory));
         let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
         let known = inventory.machines.as_deref().unwrap_or_default();
-        let problems = [
-            machines.problems,
-            maintenance_allocation_warnings(context, document, known),
-        ]
-        .concat();
+        let warnings = maintenance_allocation_warnings(context, document, known);
+        let problems = [machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {
         checks.extend(maas::skipped_maas_checks());
@@ -128,7 +116,7 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
     Check::new(CheckName::Document, summary, problems)
 }
 
-pub(crate) async fn run_palette_checks(
+async fn run_palette_checks(
     context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
@@ -177,11 +165,9 @@ async fn unshared_account_warning(context: &Context, name: &str) -> Option<Probl
     let message = format!(
         "the tenant has an account {name}, which it does not share with projects: another one is made"
     );
-    Some(
-        Problem::new(Code::NameTaken, "/cloud_account/name", message)
-            .hint("share that one in Palette, or choose another name")
-            .into_warning(),
-    )
+    let hint = "share that one in Palette, or choose another name";
+    let path = "/cloud_account/name";
+    Some(warning(Code::NameTaken, path, message, hint))
 }
 
 /// Checks the cluster profile and the document's values for its variables.
@@ -268,11 +254,8 @@ async fn check_cloud_account(
         return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
     }
     let summary = format!("{name} will be created; the gateway reaches MAAS");
-    Check::new(
-        NAME,
-        summary,
-        Vec::from_iter(unshared_account_warning(context, name).await),
-    )
+    let unshared = unshared_account_warning(context, name).await;
+    Check::new(NAME, summary, Vec::from_iter(unshared))
 }
 
 fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
@@ -291,11 +274,8 @@ fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) 
             taken(message).hint(hint).arg("uid", cluster.uid.clone())
         }
         Err(error) => {
-            return Check::failed(
-                NAME,
-                "cannot be used",
-                Problem::from_error(error).at("/name"),
-            );
+            let problem = Problem::from_error(error).at("/name");
+            return Check::failed(NAME, "cannot be used", problem);
         }
     };
     Check::failed(NAME, "taken", problem)
@@ -362,11 +342,8 @@ fn check_profile_packs(
             "the profile's OS pack {} is Ubuntu {theirs}, and the document's image {image} is Ubuntu {desired}: the profile decides",
             pack.name
         );
-        problems.push(
-            Problem::new(Code::Invalid, "/image", message)
-                .hint("leave the image out, or name the one of the profile")
-                .into_warning(),
-        );
+        let hint = "leave the image out, or name the one of the profile";
+        problems.push(warning(Code::Invalid, "/image", message, hint));
     }
     let layer = |pack: &Pack| format!("{} {}", pack.name, pack_version(pack));
     let layers: Vec<String> = packs.iter().map(layer).collect();
@@ -390,4 +367,12 @@ fn check_backup_location(document: &ClusterDocument, inventory: &PaletteInventor
             Check::failed(NAME, "not there", problem)
         }
     }
+}
+
+pub(crate) fn maas_access_failure(error: &Error) -> impl IntoIterator<Item = Check> {
+    access_failure_checks(CheckName::MaasServer, CheckName::MaasKey, error)
+}
+
+pub(crate) fn palette_access_failure(error: &Error) -> impl IntoIterator<Item = Check> {
+    access_failure_checks(CheckName::PaletteServer, CheckName::PaletteKey, error)
 }

@@ -27,12 +27,10 @@ pub(crate) fn preview_apply<'a>(
         let name = source.name();
         let (scoped, found) = locate_cluster(context, name).await?;
         let mut preview = match found {
-            Some(found) if ClusterState::parse(&found.state) == ClusterState::Deleting => {
-                ClusterPreview {
-                    blockers: vec![Problem::from_error(&being_deleted_error(name))],
-                    ..ClusterPreview::empty(name)
-                }
-            }
+            Some(found) if found.state() == ClusterState::Deleting => ClusterPreview {
+                blockers: vec![Problem::from_error(&being_deleted_error(name))],
+                ..ClusterPreview::empty(name)
+            },
             Some(found) => preview_existing_cluster(&scoped, source, &found.uid).await?,
             None => {
                 let (document, positions) = source.into_owned();
@@ -55,19 +53,19 @@ pub(crate) async fn preview_existing_cluster(
     source: DocumentRef<'_>,
     uid: &str,
 ) -> Result<ClusterPreview, Error> {
-    let checked = build_update_plan(context, source, uid).await?;
-    let diff = checked.diff;
-    let is_over =
+    let plan = build_update_plan(context, source, uid).await?;
+    let diff = plan.diff;
+    let is_complete =
         UpdateReconciler::new(context, source, &diff, Approval::default()).is_complete(&diff.look);
     let mut result = ClusterPreview {
         changes: diff.changes.to_changes(),
         unfinished: match diff.is_being_created() {
             true => Some(Unfinished::Creation),
-            false => (diff.changes.steps.is_empty() && !is_over).then_some(Unfinished::Change),
+            false => (diff.changes.steps.is_empty() && !is_complete).then_some(Unfinished::Change),
         },
         ..ClusterPreview::empty(source.name())
     };
-    match checked.outcome {
+    match plan.outcome {
         Ok(update) => {
             // A replacement in progress may be using the spare machines, which is not a blocker.
             if !diff.resumes_approved_repave() {

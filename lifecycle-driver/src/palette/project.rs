@@ -3,7 +3,7 @@
 //! Without a project, Palette lists the clusters of all projects and creates clusters at tenant scope. The driver
 //! therefore searches the client's scope and the tenant scope, and creates clusters in a project whenever there is one.
 
-use palette_client::{ClusterFilter, ClusterSummary};
+use palette_client::{Client, ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
 
 use super::cluster::ClusterMatch;
@@ -151,10 +151,7 @@ fn at_most_one_cluster(mut found: Vec<ClusterSummary>) -> Result<Option<ClusterS
 }
 
 /// Matches the exact name, and ignores deleted and nested clusters.
-async fn list_clusters_by_name(
-    palette: &palette_client::Client,
-    name: &str,
-) -> Result<Vec<ClusterSummary>, Error> {
+async fn list_clusters_by_name(palette: &Client, name: &str) -> Result<Vec<ClusterSummary>, Error> {
     let filter = ClusterFilter::new().name(name).deleted(false).nested(false);
     let found = palette.clusters().list(&filter).collect_all().await?;
     let mut found = found.complete()?;

@@ -63,8 +63,8 @@ pub(crate) struct UpdateReconciler<'a> {
 pub(crate) struct UpdateObservation {
     look: Look,
     /// A fresh update plan, if one was due.
-    checked: Option<Box<UpdatePlan>>,
-    /// Whether what the comparison found against it counts.
+    plan: Option<Box<UpdatePlan>>,
+
     is_drift_check_due: bool,
 }
 
@@ -200,7 +200,7 @@ impl<'a> UpdateReconciler<'a> {
     fn check_drift(
         &mut self,
         drifted: &[Change],
-        checked: &UpdatePlan,
+        plan: &UpdatePlan,
         look: &Look,
     ) -> Result<(), Error> {
         self.next_drift_check_ms = look.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
@@ -212,7 +212,7 @@ impl<'a> UpdateReconciler<'a> {
         };
         if self.drift_count >= MAX_DRIFT_CHECKS {
             let error = concurrent_change_error(name, drifted);
-            return Err(match &checked.outcome {
+            return Err(match &plan.outcome {
                 Ok(_) => error,
                 Err(refusal) => error.with_hint(format!(
                     "make the document say what the cluster has, as `describe` does: {}",
@@ -221,7 +221,7 @@ impl<'a> UpdateReconciler<'a> {
             });
         }
         let ignores_blockers = self.approval.options.despite_blockers || look.repave_pending;
-        let blockers = match &checked.outcome {
+        let blockers = match &plan.outcome {
             _ if ignores_blockers || !drifted.is_empty() => Vec::new(),
             Ok(preview) => plan_blockers(&preview.plan),
             Err(error) => problems_from_error(error),
@@ -246,11 +246,11 @@ impl<'a> UpdateReconciler<'a> {
     /// Checks the remaining work against the saved plan and the loss limit.
     fn permit(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
         let required = agreement_for_update(self.context, self.source.document(), final_diff);
-        let is_begun =
+        let has_started =
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
-        let current = is_begun.then(|| final_diff.pool_sizes());
+        let current = has_started.then(|| final_diff.pool_sizes());
         self.context.limits.permit(&required, current)
     }
 
@@ -282,10 +282,7 @@ impl<'a> UpdateReconciler<'a> {
             send_update(&sender, &step.request).await?;
             self.sent
                 .insert(request_fingerprint(&step.request, current));
-            if matches!(
-                step.request,
-                UpdateRequest::Profile | UpdateRequest::Variables
-            ) {
+            if step.request.changes_profile() {
                 // Palette may now ask for repave approval.
                 break;
             }
@@ -317,7 +314,7 @@ impl Reconciler for UpdateReconciler<'_> {
         Ok(UpdateObservation {
             is_drift_check_due: look.at_ms >= self.next_drift_check_ms,
             look,
-            checked: None,
+            plan: None,
         })
     }
 
@@ -347,13 +344,13 @@ impl Reconciler for UpdateReconciler<'_> {
             || is_reached;
         if is_due && !has_ended {
             let uid = &self.watch.uid;
-            observation.checked = match build_update_plan(self.context, self.source, uid).await {
-                Ok(checked) => Some(Box::new(checked)),
+            observation.plan = match build_update_plan(self.context, self.source, uid).await {
+                Ok(plan) => Some(Box::new(plan)),
                 Err(error) if is_transient(&error) || is_cloud_config_missing(&error) => None,
                 Err(error) => return Err(error),
             };
         }
-        self.needs_replan &= observation.checked.is_none();
+        self.needs_replan &= observation.plan.is_none();
         Ok(observation)
     }
 
@@ -369,10 +366,10 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             ClusterState::Creating | ClusterState::Running | ClusterState::Other => {}
         }
-        let Some(checked) = observation.checked else {
+        let Some(plan) = observation.plan else {
             return Ok(Next::Wait);
         };
-        let final_diff = &checked.diff;
+        let final_diff = &plan.diff;
         if self.ends_when_created && !final_diff.is_being_created() {
             return Ok(Next::Done);
         }
@@ -385,7 +382,7 @@ impl Reconciler for UpdateReconciler<'_> {
         }
         let is_reached = self.goal.is_reached(look);
         let mut drifted = Vec::new();
-        for (stage, diff) in checked.stages.iter().chain(once(final_diff)).enumerate() {
+        for (stage, diff) in plan.stages.iter().chain(once(final_diff)).enumerate() {
             let (has_new, sent) = self.partition_changes(diff);
             if has_new {
                 // Palette cannot update a cluster during creation, and each stage must finish before the next.
@@ -394,13 +391,13 @@ impl Reconciler for UpdateReconciler<'_> {
                     return Ok(Next::Wait);
                 }
                 let permit = self.permit(final_diff)?;
-                let changes = Box::new(checked.into_stage(stage));
+                let changes = Box::new(plan.into_stage(stage));
                 return Ok(Next::Execute(UpdateStep::SendChanges(changes, permit)));
             }
             drifted = sent;
         }
         if observation.is_drift_check_due {
-            self.check_drift(&drifted, &checked, look)?;
+            self.check_drift(&drifted, &plan, look)?;
         }
         if !drifted.is_empty() || !is_reached {
             return Ok(Next::Wait);
@@ -410,18 +407,15 @@ impl Reconciler for UpdateReconciler<'_> {
         }
         // Pools are removed last, when their replacements are running.
         let permit = self.permit(final_diff)?;
-        let final_diff = Box::new(checked.diff);
+        let final_diff = Box::new(plan.diff);
         Ok(Next::Execute(UpdateStep::RemovePools(final_diff, permit)))
     }
 
     async fn execute(&mut self, step: UpdateStep, report: &Reporter) -> Result<Requeue, Error> {
         (self.needs_replan, self.has_reported_waiting) = (true, false);
         (self.drift_count, self.blocked_count) = (0, 0);
-        self.next_drift_check_ms = self
-            .watch
-            .last
-            .at_ms
-            .saturating_add(DRIFT_CHECK_INTERVAL_MS);
+        let observed_ms = self.watch.last.at_ms;
+        self.next_drift_check_ms = observed_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
         match step {
             UpdateStep::HandleRepave(permit) => {
                 let (uid, approval) = (&self.watch.uid, &self.approval);
@@ -470,10 +464,10 @@ const SETTLE_TIME_MS: Millis = 10 * 60_000;
 
 /// The completion criteria of an update.
 #[derive(Default)]
-pub(crate) struct UpdateGoal {
+struct UpdateGoal {
     sizes: BTreeMap<String, u32>,
     /// The minimum and maximum size of each autoscaled pool.
-    pub(crate) autoscaled: BTreeMap<String, (u32, u32)>,
+    autoscaled: BTreeMap<String, (u32, u32)>,
     /// The UIDs of the nodes that must be replaced.
     outdated: BTreeSet<String>,
     /// The UIDs of the nodes that Palette may find to be up to date.
@@ -482,25 +476,25 @@ pub(crate) struct UpdateGoal {
     last_nodes: Vec<(String, bool)>,
     since_ms: Millis,
     replaced: BTreeSet<String>,
-    pub(crate) removed_pools: Vec<String>,
+    removed_pools: Vec<String>,
 }
 
 impl UpdateGoal {
     /// Creates an empty goal for a cluster with this initial status.
-    pub(crate) fn new(before: &Look) -> Self {
+    fn new(before: &Look) -> Self {
         Self {
             since_ms: before.at_ms,
             ..Self::default()
         }
     }
 
-    pub(crate) fn expect_sizes(&mut self, target: &ClusterSpec) {
+    fn expect_sizes(&mut self, target: &ClusterSpec) {
         let sizes = target.pools().map(|pool| (pool.id.clone(), pool.size));
         self.sizes = sizes.collect();
     }
 
     /// Adds the expected effects of the changes in `diff`.
-    pub(crate) fn expect_changes(&mut self, diff: &ClusterDiff) {
+    fn expect_changes(&mut self, diff: &ClusterDiff) {
         self.expect_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
         for node in &diff.look.nodes {
@@ -521,12 +515,12 @@ impl UpdateGoal {
     }
 
     /// An interrupted operation may have left any of the nodes outdated.
-    pub(crate) fn mark_possibly_outdated(&mut self, look: &Look) {
+    fn mark_possibly_outdated(&mut self, look: &Look) {
         let nodes = look.nodes.iter().map(|node| node.uid.clone());
         self.possibly_outdated.extend(nodes);
     }
 
-    pub(crate) fn track_node_changes(&mut self, look: &Look) {
+    fn track_node_changes(&mut self, look: &Look) {
         let nodes = look.nodes.iter();
         let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
         if last_nodes != self.last_nodes || look.repave_pending {
@@ -536,7 +530,7 @@ impl UpdateGoal {
 
     /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
     /// for disk erasure, which can take a day.
-    pub(crate) fn is_reached(&self, look: &Look) -> bool {
+    fn is_reached(&self, look: &Look) -> bool {
         let complete = self.sizes.iter().all(|(pool, size)| {
             let (min, max) = self.autoscaled.get(pool).copied().unwrap_or((*size, *size));
             (min..=max).contains(&count(look.pool(pool)))
@@ -565,7 +559,7 @@ impl UpdateGoal {
             && settled
     }
 
-    pub(crate) fn progress(&self, look: &Look, timings: &Timings) -> (u8, u32, u32) {
+    fn progress(&self, look: &Look, timings: &Timings) -> (u8, u32, u32) {
         let replaced = self.replaced.iter();
         let total = replaced.filter_map(|pool| self.sizes.get(pool)).sum();
         if total == 0 {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::cluster::APPROVAL_ANNOTATION;
 use super::context::Context;
-use super::diff::{ClusterDiff, PendingRepave, UpdateRequest};
+use super::diff::{ClusterDiff, PendingRepave};
 use super::sections::profile::desired_profile_options;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
@@ -57,8 +57,8 @@ pub(crate) async fn palette_requires_approval(
         PendingRepave::Reverted => return Ok(false),
         PendingRepave::None => {}
     }
-    let differs = changes.has_request(&UpdateRequest::Profile)
-        || changes.has_request(&UpdateRequest::Variables);
+    let mut steps = changes.steps.iter();
+    let differs = steps.any(|step| step.request.changes_profile());
     let Some(profiles) = desired_profile_options(diff).filter(|_| differs) else {
         return Ok(false);
     };

@@ -38,10 +38,10 @@ pub(crate) fn preview_cluster_update<'a>(
 ) -> BoxFuture<'a, Result<UpdatePreview, Error>> {
     Box::pin(async move {
         let (scoped, found) = require_cluster(context, &source.document.name).await?;
-        let checked = build_update_plan(&scoped, source, &found.uid).await?;
+        let plan = build_update_plan(&scoped, source, &found.uid).await?;
         Ok(UpdatePreview {
-            needs_approval: palette_requires_approval(&scoped, &checked.diff).await?,
-            ..checked.outcome?
+            needs_approval: palette_requires_approval(&scoped, &plan.diff).await?,
+            ..plan.outcome?
         })
     })
 }
@@ -68,8 +68,8 @@ pub(crate) async fn update_cluster(
     report: &Reporter,
 ) -> Result<UpdatedCluster, Error> {
     let name = source.name();
-    let checked = build_update_plan(context, source, uid).await?;
-    let (diff, outcome) = (checked.diff, checked.outcome);
+    let plan = build_update_plan(context, source, uid).await?;
+    let (diff, outcome) = (plan.diff, plan.outcome);
     if matches!(&outcome, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
         // Report a missing approval now, before the caller waits for the creation to finish.
         resolve_approval(context, &diff, options).await?;
@@ -151,11 +151,8 @@ pub(crate) async fn profile_update_options(
     };
     let desired = to.cluster_profile.clone().unwrap_or_default();
     let before = before.map(|profile| profile.metadata.uid);
-    Ok(profile_swap_options(
-        &desired,
-        after.as_ref(),
-        before.as_deref(),
-    ))
+    let options = profile_swap_options(&desired, after.as_ref(), before.as_deref());
+    Ok(options)
 }
 
 pub(crate) fn start_apply(
@@ -228,7 +225,7 @@ async fn apply_to_existing(
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
-    if ClusterState::parse(&found.state) == ClusterState::Deleting {
+    if found.state() == ClusterState::Deleting {
         return Err(crate::deletion::being_deleted_error(name));
     }
     report.step(format!("looking at {name}"));

@@ -133,7 +133,7 @@ impl<'a> ClusterWatch<'a> {
             self.emit_events(events, &look, report);
             let changes = self.failures.explain_changes(&self.last, &look).await;
             changes.into_iter().for_each(|change| report.emit(change));
-            let resource_of = |machine: &MachineSeen| self.machine_resource(machine);
+            let resource_of = |machine: &MachineSeen| self.resource_for(machine);
             self.allocations.record(&look, resource_of, report);
         }
         self.last = look.clone();
@@ -157,7 +157,7 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Converts an observed machine to a resource, with its recorded owner.
-    pub(crate) fn machine_resource(&self, machine: &MachineSeen) -> Resource {
+    pub(crate) fn resource_for(&self, machine: &MachineSeen) -> Resource {
         let holder = self
             .ownership
             .get(&machine.system_id)
@@ -172,11 +172,8 @@ impl<'a> ClusterWatch<'a> {
             return Ok(None);
         }
         let overview = self.cluster().overview().await?;
-        Ok(overview
-            .status
-            .health
-            .map(|health| health.state)
-            .filter(|state| !state.is_empty()))
+        let health = overview.status.health.map(|health| health.state);
+        Ok(health.filter(|state| !state.is_empty()))
     }
 
     async fn fetch_nodes(&self, deleted: bool) -> Result<Vec<NodeSeen>, Error> {
@@ -246,12 +243,8 @@ impl<'a> ClusterWatch<'a> {
             let back = ownership.update_and_check_released(lost, status);
             let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
-            machines.push(MachineSeen::from_summary(
-                machine,
-                pool,
-                back,
-                (&self.last, at_ms),
-            ));
+            let previous = (&self.last, at_ms);
+            machines.push(MachineSeen::from_summary(machine, pool, back, previous));
         }
         Ok(machines)
     }
@@ -301,10 +294,8 @@ async fn list_pool_nodes(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSee
         Err(error) if is_palette_not_found(&error) => return Ok(Vec::new()),
         machines => machines?.complete()?,
     };
-    Ok(machines
-        .iter()
-        .map(|it| to_observed_node(name, it))
-        .collect())
+    let nodes = machines.iter().map(|node| to_observed_node(name, node));
+    Ok(nodes.collect())
 }
 
 fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
@@ -335,16 +326,16 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
 
 /// The owner and release progress of a machine that belongs or belonged to the cluster.
 #[derive(Default)]
-pub(crate) struct MachineOwnership {
-    pub(crate) holder: Holder,
+struct MachineOwnership {
+    holder: Holder,
     status: MachineStatus,
-    pub(crate) is_releasing: bool,
+    is_releasing: bool,
 }
 
 impl MachineOwnership {
     /// Records the latest status and returns whether the cluster has released the machine. `lost` means it has a new
     /// owner.
-    pub(crate) fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
+    fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
         // A deployed machine that is deploying again must have been released in between.
         let is_reallocated = self.status == MachineStatus::Deployed
             && matches!(status, MachineStatus::Allocated | MachineStatus::Deploying);
@@ -423,13 +414,10 @@ impl Reconciler for StatusFollower<'_> {
     }
 
     fn plan(&mut self, look: Look) -> Result<Next<Infallible>, Error> {
-        Ok(
-            if ClusterState::from_status(&look) == ClusterState::Deleted {
-                Next::Done
-            } else {
-                Next::Wait
-            },
-        )
+        Ok(match ClusterState::from_status(&look) {
+            ClusterState::Deleted => Next::Done,
+            _ => Next::Wait,
+        })
     }
 
     async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
@@ -444,6 +432,16 @@ impl Reconciler for StatusFollower<'_> {
         };
         clock.sleep(options.poll_interval() * intervals).await;
     }
+}
+
+/// Reads the status of a cluster without reporting events.
+pub(crate) async fn poll_once(
+    context: &Context,
+    name: &str,
+    stored: &StoredCluster,
+) -> Result<Look, Error> {
+    let mut watch = ClusterWatch::from_stored(context, name, stored);
+    watch.take_baseline().await
 }
 
 #[cfg(test)]

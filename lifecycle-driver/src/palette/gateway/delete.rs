@@ -7,8 +7,9 @@ use crate::deletion::{DeletedCluster, leftover_machines};
 use crate::palette::cluster::fetch_cluster;
 use crate::palette::context::Context;
 use crate::palette::delete::wait_for_deletion;
+use crate::palette::guard::permit_deletion;
 use crate::palette::maintenance::check_not_in_maintenance;
-use crate::palette::watch::ClusterWatch;
+use crate::palette::watch::{ClusterWatch, poll_once};
 use crate::problem::if_found;
 use crate::reconcile::operation::{Operation, Reporter};
 use crate::status::machines::AllocationTracker;
@@ -54,9 +55,7 @@ async fn plan_gateway_deletion(
         return Ok((required.seal(), Some(error)));
     }
     let stored = fetch_cluster(context, cluster_uid).await?;
-    let before = ClusterWatch::from_stored(context, name, &stored)
-        .take_baseline()
-        .await?;
+    let before = poll_once(context, name, &stored).await?;
     required.add_lost_nodes(&before.nodes);
     let consequence = format!("{name} is not deleted");
     let blocker = check_not_in_maintenance(context, &before, &consequence)
@@ -76,10 +75,7 @@ async fn run_gateway_deletion(
     if let Some(error) = blocker {
         return Err(error);
     }
-    context
-        .limits
-        .check(&required, required.machines_lost(), None)?;
-    let permit = context.limits.permit(&required, None)?;
+    let permit = permit_deletion(context, &required)?;
     let uid = gateway.metadata.uid;
     let handle = context.palette.gateway(&uid);
     let resource = Resource::gateway(name, Some(uid.clone()));
@@ -92,11 +88,7 @@ async fn run_gateway_deletion(
         hosts = stored.api_hosts;
         let before = watch.take_baseline().await?;
         report.update_created(|created| created.put(resource.clone()));
-        AllocationTracker::default().record(
-            &before,
-            |machine| watch.machine_resource(machine),
-            report,
-        );
+        AllocationTracker::default().record(&before, |machine| watch.resource_for(machine), report);
         report
             .announce(format!("giving back the machines of {name}"))
             .await;
@@ -106,7 +98,7 @@ async fn run_gateway_deletion(
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
         let look = wait_for_deletion(context, &mut watch, report).await?;
-        leftovers = leftover_machines(&look, |machine| watch.machine_resource(machine));
+        leftovers = leftover_machines(&look, |machine| watch.resource_for(machine));
         machines = look.machines;
     }
     report

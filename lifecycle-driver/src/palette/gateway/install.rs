@@ -19,7 +19,7 @@ use super::{
     MIN_DISK_GIB, gateway_maas_credentials, require_gateway_context, to_cluster_document,
     to_installed_cluster_document,
 };
-use crate::palette::cluster::{fetch_cluster, optional_search_result};
+use crate::palette::cluster::{fetch_cluster, find_gateway, warning};
 use crate::palette::context::Context;
 use crate::palette::create::wait_for_creation;
 use crate::palette::guard::{agreement_for_create, with_agreement_for_cluster};
@@ -101,7 +101,7 @@ async fn run_gateway_install(
     report: &Reporter,
 ) -> Result<(Gateway, Vec<Change>), Error> {
     report.step("looking at what MAAS and Palette hold");
-    let found = optional_search_result(context.palette.gateways().find(&document.name).await)?;
+    let found = find_gateway(&context.palette, &document.name).await?;
     let size = match &found {
         Some(found) => gateway_node_count(context, found).await?,
         None => 0,
@@ -113,9 +113,9 @@ async fn run_gateway_install(
         }
         preflight.into_result()?;
     }
-    let about = fingerprint(document);
-    let required =
-        agreement_for_create(context, &to_cluster_document(document)).with_document(about);
+    let document_fingerprint = fingerprint(document);
+    let required = agreement_for_create(context, &to_cluster_document(document))
+        .with_document(document_fingerprint);
     context.limits.check(&required, 0, None)?;
     let mut gateway = match found {
         Some(gateway) => {
@@ -143,8 +143,7 @@ async fn run_gateway_install(
         let (own, own_uid) = (gateway.metadata.name, gateway.metadata.uid);
         match handle.create_account(&options).await {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-                let other =
-                    optional_search_result(context.palette.gateways().find(&document.name).await)?;
+                let other = find_gateway(&context.palette, &document.name).await?;
                 gateway = other.ok_or(error)?;
                 let permit = context.limits.permit(&required, None)?;
                 // A concurrent installation created the account first, so this registration is redundant.
@@ -172,7 +171,7 @@ async fn run_gateway_install(
         report.announce("creating the gateway's cluster").await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
         let config = gateway_config_options(document, profile);
-        let begun = permit.install_gateway(&handle, &config).await;
+        let result = permit.install_gateway(&handle, &config).await;
         report.set_resume_hint(format!(
             "Palette goes on installing {}: the same call waits for it",
             document.name
@@ -180,33 +179,25 @@ async fn run_gateway_install(
         gateway = handle.get().await?;
         // Ignore the error if a concurrent installation has just created the cluster.
         if gateway.spec.spectro_cluster_uid.is_empty() {
-            begun?;
+            result?;
         }
     }
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     let mut stored = fetch_cluster(context, cluster_uid).await?;
     let mut cluster = to_installed_cluster_document(document, stored.pools.pop());
-    let now = cluster.control_plane.size;
+    let current_size = cluster.control_plane.size;
     let pool = vec![cluster.control_plane.name.clone()];
     let mut watch = ClusterWatch::new(context, &document.name, cluster_uid, pool);
     let ready = watch.take_baseline().await?.nodes.into_iter();
-    if !gateway.is_running() || ready.filter(|node| node.ready).count() < now as usize {
+    if !gateway.is_running() || ready.filter(|node| node.ready).count() < current_size as usize {
         wait_for_creation(context, &cluster, cluster_uid, report).await?;
     }
     cluster.control_plane.size = document.size;
     let scoped = with_agreement_for_cluster(context, &cluster);
-    let updated = update_cluster(
-        &scoped,
-        (&cluster, positions).into(),
-        cluster_uid,
-        options,
-        report,
-    );
-    let changes = updated.await?.changes;
-    Ok((
-        wait_until_gateway_running(context, &gateway.metadata.uid, report).await?,
-        changes,
-    ))
+    let source = (&cluster, positions).into();
+    let updated = update_cluster(&scoped, source, cluster_uid, options, report).await?;
+    let gateway = wait_until_gateway_running(context, &gateway.metadata.uid, report).await?;
+    Ok((gateway, updated.changes))
 }
 
 /// Waits until the gateway itself, not only its cluster, reports that it is running.
@@ -222,7 +213,7 @@ async fn wait_until_gateway_running(
 }
 
 /// Replaces the manifest file with one that only its owner can read.
-pub(crate) fn write_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
+fn write_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
     let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
     result.map_err(|error| {
         Error::invalid_input(format!(
@@ -282,9 +273,8 @@ fn network_pack_overrides(
             "the gateway's profile has no place for {}",
             unset.join(", ")
         );
-        Problem::new(Code::Unsupported, "/proxy", message)
-            .hint("the vendor's own installer sets it: see `vendor_installers()`")
-            .into_warning()
+        let hint = "the vendor's own installer sets it: see `vendor_installers()`";
+        warning(Code::Unsupported, "/proxy", message, hint)
     });
     (changed, problem)
 }
@@ -292,7 +282,7 @@ fn network_pack_overrides(
 const MANIFEST_HEADER: &str = "# Manifest of the gateway ";
 
 /// Returns the gateway that registered with this installation's manifest, in this run or an earlier one.
-pub(crate) async fn register_gateway(
+async fn register_gateway(
     context: &Context,
     document: &GatewayDocument,
     manifest: &Path,
@@ -302,11 +292,7 @@ pub(crate) async fn register_gateway(
     let mut waiting = gateways_without_account(gateways.list().await?.complete()?);
     let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
     let earlier = Some(earlier).filter(|text| is_manifest_for(name, text));
-    let mut own: Vec<String> = earlier
-        .as_deref()
-        .and_then(parse_gateway_uid)
-        .into_iter()
-        .collect();
+    let mut own = Vec::from_iter(earlier.as_deref().and_then(parse_gateway_uid));
     if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
         return Ok(waiting.remove(at));
     }
@@ -330,7 +316,7 @@ pub(crate) async fn register_gateway(
         "the manifest can still be applied: the same call goes on with the gateway that registers",
     );
     let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
-    let look = async || {
+    let check = async || {
         let all = gateways.list().await?.complete()?;
         let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
         let taken = all.iter().find(is_new);
@@ -355,13 +341,8 @@ pub(crate) async fn register_gateway(
         }
         Ok(ControlFlow::Continue(String::new()))
     };
-    poll_until(
-        &context.clock,
-        &without_timeout(&context.watch),
-        report,
-        look,
-    )
-    .await?
+    let options = without_timeout(&context.watch);
+    poll_until(&context.clock, &options, report, check).await?
 }
 
 /// Returns whether a manifest belongs to this gateway, rather than to another one installed from the same folder.
@@ -419,9 +400,7 @@ fn foreign_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let hint = format!(
         "if it is of an earlier attempt whose manifest is lost, stop this one, and call `rename({name:?})` of that gateway"
     );
-    Problem::new(Code::NameTaken, "/name", message)
-        .hint(hint)
-        .into_warning()
+    warning(Code::NameTaken, "/name", message, &hint)
 }
 
 #[cfg(test)]

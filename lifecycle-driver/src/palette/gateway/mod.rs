@@ -65,7 +65,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
 }
 
 /// Returns whether `source` means the key that the driver already has, which need not have come from `variable`.
-pub(crate) fn refers_to_driver_key(source: &SecretSource, variable: &str) -> bool {
+fn refers_to_driver_key(source: &SecretSource, variable: &str) -> bool {
     match source {
         SecretSource::Env(name) => name == variable,
         SecretSource::File(_) => false,

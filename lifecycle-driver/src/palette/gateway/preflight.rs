@@ -7,7 +7,7 @@ use jiff::fmt::rfc2822;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
 use lifecycle_core::{Code, ManagedBy};
-use palette_client::Gateway;
+use palette_client::{Client, Gateway};
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
 use url::Url;
@@ -17,15 +17,16 @@ use super::{
     to_gateway_path, to_installed_cluster_document,
 };
 use crate::inventory::MaasInventory;
-use crate::palette::cluster::{fetch_cluster, optional_search_result};
+use crate::palette::cluster::{fetch_cluster, find_gateway, warning};
 use crate::palette::context::Context;
 use crate::palette::guard::agreement_for_create;
 use crate::palette::inventory::describe_palette_user;
+use crate::palette::preflight::{maas_access_failure, palette_access_failure};
 use crate::palette::preview::preview_existing_cluster;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 use crate::palette::sections::settings::check_managed_by_palette;
-use crate::palette::watch::ClusterWatch;
-use crate::preflight::{access_failure_checks, is_address_code, maas};
+use crate::palette::watch::poll_once;
+use crate::preflight::{is_address_code, maas};
 use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinished};
 
 /// With a larger clock skew, certificates and signed requests start to be rejected.
@@ -43,38 +44,32 @@ pub(crate) async fn preflight_gateway(
     let began = context.clock.now();
     let maas = context.maas.with_response_log(maas_log.clone());
     // `check_gateway_endpoints` reports an invalid URL or key.
-    let named = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
-    let palette = named.palette.with_response_log(palette_log.clone());
-    let (mut maas, palette, dns, elsewhere) = tokio::join!(
+    let scoped = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
+    let palette = scoped.palette.with_response_log(palette_log.clone());
+    let (mut maas, palette, dns, endpoint_checks) = tokio::join!(
         MaasInventory::fetch(&maas, &cluster),
-        fetch_user_and_gateway(&named, &palette, gateway),
+        fetch_user_and_gateway(&scoped, &palette, gateway),
         check_dns(context, gateway),
         check_gateway_endpoints(context, gateway),
     );
     let ended = context.clock.now();
     let mut checks = vec![check_gateway_document(gateway)];
-    checks.extend(elsewhere);
+    checks.extend(endpoint_checks);
     let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
     match &mut maas {
         Ok(inventory) => {
             checks.push(check_gateway_maas_key(
                 context, gateway, inventory, existing,
             ));
-            if let Some(now @ 1..) = existing.map(|it| it.size) {
-                cluster.control_plane.size = gateway.size.saturating_sub(now);
+            if let Some(size @ 1..) = existing.map(|it| it.size) {
+                cluster.control_plane.size = gateway.size.saturating_sub(size);
                 // The existing nodes and the API endpoint already have their addresses.
                 for subnet in inventory.subnets.iter_mut().flatten() {
-                    subnet.free_ips += now + 1;
+                    subnet.free_ips += size + 1;
                 }
             }
         }
-        Err(error) => {
-            checks.extend(access_failure_checks(
-                CheckName::MaasServer,
-                CheckName::MaasKey,
-                error,
-            ));
-        }
+        Err(error) => checks.extend(maas_access_failure(error)),
     }
     match &palette {
         Ok((user, existing)) => {
@@ -82,11 +77,7 @@ pub(crate) async fn preflight_gateway(
             checks.push(check_gateway_name(gateway, *existing));
         }
         Err(error) => {
-            checks.extend(access_failure_checks(
-                CheckName::PaletteServer,
-                CheckName::PaletteKey,
-                error,
-            ));
+            checks.extend(palette_access_failure(error));
             checks.push(Check::skipped(
                 CheckName::Name,
                 "Palette could not be asked",
@@ -94,11 +85,8 @@ pub(crate) async fn preflight_gateway(
         }
     }
     checks.push(dns);
-    checks.push(check_clock_skew(
-        &[("MAAS", &maas_log), ("Palette", &palette_log)],
-        began,
-        ended,
-    ));
+    let logs = [("MAAS", &maas_log), ("Palette", &palette_log)];
+    checks.push(check_clock_skew(&logs, began, ended));
     match &maas {
         Ok(inventory) => checks.extend([
             maas::check_domain(&cluster, inventory),
@@ -121,11 +109,11 @@ pub(crate) async fn preflight_gateway(
 /// Returns a description of the Palette user, and the gateway if it exists.
 async fn fetch_user_and_gateway(
     context: &Context,
-    palette: &palette_client::Client,
+    palette: &Client,
     gateway: &GatewayDocument,
 ) -> Result<(String, Option<ExistingGateway>), Error> {
     let user = palette.whoami().await?;
-    let found = optional_search_result(palette.gateways().find(&gateway.name).await)?;
+    let found = find_gateway(palette, &gateway.name).await?;
     let existing = match found {
         Some(found) => Some(ExistingGateway {
             has_account: !found.spec.cloud_account_uid.is_empty(),
@@ -181,9 +169,8 @@ async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -
         let version = async { client.build()?.version().await };
         if let Err(error) = version.await {
             let message = format!("no MAAS answers here at {theirs}: {}", error.message());
-            let problem = Problem::new(Code::Invalid, "/maas/url", message)
-                .hint("the gateway's nodes must reach it there")
-                .into_warning();
+            let hint = "the gateway's nodes must reach it there";
+            let problem = warning(Code::Invalid, "/maas/url", message, hint);
             let summary = "is another one";
             checks.push(Check::new(CheckName::MaasServer, summary, vec![problem]));
         }
@@ -256,9 +243,8 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
         }
         Some(_) => {
             let message = format!("there is a gateway named {name}: it is made as described");
-            let problem = Problem::new(Code::NameTaken, "/name", message)
-                .hint("choose another name if a new one is meant")
-                .into_warning();
+            let hint = "choose another name if a new one is meant";
+            let problem = warning(Code::NameTaken, "/name", message, hint);
             Check::new(NAME, "it exists", vec![problem])
         }
     }
@@ -267,7 +253,7 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
 /// Compares the local clock with the `Date` header of each API's last response.
 fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) -> Check {
     let mut problems = Vec::new();
-    let mut comparison = Vec::new();
+    let mut compared = Vec::new();
     for (server, log) in servers {
         let date = log
             .last()
@@ -275,7 +261,7 @@ fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: T
         let Some(date) = date.and_then(|date| rfc2822::parse(&date).ok()) else {
             continue;
         };
-        comparison.push(*server);
+        compared.push(*server);
         let date = date.timestamp();
         let skew = date.duration_since(date.clamp(began, ended)).unsigned_abs();
         if skew > MAX_CLOCK_SKEW {
@@ -288,10 +274,10 @@ fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: T
             problems.push(Problem::from_error(&error));
         }
     }
-    match comparison.as_slice() {
+    match compared.as_slice() {
         [] => Check::skipped(CheckName::Clocks, "no server tells its time"),
-        comparison => {
-            let summary = format!("this one and those of {}", comparison.join(" and "));
+        compared => {
+            let summary = format!("this one and those of {}", compared.join(" and "));
             Check::new(CheckName::Clocks, summary, problems)
         }
     }
@@ -311,7 +297,7 @@ pub(crate) async fn preview_gateway(
             });
         }
     };
-    let found = optional_search_result(scoped.palette.gateways().find(&gateway.name).await)?;
+    let found = find_gateway(&scoped.palette, &gateway.name).await?;
     let cluster_uid = found.as_ref().map(|it| &*it.spec.spectro_cluster_uid);
     let cluster_uid = cluster_uid.unwrap_or_default();
     let mut preview = ClusterPreview::empty(&gateway.name);
@@ -329,8 +315,7 @@ pub(crate) async fn preview_gateway(
     if size != gateway.size {
         let preflight = Box::pin(preflight_gateway(&scoped, gateway, positions)).await;
         let problems = preflight.problems().cloned();
-        let (blockers, warnings): (Vec<Problem>, Vec<Problem>) =
-            problems.partition(Problem::is_error);
+        let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
         preview.blockers = blockers;
         preview.warnings.extend(warnings);
     }
@@ -361,7 +346,5 @@ pub(crate) async fn fetch_gateway_status(context: &Context, name: &str) -> Resul
         });
     }
     let stored = fetch_cluster(&scoped, cluster_uid).await?;
-    ClusterWatch::from_stored(&scoped, name, &stored)
-        .take_baseline()
-        .await
+    poll_once(&scoped, name, &stored).await
 }

@@ -40,13 +40,14 @@ pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
 }
 
 fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
+    let maas = gateway.maas.as_ref();
     let registry = gateway.image_registry.as_ref();
     let patching = gateway.machine_management.as_ref();
     let mut answers = vec![
         ("Management Plane Type", "Palette".to_owned()),
         (
             "Enable Ubuntu Pro",
-            format_yes_no(gateway.ubuntu_pro_token.is_some()),
+            yes_or_no(gateway.ubuntu_pro_token.is_some()),
         ),
         (
             "Image Registry Type",
@@ -59,12 +60,9 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
             ("Registry Endpoint", registry.url.clone()),
             (
                 "Registry Base Content Path",
-                format_optional(registry.base_path.as_deref()),
+                or_blank(registry.base_path.as_deref()),
             ),
-            (
-                "Registry Username",
-                format_optional(registry.user.as_deref()),
-            ),
+            ("Registry Username", or_blank(registry.user.as_deref())),
             (
                 "Registry Password",
                 format_secret_source(registry.password.as_ref()),
@@ -74,12 +72,7 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
     answers.extend([
         (
             "Share PCG Cloud Account across platform Projects",
-            format_yes_no(
-                gateway
-                    .maas
-                    .as_ref()
-                    .is_some_and(|maas| maas.share_with_projects),
-            ),
+            yes_or_no(maas.is_some_and(|maas| maas.share_with_projects)),
         ),
         ("Cloud Type", "MAAS".to_owned()),
         ("Private Cloud Gateway Name", gateway.name.clone()),
@@ -90,15 +83,15 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
         ("MAAS Domain", gateway.domain.clone()),
         (
             "Patch OS on boot",
-            format_yes_no(patching.is_some_and(|patching| patching.patch_on_boot)),
+            yes_or_no(patching.is_some_and(|patching| patching.patch_on_boot)),
         ),
         (
             "Reboot nodes once OS patch is applied",
-            format_yes_no(patching.is_some_and(|patching| patching.reboot_if_required)),
+            yes_or_no(patching.is_some_and(|patching| patching.reboot_if_required)),
         ),
     ]);
     answers.extend(placement_answers(gateway));
-    answers.push(("Node Affinity", format_yes_no(gateway.node_affinity)));
+    answers.push(("Node Affinity", yes_or_no(gateway.node_affinity)));
     VendorInstaller {
         title: "With Palette's command line, on Linux with Docker:",
         commands: vec!["palette login".to_owned(), "palette pcg install".to_owned()],
@@ -115,11 +108,11 @@ fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
         ("Name", gateway.name.clone()),
         (
             "Endpoint",
-            format_optional(palette.map(|palette| palette.url.as_str())),
+            or_blank(palette.map(|palette| palette.url.as_str())),
         ),
         (
             "Username",
-            format_optional(palette.and_then(|palette| palette.user.as_deref())),
+            or_blank(palette.and_then(|palette| palette.user.as_deref())),
         ),
         (
             "Password",
@@ -146,20 +139,20 @@ fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
 fn network_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let proxy = gateway.proxy.as_ref();
     let range = |range: Option<ipnet::IpNet>| {
-        range.map_or_else(|| format_optional(None), |range| range.to_string())
+        range.map_or_else(|| or_blank(None), |range| range.to_string())
     };
     vec![
         (
             "HTTPS Proxy",
-            format_optional(proxy.map(|proxy| proxy.https_proxy.as_str())),
+            or_blank(proxy.map(|proxy| proxy.https_proxy.as_str())),
         ),
         (
             "HTTP Proxy",
-            format_optional(proxy.map(|proxy| proxy.http_proxy.as_str())),
+            or_blank(proxy.map(|proxy| proxy.http_proxy.as_str())),
         ),
         (
             "No Proxy",
-            format_optional(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
+            or_blank(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
         ),
         ("Pod CIDR", range(gateway.network.pod_cidr)),
         ("Service IP Range", range(gateway.network.service_cidr)),
@@ -171,7 +164,7 @@ fn account_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     vec![
         (
             "MAAS API Endpoint",
-            format_optional(maas.map(|maas| maas.url.as_str())),
+            or_blank(maas.map(|maas| maas.url.as_str())),
         ),
         (
             "MAAS API Key",
@@ -183,17 +176,17 @@ fn account_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
 fn placement_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let zones = gateway.machines.availability_zones.join(", ");
     vec![
-        ("Availability Zones", format_optional(Some(&zones))),
+        ("Availability Zones", or_blank(Some(&zones))),
         ("Resource Pool", gateway.machines.resource_pool.clone()),
         ("Number of Nodes", gateway.size.to_string()),
     ]
 }
 
-fn format_yes_no(is_so: bool) -> String {
-    if is_so { "y" } else { "n" }.to_owned()
+fn yes_or_no(value: bool) -> String {
+    if value { "y" } else { "n" }.to_owned()
 }
 
-fn format_optional(text: Option<&str>) -> String {
+fn or_blank(text: Option<&str>) -> String {
     match text {
         None | Some("") => "(leave it blank)".to_owned(),
         Some(text) => text.to_owned(),
@@ -202,7 +195,7 @@ fn format_optional(text: Option<&str>) -> String {
 
 fn format_secret_source(source: Option<&SecretSource>) -> String {
     match source {
-        None => format_optional(None),
+        None => or_blank(None),
         Some(SecretSource::Env(name)) => format!("what {name} holds"),
         Some(SecretSource::File(path)) => format!("what the file {path} holds"),
         Some(SecretSource::Prompt) => "(type it)".to_owned(),

@@ -15,6 +15,7 @@ use crate::Problem;
 use crate::document::collect_findings;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::context::Context;
+use crate::palette::diff::is_within_path;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 
 /// Returns the fields that the wizard does not ask for, including the minimum machine size.
@@ -297,11 +298,6 @@ fn is_filled(value: Option<&Value>) -> bool {
     }
 }
 
-fn is_within_path(path: &str, place: &str) -> bool {
-    path.strip_prefix(place)
-        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
 /// Sets the value at a JSON pointer, and creates missing parent objects.
 fn set_at_path(document: &mut Value, path: &str, value: Value) {
     let mut place = document;
@@ -396,12 +392,12 @@ pub enum Reply {
 }
 
 /// A row of [`QUESTIONS`]. If `requires` is set, the question is asked only if that field is filled.
-pub(crate) struct QuestionTemplate {
-    pub(crate) path: &'static str,
-    pub(crate) text: &'static str,
-    pub(crate) explanation: &'static str,
-    pub(crate) kind: AnswerKind,
-    pub(crate) requires: Option<&'static str>,
+struct QuestionTemplate {
+    path: &'static str,
+    text: &'static str,
+    explanation: &'static str,
+    kind: AnswerKind,
+    requires: Option<&'static str>,
 }
 
 const fn question_template(
@@ -427,7 +423,7 @@ impl QuestionTemplate {
 }
 
 /// The wizard's questions, in the order of the vendor's installer.
-pub(crate) const QUESTIONS: &[QuestionTemplate] = &[
+const QUESTIONS: &[QuestionTemplate] = &[
     question_template(
         "/ubuntu_pro_token",
         AnswerKind::Secret,

@@ -12,8 +12,8 @@ pub(crate) mod settings;
 use std::collections::BTreeSet;
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument};
-use palette_client::{ClusterProfile, RepaveReason};
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, rebuilds};
+use palette_client::{Client, ClusterProfile, RepaveReason};
 use sdk_transport::Error;
 
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
@@ -58,7 +58,7 @@ const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
 ];
 
 /// Returns whether a gateway document controls this cluster field. Palette controls all other fields.
-pub(crate) fn is_gateway_field(path: &str) -> bool {
+fn is_gateway_field(path: &str) -> bool {
     let mut places = [
         GATEWAY_ACCESS_PATHS,
         GATEWAY_SCHEDULE_PATHS,
@@ -87,7 +87,7 @@ pub(crate) fn describe_current_cluster(
 }
 
 pub(crate) async fn fetch_cluster_details(
-    palette: &palette_client::Client,
+    palette: &Client,
     uid: &str,
 ) -> Result<ClusterDetails, Error> {
     let ((schedules, mut unreadable), (variables, more)) =
@@ -153,7 +153,12 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
             Some(Edit::Refused(_)) | None => changes.refuse(&field.path, &field.to_string()),
         }
     }
-    let comparison = FieldComparison::new(sources, &described, document, supported);
+    let comparison = FieldComparison {
+        sources,
+        document,
+        fields: supported,
+        rebuilds: rebuilds(&described, document),
+    };
     for compare in COMPARISON_ORDER {
         compare(&comparison, &mut changes);
     }

@@ -75,7 +75,7 @@ pub(crate) fn gib_to_gb(gib: u32) -> u32 {
 }
 
 /// Returns the minimum and maximum size. Without autoscaling, Palette has both missing, zero or equal to the size.
-pub(crate) fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
+fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
     let max = pool.max_size.filter(|max| *max > 0)?;
     let bounds = (pool.min_size.unwrap_or(0), max);
     Some(bounds).filter(|bounds| *bounds != (pool.size, pool.size))

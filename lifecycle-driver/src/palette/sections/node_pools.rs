@@ -9,7 +9,7 @@ use super::node_pool_spec::{
     NodePoolSpec, describe_pool, desired_autoscaling_bounds, pool_from_control_plane,
     pool_from_palette, pools_from_document, prefer_order, reset_unstored_fields,
 };
-use crate::palette::cluster::StoredCluster;
+use crate::palette::cluster::{StoredCluster, warning};
 use crate::palette::context::Context;
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
@@ -28,12 +28,9 @@ pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/contro
 pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let normalized = reset_unstored_fields(current);
     let stored = &sources.stored.pools;
-    if let Some(current_pool) = stored
-        .iter()
-        .find(|current_pool| current_pool.is_control_plane)
-    {
+    if let Some(actual) = stored.iter().find(|actual| actual.is_control_plane) {
         let found = describe_pool(
-            current_pool,
+            actual,
             &pool_from_control_plane(&normalized.control_plane).document,
         );
         current.control_plane = ControlPlaneDocument {
@@ -49,11 +46,8 @@ pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDoc
         };
     }
     for (pool, normalized) in current.workers.iter_mut().zip(&normalized.workers) {
-        if let Some(current_pool) = stored
-            .iter()
-            .find(|current_pool| current_pool.name == pool.name)
-        {
-            *pool = describe_pool(current_pool, normalized).document;
+        if let Some(actual) = stored.iter().find(|actual| actual.name == pool.name) {
+            *pool = describe_pool(actual, normalized).document;
         }
     }
 }
@@ -71,10 +65,8 @@ pub(crate) fn compare_updating_pools(comparison: &FieldComparison<'_>, changes: 
 
 fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: &mut ChangeSet) {
     let stored = comparison.sources.stored;
-    for (index, pool) in pools_from_document(comparison.document)
-        .into_iter()
-        .enumerate()
-    {
+    let desired = pools_from_document(comparison.document);
+    for (index, pool) in desired.into_iter().enumerate() {
         let place = match index {
             0 => "/control_plane/".to_owned(),
             _ => format!("/workers/{}/", index - 1),
@@ -84,8 +76,8 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         let current = pools.find(|current| {
             current.name == name || (current.is_control_plane && pool.is_control_plane)
         });
-        let skips_now = current.is_some_and(|current| pool_from_palette(current).skip_update);
-        if (skips_now || pool.skip_update) != are_skipping {
+        let currently_skips = current.is_some_and(|current| pool_from_palette(current).skip_update);
+        if (currently_skips || pool.skip_update) != are_skipping {
             continue;
         }
         if let Some(current) = current.filter(|it| it.is_control_plane && pool.size < it.size) {
@@ -132,18 +124,15 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
                 "{name} has no node {}: Palette chooses which one goes",
                 unknown.join(", ")
             );
-            changes.warn(
-                &format!("{place}remove_first"),
-                message,
-                "name nodes of this pool by their host names",
-            );
+            let hint = "name nodes of this pool by their host names";
+            changes.warn(&format!("{place}remove_first"), message, hint);
         }
         let changes_machines =
             comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
         // A pool that stops skipping updates receives any update that it missed.
         let look = comparison.sources.look;
         let catches_up =
-            skips_now && !pool.skip_update && may_have_outdated_nodes(look, &name, stored);
+            currently_skips && !pool.skip_update && may_have_outdated_nodes(look, &name, stored);
         let replaces_nodes = changes_machines || catches_up;
         changes.steps.push(ChangeStep {
             request: UpdateRequest::Pool(Box::new(pool)),
@@ -238,7 +227,7 @@ pub(crate) fn unstored_field_warnings(document: &ClusterDocument) -> Vec<Problem
     diff_fields(&json(&normalized), &json(document))
         .iter()
         .filter_map(|field| match Edit::of(&field.path) {
-            Some(Edit::OnlyRead(why)) => Some(field.no_effect_warning(why)),
+            Some(Edit::OnlyRead(reason)) => Some(field.no_effect_warning(reason)),
             _ => None,
         })
         .collect()
@@ -247,20 +236,20 @@ pub(crate) fn unstored_field_warnings(document: &ClusterDocument) -> Vec<Problem
 pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) -> Result<(), Error> {
     let (stored, palette) = (&sender.diff.stored, &sender.context.palette);
     let name = &pool.name;
-    let Some(current) = stored.pools.iter().find(|current| current.name == *name) else {
-        sender.announce(format!("creating the pool {name}")).await;
+    let Some(current) = stored.pool(name) else {
+        sender.announce(&format!("creating the pool {name}")).await;
         let config = palette.cloud_config(&stored.config_uid);
         let options = pool.to_options(NodePoolOptions::default());
         return match sender.permit.create_pool(&config, &options).await {
             Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
                 let pools = config.node_pools().await?;
-                let exists = pools.iter().any(|current_pool| current_pool.name == *name);
+                let exists = pools.iter().any(|actual| actual.name == *name);
                 if exists { Ok(()) } else { Err(error) }
             }
             created => created.map(drop),
         };
     };
-    sender.announce(format!("changing the pool {name}")).await;
+    sender.announce(&format!("changing the pool {name}")).await;
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
@@ -305,11 +294,7 @@ pub(crate) fn with_autoscaled_sizes(
     let mut scaled = document.clone();
     let mut warnings = Vec::new();
     for (index, pool) in scaled.workers.iter_mut().enumerate() {
-        let Some(current) = stored
-            .pools
-            .iter()
-            .find(|current| current.name == pool.name)
-        else {
+        let Some(current) = stored.pool(&pool.name) else {
             continue;
         };
         let Some(bounds) = desired_autoscaling_bounds(pool, current) else {
@@ -323,11 +308,9 @@ pub(crate) fn with_autoscaled_sizes(
             "size {desired} changes nothing: pool {} has {} nodes, and the autoscaler decides between {} and {}",
             pool.name, current.size, bounds.0, bounds.1
         );
-        warnings.push(
-            Problem::new(Code::Unsupported, format!("/workers/{index}/size"), message)
-                .hint("change min_size and max_size, or end autoscaling of this pool in Palette")
-                .into_warning(),
-        );
+        let hint = "change min_size and max_size, or end autoscaling of this pool in Palette";
+        let path = format!("/workers/{index}/size");
+        warnings.push(warning(Code::Unsupported, &path, message, hint));
     }
     (scaled, warnings)
 }

@@ -7,7 +7,7 @@ use lifecycle_core::spec::{
 };
 use lifecycle_core::{Code, Millis, Version};
 use palette_client::{
-    ApplyAction, ClusterProfile, ClusterProfileTemplate, Pack, PackLayer, PackOptions,
+    ApplyAction, Client, ClusterProfile, ClusterProfileTemplate, Pack, PackLayer, PackOptions,
     ProfileOptions, ProfileValuesOptions, ProfilesOptions, RepaveReason,
     Variable as VariableOptions,
 };
@@ -107,17 +107,14 @@ fn diff_profile(
     let packs = published_packs(desired);
     let Some(current) = find_attached_profile(stored, desired) else {
         let new = packs.iter();
+        let replaces = packs.iter().map(nodes_replaced_by_pack).max();
         return Some(ProfileDiff {
             from: "none".to_owned(),
             to,
             packs: new
                 .map(|pack| format!("{} {}", pack.name, pack_version(pack)))
                 .collect(),
-            replaces: packs
-                .iter()
-                .map(nodes_replaced_by_pack)
-                .max()
-                .unwrap_or_default(),
+            replaces: replaces.unwrap_or_default(),
         });
     };
     let mut differing = Vec::new();
@@ -265,7 +262,7 @@ pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error>
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
     sender
-        .announce(format!("changing the profile to {name} {version}"))
+        .announce(&format!("changing the profile to {name} {version}"))
         .await;
     let cluster = sender.cluster();
     match sender.permit.update_profiles(&cluster, &options).await {
@@ -292,7 +289,7 @@ async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Erro
     let replaces_nodes = steps.any(|step| {
         step.request == UpdateRequest::Profile && step.replaces != ReplacedNodes::Nothing
     });
-    let look = async || {
+    let check = async || {
         let cluster = sender.cluster().get().await?;
         let waited_ms = context.now_ms().saturating_sub(start_ms);
         let may_request_repave = replaces_nodes && waited_ms < REPAVE_REQUEST_DELAY_MS;
@@ -316,17 +313,12 @@ async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Erro
         let message = format!("waiting until the agent of {name} has the change");
         Ok(ControlFlow::Continue(message))
     };
-    poll_until(
-        &context.clock,
-        &without_timeout(&context.watch),
-        report,
-        look,
-    )
-    .await?
+    let options = without_timeout(&context.watch);
+    poll_until(&context.clock, &options, report, check).await?
 }
 
 /// Finds the attached profile that `desired` would replace.
-pub(crate) fn find_attached_profile<'a>(
+fn find_attached_profile<'a>(
     stored: &'a StoredCluster,
     desired: &ClusterProfile,
 ) -> Option<&'a ClusterProfileTemplate> {
@@ -338,7 +330,7 @@ pub(crate) fn find_attached_profile<'a>(
 
 /// Adjusts pack overrides for sending. Equivalent values keep the cluster's text, so that no nodes are replaced. A
 /// removed override is reset to the profile's values, because omitting the pack could leave it unchanged.
-pub(crate) fn normalize_pack_overrides(
+fn normalize_pack_overrides(
     stored: &StoredCluster,
     desired: &ProfileDocument,
     profile: &ClusterProfile,
@@ -423,7 +415,7 @@ const VARIABLES: &str = "/cluster_profile/variables";
 
 /// Returns the cluster's variables, or a warning if they are unreadable.
 pub(crate) async fn read_variables(
-    palette: &palette_client::Client,
+    palette: &Client,
     uid: &str,
 ) -> Result<(Vec<Variable>, Vec<Problem>), Error> {
     let path = format!("/v1/spectroclusters/{uid}/variables");
@@ -447,13 +439,10 @@ pub(crate) async fn read_variables(
 }
 
 /// Returns whether a pack that is part of the node image uses the variable.
-pub(crate) fn variable_affects_nodes(comparison: &FieldComparison<'_>, name: &str) -> bool {
+fn variable_affects_nodes(comparison: &FieldComparison<'_>, name: &str) -> bool {
     let desired = comparison.document.cluster_profile.as_ref();
-    let packs = comparison
-        .sources
-        .profile
-        .into_iter()
-        .flat_map(published_packs);
+    let profile = comparison.sources.profile;
+    let packs = profile.into_iter().flat_map(published_packs);
     let mut packs = packs.filter(|pack| nodes_replaced_by_pack(pack) != ReplacedNodes::Nothing);
     packs.any(|pack| references_variable(desired_pack_values(pack, desired), name))
 }
@@ -468,7 +457,7 @@ fn references_variable(values: &str, name: &str) -> bool {
 }
 
 /// Returns the names of the variables that differ. Their values may be secret, and are never reported.
-pub(crate) fn changed_variables(
+fn changed_variables(
     comparison: &FieldComparison<'_>,
     has_new_profile: bool,
     changes: &mut ChangeSet,
@@ -479,13 +468,10 @@ pub(crate) fn changed_variables(
         return Vec::new();
     };
     let desired = &desired.variables;
+    let variables = &details.variables;
     let mut differing: Vec<String> = Vec::new();
     for (name, value) in desired {
-        match details
-            .variables
-            .iter()
-            .find(|current| current.name == *name)
-        {
+        match variables.iter().find(|current| current.name == *name) {
             Some(current) if current.is_secret => {
                 let message = format!(
                     "Palette does not tell the value of {name}, so that an edit is not seen"
@@ -497,10 +483,7 @@ pub(crate) fn changed_variables(
             None if !has_new_profile => {
                 let name = name.replace('~', "~0").replace('/', "~1");
                 let message = "the cluster's profile has no such variable";
-                let known = details
-                    .variables
-                    .iter()
-                    .map(|current| current.name.as_str());
+                let known = variables.iter().map(|current| current.name.as_str());
                 let hint = suggest_name(&name, known);
                 let place = format!("{VARIABLES}/{name}");
                 let problem = Problem::new(Code::NotFound, place, message).hint(hint);
@@ -519,9 +502,7 @@ pub(crate) fn changed_variables(
 }
 
 pub(crate) async fn send_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
-    sender
-        .announce("changing the profile's variables".to_owned())
-        .await;
+    sender.announce("changing the profile's variables").await;
     let profile = sender.document.cluster_profile.as_ref();
     let desired = profile.map(|profile| &profile.variables);
     let mut profiles: Vec<ProfileValuesOptions> = Vec::new();

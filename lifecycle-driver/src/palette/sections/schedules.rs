@@ -5,7 +5,7 @@ use lifecycle_core::spec::{
     ScanPolicy as ScanDocument,
 };
 use palette_client::{
-    BackupPolicy, ClusterOptions, ClusterResourceMode, OsPatchPolicy, ScanPolicy,
+    BackupPolicy, Client, ClusterOptions, ClusterResourceMode, OsPatchPolicy, ScanPolicy,
 };
 use sdk_transport::Error;
 use serde_json::{Map, Value, json};
@@ -25,7 +25,7 @@ pub(crate) const GATEWAY_SCHEDULE_PATHS: &[&str] = &[PATCHING];
 
 /// Returns the cluster's schedules, and a warning for each part that is unreadable.
 pub(crate) async fn read_schedules(
-    palette: &palette_client::Client,
+    palette: &Client,
     uid: &str,
 ) -> Result<(Schedules, Vec<Problem>), Error> {
     let path = |part: &str| format!("/v1/spectroclusters/{uid}/features/{part}");
@@ -56,12 +56,8 @@ pub(crate) async fn read_schedules(
 
 /// Collapses the whitespace in a cron expression, as documents do.
 fn normalize_cron(value: &Value) -> String {
-    let fields: Vec<&str> = value
-        .as_str()
-        .unwrap_or_default()
-        .split_whitespace()
-        .collect();
-    fields.join(" ")
+    let fields = value.as_str().unwrap_or_default().split_whitespace();
+    fields.collect::<Vec<_>>().join(" ")
 }
 
 /// Converts a `v1ClusterBackupConfig`.
@@ -70,10 +66,8 @@ fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
         return Value::Null;
     }
     let uid = &config["backupLocationUid"];
+    let mut locations = locations.as_array().into_iter().flatten();
     let location = locations
-        .as_array()
-        .into_iter()
-        .flatten()
         .find(|location| location["metadata"]["uid"] == *uid)
         .map_or(&config["backupLocationName"], |location| {
             &location["metadata"]["name"]
@@ -92,8 +86,8 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
     let scans: Map<String, Value> = ["kube_bench", "kube_hunter", "sonobuoy"]
         .into_iter()
         .map(|name| {
-            let context = &drivers[name.replace('_', "-")];
-            let at = normalize_cron(&context["config"]["schedule"]["scheduledRunTime"]);
+            let scanner = &drivers[name.replace('_', "-")];
+            let at = normalize_cron(&scanner["config"]["schedule"]["scheduledRunTime"]);
             (name.to_owned(), json!({ "schedule": at }))
         })
         .collect();
@@ -164,26 +158,20 @@ pub(crate) async fn send_schedule(
     let (cluster, features) = (sender.cluster(), &sender.document.features);
     match request {
         UpdateRequest::Patching => {
-            sender
-                .announce("changing the patching of nodes".into())
-                .await;
+            sender.announce("changing the patching of nodes").await;
             let policy = features.machine_management.clone().unwrap_or_default();
             cluster
                 .set_os_patch_policy(&to_os_patch_policy(&policy))
                 .await
         }
         UpdateRequest::Scans => {
-            sender
-                .announce("changing the schedule of scans".into())
-                .await;
+            sender.announce("changing the schedule of scans").await;
             let none = ScanDocument::default();
             let policy = features.scan_policy.as_ref().unwrap_or(&none);
             cluster.set_scan_policy(&to_scan_policy(policy)).await
         }
         _ => {
-            sender
-                .announce("changing the schedule of backups".into())
-                .await;
+            sender.announce("changing the schedule of backups").await;
             match &features.backup_policy {
                 Some(policy) => {
                     let location = find_backup_location(policy, &sender.diff.locations);
@@ -197,10 +185,7 @@ pub(crate) async fn send_schedule(
     }
 }
 
-pub(crate) fn to_backup_policy(
-    policy: &BackupDocument,
-    location: Option<&BackupLocation>,
-) -> BackupPolicy {
+fn to_backup_policy(policy: &BackupDocument, location: Option<&BackupLocation>) -> BackupPolicy {
     let mut options = BackupPolicy::default()
         .location_name(&policy.location)
         .schedule(policy.schedule.as_str())
@@ -220,7 +205,7 @@ pub(crate) fn to_backup_policy(
     options
 }
 
-pub(crate) fn to_scan_policy(policy: &ScanDocument) -> ScanPolicy {
+fn to_scan_policy(policy: &ScanDocument) -> ScanPolicy {
     let at = |scan: &Option<Scan>| scan.as_ref().map(|scan| scan.schedule.as_str().to_owned());
     let mut options = ScanPolicy::default();
     options.kube_bench = at(&policy.kube_bench);

@@ -64,9 +64,7 @@ pub(crate) fn with_metadata(document: &ClusterDocument, options: ClusterOptions)
 
 pub(crate) async fn send_metadata(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
-    sender
-        .announce("changing tags and description".to_owned())
-        .await;
+    sender.announce("changing tags and description").await;
     let cluster = sender.cluster();
     cluster.set_tags(&document.tags).await?;
     let description = document.description.as_deref().unwrap_or_default();
@@ -94,11 +92,8 @@ pub(crate) fn compare_node_access(comparison: &FieldComparison<'_>, changes: &mu
         true => ReplacedNodes::All,
         false => ReplacedNodes::Nothing,
     };
-    changes.add_settings_change(
-        UpdateRequest::Access,
-        comparison.describe_changes(ACCESS_PATHS),
-        replaces,
-    );
+    let fields = comparison.describe_changes(ACCESS_PATHS);
+    changes.add_settings_change(UpdateRequest::Access, fields, replaces);
 }
 
 pub(crate) fn with_node_access(
@@ -122,7 +117,7 @@ pub(crate) async fn send_node_access(sender: &UpdateSender<'_>) -> Result<(), Er
         (true, false) => "having no more VM hosts made of the servers",
         _ => "changing SSH keys and NTP servers",
     };
-    sender.announce(message.to_owned()).await;
+    sender.announce(message).await;
     let options = current.to_options();
     let options = options
         .ssh_keys(&document.ssh_keys)
