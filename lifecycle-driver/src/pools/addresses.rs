@@ -10,7 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::codes::ADDRESS_RESERVED;
 use super::driver::PoolDriver;
-use super::marks::{ADDRESSES, RESERVED_ADDRESSES};
+use super::store::annotations::{ADDRESSES, RESERVED_ADDRESSES};
 use crate::Problem;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::is_transient;

@@ -11,12 +11,13 @@ use lifecycle_core::{Millis, Rev, World};
 use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
 use sdk_transport::Error;
 
-use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
-use super::kept_disks::{Keeps, choose};
-use super::marks::{self, LEAVING, REMOVED, REVISION};
-use super::members;
-use super::seen::Seen;
+use super::snapshot::Seen;
+use super::state::BetweenPolls;
+use super::sticky;
+use super::sticky::disks::{Keeps, choose};
+use super::store::annotations;
+use super::store::annotations::{LEAVING, REMOVED, REVISION};
 use super::template::deployment;
 use super::unfit::USABLE_BY;
 
@@ -104,7 +105,7 @@ impl PoolDriver {
         kept: &mut BetweenPolls,
         now: bool,
     ) -> Result<(), Error> {
-        members::bind(document, world, now);
+        sticky::bind(document, world, now);
         let is_free = |machine: &&Machine| {
             machine.status == NodeStatus::Ready && !seen.owners.contains_key(&machine.system_id)
         };
@@ -128,7 +129,7 @@ impl PoolDriver {
         }
         let mut wanted: Vec<Wanted<'_>> = Vec::with_capacity(document.pools.len());
         for pool in &document.pools {
-            let tag = marks::pool_tag(&document.name, &pool.name);
+            let tag = annotations::pool_tag(&document.name, &pool.name);
             let comment = if is_short && !pool.keep_disks.is_empty() {
                 Some(self.comment_of(&tag).await?.unwrap_or_default())
             } else {

@@ -7,8 +7,8 @@ use futures_util::future::BoxFuture;
 use sdk_transport::{Clock, Error};
 
 use super::driver::PoolDriver;
-use super::news::{FULL_POLL, changed_since};
-use super::seen::Seen;
+use super::observe::{FULL_POLL, changed_since};
+use super::snapshot::Seen;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};

@@ -9,10 +9,10 @@ use lifecycle_core::{Action, ClusterSpec, Decision, Millis, Node, Verb, World, d
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::gate::serves;
-use super::goal::PoolsGoal;
-use super::marks::{CREATED, JOINED, LEAVING, REMOVED, moment};
-use super::seen::{RETURNING, Seen};
+use super::desired::PoolsGoal;
+use super::guard::serves;
+use super::snapshot::{RETURNING, Seen};
+use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, moment};
 use crate::plan::agreement::Agreement;
 use crate::plan::limits::OperationLimits;
 use crate::status::count;

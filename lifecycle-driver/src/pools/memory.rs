@@ -6,12 +6,12 @@ use lifecycle_core::{MachineMemory, Memory, Millis, PoolMemory, RolloutMemory};
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::Error;
 
-use super::act::may_pass;
-use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
-use super::marks::{CREATED, LEAVING, MEMORY, READMITTED, REMOVED, moment};
-use super::seen::Seen;
-use super::world::REMOVED_FOR_MS;
+use super::engine_input::REMOVED_FOR_MS;
+use super::execute::may_pass;
+use super::snapshot::Seen;
+use super::state::BetweenPolls;
+use super::store::annotations::{CREATED, LEAVING, MEMORY, READMITTED, REMOVED, moment};
 
 /// Machines that have failed and rollouts that fail. All else follows from what MAAS shows.
 fn essence(memory: &Memory) -> Memory {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::Explain;
 
-use super::seen::Seen;
+use super::snapshot::Seen;
 use crate::Problem;
 
 /// Host names by system id, and by the engine's names.

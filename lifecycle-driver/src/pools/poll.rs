@@ -1,9 +1,9 @@
 //! One poll of pools. Whatever acts on machines after it is a method of [`Poll`], in the file of its subject.
 
-use super::between_polls::BetweenPolls;
+use super::desired::PoolsGoal;
 use super::driver::PoolDriver;
-use super::goal::PoolsGoal;
-use super::seen::Seen;
+use super::snapshot::Seen;
+use super::state::BetweenPolls;
 use crate::reconcile::operation::Reporter;
 
 /// What a poll has shown, with everything that it takes to act on it.

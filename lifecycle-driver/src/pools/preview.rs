@@ -9,13 +9,14 @@ use lifecycle_core::{Plan, PreviewOptions, decide, duration_text, preview};
 use sdk_transport::{Error, write_escaped, write_line};
 
 use super::driver::PoolDriver;
+use super::execute::testing;
 use super::file::PoolsFile;
-use super::gate::serves;
+use super::guard::serves;
 use super::left_alone::left_alone;
 use super::losses::without_repairs;
-use super::others::{got_by, not_mentioned};
-use super::seen::Seen;
-use super::{between_polls, first_boot, new_machine_tests, reinstallation};
+use super::snapshot::Seen;
+use super::store::lease::{got_by, not_mentioned};
+use super::{reinstallation, state, user_data};
 use crate::plan::render::{
     Notice, Turnover, describe_actions, format_count, format_estimate, format_names, format_share,
     write_notices,
@@ -161,7 +162,7 @@ impl PoolDriver {
             let of_others = seen.owner_blocker();
             let unmet = self.unmet_by_region(&file.document).await?;
             let before = seen.shown(None);
-            let mut kept = between_polls::BetweenPolls::default();
+            let mut kept = state::BetweenPolls::default();
             self.complete_notes(&mut seen, &spec, &mut kept, false)
                 .await?;
             seen.read_revisions(&file.document.revisions(&texts));
@@ -187,8 +188,8 @@ impl PoolDriver {
             let agreement = Agreement::new(Purpose::Apply, name, self.place(), document)
                 .of_machines(&seen, |machine| released.contains(&*machine.system_id))
                 .taking(&plan);
-            let tested_first = new_machine_tests::tested_first(&file.document, &plan);
-            let left_out = first_boot::left_out(file, &texts, &plan, &world).into_iter();
+            let tested_first = testing::tested_first(&file.document, &plan);
+            let left_out = user_data::left_out(file, &texts, &plan, &world).into_iter();
             let (unusable, left_out): (Vec<Problem>, Vec<Problem>) =
                 left_out.partition(Problem::is_error);
             let lost = self.lost_by_release(file, &seen, &releases).await?;

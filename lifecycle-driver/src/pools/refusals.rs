@@ -3,7 +3,7 @@
 use lifecycle_core::Verb;
 use sdk_transport::{Error, ErrorKind};
 
-use super::between_polls::BetweenPolls;
+use super::state::BetweenPolls;
 
 /// After so many refusals that could pass an allocated machine is given back.
 const MOST_REFUSALS: u32 = 3;

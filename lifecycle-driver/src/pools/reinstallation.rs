@@ -7,9 +7,10 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
-use super::kept_disks::{Chosen, Keeps, choose, names};
-use super::marks::{self, REVISION};
-use super::seen::Seen;
+use super::snapshot::Seen;
+use super::sticky::disks::{Chosen, Keeps, choose, names};
+use super::store::annotations;
+use super::store::annotations::REVISION;
 use super::template::Template;
 use crate::Problem;
 
@@ -67,7 +68,7 @@ impl PoolDriver {
             if own.is_empty() || pool.keep_disks.is_empty() {
                 continue;
             }
-            let tag = marks::pool_tag(&document.name, &pool.name);
+            let tag = annotations::pool_tag(&document.name, &pool.name);
             let keeps = Keeps {
                 tag: &tag,
                 disks: &pool.keep_disks,

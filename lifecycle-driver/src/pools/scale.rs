@@ -9,13 +9,13 @@ use lifecycle_core::spec::PoolsDocument;
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
-use super::act::may_pass;
+use super::desired::PoolsGoal;
 use super::driver::PoolDriver;
+use super::execute::may_pass;
 use super::file::{PoolsFile, SaidSizes};
-use super::goal::PoolsGoal;
-use super::marks::SIZES;
 use super::memory::stays;
-use super::seen::Seen;
+use super::snapshot::Seen;
+use super::store::annotations::SIZES;
 
 /// How many machines a pool may have, and how many it shall have.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]

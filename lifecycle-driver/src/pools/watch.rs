@@ -7,18 +7,18 @@ use std::time::Duration;
 use lifecycle_core::spec::MachinePool;
 use sdk_transport::{Clock, Error};
 
-use super::between_polls::BetweenPolls;
+use super::desired::PoolsGoal;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
-use super::first_boot;
-use super::goal::PoolsGoal;
 use super::left_alone::left_alone;
 use super::losses::without_repairs;
-use super::news::{FULL_POLL, changed_since};
-use super::others::not_mentioned;
+use super::observe::{FULL_POLL, changed_since};
+use super::reconciler::Polled;
 use super::repair::Repairs;
-use super::rollout::Polled;
-use super::seen::Seen;
+use super::snapshot::Seen;
+use super::state::BetweenPolls;
+use super::store::lease::not_mentioned;
+use super::user_data;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::operation::Reporter;
@@ -141,7 +141,7 @@ impl Keeping<'_> {
     async fn checked_goal(&mut self) -> Result<PoolsGoal, Error> {
         let driver = self.driver;
         let file = &driver.as_in_region(&self.read.0).await?.into_owned();
-        first_boot::check_size(file)?;
+        user_data::check_size(file)?;
         let mut seen = driver.begin(file).await?;
         let mut problems = driver.missing_images(file).await?;
         problems.extend(not_mentioned(file, &seen));

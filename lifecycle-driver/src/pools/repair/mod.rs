@@ -3,19 +3,19 @@
 //! Which step is next says `Repair::next` in `lifecycle-core`. Each one is a turn of `service`, during which the engine leaves the server alone. The last step is
 //! the engine's: it replaces a machine that is noted to go.
 
-mod aside;
 mod call;
-mod care;
 mod ended;
+mod health;
+mod managed;
 mod note;
 mod options;
+mod policy;
+mod remediation;
 mod requests;
-mod runs;
-mod tend;
-mod unhealthy;
+mod state;
 mod workers;
 
-pub(super) use note::{BROKEN, REPAIR, remembered};
-pub(super) use runs::Repairs;
+pub(super) use self::note::{BROKEN, REPAIR, remembered};
+pub(super) use self::state::Repairs;
 
-pub use options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
+pub use self::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};

@@ -5,12 +5,12 @@ use lifecycle_core::spec::{RepairStep, label_of};
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::care::Care;
+use super::health::Unhealthy;
 use super::note::RepairNote;
-use super::unhealthy::Unhealthy;
-use crate::pools::marks::REMOVED;
+use super::policy::Care;
 use crate::pools::poll::Poll;
 use crate::pools::service::ToRepair;
+use crate::pools::store::annotations::REMOVED;
 
 /// A restart that was asked for and not possible is tried again after this time.
 const AGAIN_AFTER_MS: Millis = 3_600_000;

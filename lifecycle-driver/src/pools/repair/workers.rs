@@ -5,12 +5,12 @@ use std::convert::Infallible;
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::options::RepairOptions;
-use super::runs::Repairs;
+use super::state::Repairs;
 use crate::WatchOptions;
-use crate::pools::between_polls::BetweenPolls;
+use crate::pools::desired::PoolsGoal;
 use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
 use crate::pools::poll::Poll;
+use crate::pools::state::BetweenPolls;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::{is_transient, without_timeout};
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};

@@ -3,7 +3,7 @@
 use maas_client::{NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::turn::{Turn, within};
+use super::job::{Turn, within};
 use crate::pools::addresses;
 use crate::problem::tolerate;
 

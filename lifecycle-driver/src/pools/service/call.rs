@@ -6,11 +6,11 @@ use std::sync::{Mutex, PoisonError};
 
 use sdk_transport::Error;
 
-use super::note::Job;
+use super::annotation::Job;
 use super::options::ServiceOptions;
+use crate::pools::desired::PoolsGoal;
 use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
-use crate::pools::seen::Seen;
+use crate::pools::snapshot::Seen;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;

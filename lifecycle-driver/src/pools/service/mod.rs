@@ -3,26 +3,26 @@
 //! What is done with a server is noted on it in MAAS, so that the same call goes on after an interruption with those that are left.
 
 mod after_tests;
+mod annotation;
 mod call;
-mod check;
-mod note;
+mod job;
 mod options;
 mod parameters;
+mod preflight;
 mod readiness;
 mod repair;
 mod replaced;
-mod servers;
+mod scheduler;
 mod shut_down;
-mod turn;
-mod turns;
+mod targets;
 
-pub(super) use self::check::{left_alone, left_out};
-pub(super) use self::note::{is_under_way, masked_annotation};
+pub(super) use self::annotation::{is_under_way, masked_annotation};
+pub(super) use self::preflight::{left_alone, left_out};
 pub(super) use self::repair::{Repaired, ToRepair, repair_left};
-pub(super) use self::servers::Whose;
+pub(super) use self::targets::Whose;
 
 pub use self::options::{ServiceOptions, ServicePreview, ServicedPools};
-pub use self::servers::Servers;
+pub use self::targets::Servers;
 
 use std::sync::Mutex;
 
@@ -30,9 +30,9 @@ use futures_util::future::BoxFuture;
 use sdk_transport::Error;
 
 use self::call::Service;
+use super::desired::PoolsGoal;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
-use super::goal::PoolsGoal;
 use super::program::OwnProgram;
 use crate::plan::agreement::plan_changed_error;
 use crate::problem::problems_to_error;

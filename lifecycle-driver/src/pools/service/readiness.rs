@@ -9,16 +9,16 @@ use lifecycle_core::{Owner, ms_of};
 use maas_client::Machine;
 use sdk_transport::Error;
 
+use super::annotation::is_under_way;
 use super::call::Service;
-use super::check::Waiting;
-use super::check::named;
-use super::note::is_under_way;
+use super::preflight::Waiting;
+use super::preflight::named;
 use crate::pools::codes::NOT_SERVICED;
+use crate::pools::desired::PoolsGoal;
 use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
 use crate::pools::hooks::Hook;
-use crate::pools::kubernetes::Workers;
-use crate::pools::seen::{Seen, is_running};
+use crate::pools::nodes::Workers;
+use crate::pools::snapshot::{Seen, is_running};
 
 impl PoolDriver {
     /// The machines of the pools, with their Nodes.

@@ -8,16 +8,16 @@ use lifecycle_core::spec::RepairStep;
 use maas_client::{Machine, NodeStatus, PowerOffOptions, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
+use super::annotation::{Job, Note, SERVICE};
 use super::call::Service;
-use super::note::{Job, Note, SERVICE};
+use super::job::{START_S, Turn, within};
 use super::options::ServiceOptions;
-use super::turn::{START_S, Turn, within};
 use crate::pools::addresses;
 use crate::pools::codes::OTHER_PROGRAM;
+use crate::pools::desired::PoolsGoal;
 use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
 use crate::pools::program::{OwnProgram, Program};
-use crate::pools::whose::LEASE_MS;
+use crate::pools::store::ownership::LEASE_MS;
 use crate::reconcile::operation::Reporter;
 
 /// So long a system that may hang gets to shut down.

@@ -2,7 +2,7 @@
 
 use sdk_transport::Error;
 
-use super::turn::Turn;
+use super::job::Turn;
 use crate::pools::codes::NOT_SERVICED;
 
 impl Turn<'_> {

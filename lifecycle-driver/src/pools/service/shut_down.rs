@@ -4,11 +4,11 @@ use lifecycle_core::duration_text;
 use maas_client::{Machine, PowerOffOptions, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::turn::{Turn, within};
+use super::job::{Turn, within};
 use crate::Problem;
 use crate::pools::codes::{NOT_SERVICED, POWER_CUT};
 use crate::pools::hooks::Hook;
-use crate::pools::seen::is_running;
+use crate::pools::snapshot::is_running;
 
 /// The only power type that MAAS 3.7.3 has asked to shut down (`models/node.py`, `_power_control_node`). It cuts the power of the others.
 const ASKED: &str = "ipmi";

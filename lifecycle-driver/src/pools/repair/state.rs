@@ -1,0 +1,209 @@
+//! Steps that are under way, each beside the polls of the operation.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::pin::pin;
+
+use futures_util::future::{BoxFuture, Either, select};
+use futures_util::stream::{FuturesUnordered, StreamExt};
+use lifecycle_core::spec::Repair;
+use lifecycle_core::{Millis, Owner, World};
+
+use super::options::RepairOptions;
+use super::policy::Care;
+use crate::pools::desired::PoolsGoal;
+use crate::pools::driver::PoolDriver;
+use crate::pools::service::{Repaired, ToRepair};
+use crate::reconcile::operation::Reporter;
+
+/// A step that is over.
+pub(super) struct Ended {
+    pub(super) system_id: String,
+    pub(super) hostname: String,
+    /// The key of the label that has asked for it.
+    pub(super) label: Option<String>,
+    pub(super) outcome: Repaired,
+}
+
+/// What an operation does with servers that do not answer.
+#[derive(Default)]
+pub(in crate::pools) struct Repairs {
+    /// Whether it does anything at all.
+    pub(in crate::pools) is_on: bool,
+    /// Whether the operation does nothing else.
+    pub(in crate::pools) is_alone: bool,
+    /// When it looked first.
+    pub(super) began_ms: Option<Millis>,
+    /// Whether it has looked for something to do.
+    pub(super) has_looked: bool,
+    /// What may be done where no document says it.
+    pub(super) allowed: Option<Repair>,
+    /// Host names of servers that somebody wants repaired.
+    pub(super) named: BTreeSet<String>,
+    running: FuturesUnordered<BoxFuture<'static, Ended>>,
+    pub(super) ended: Vec<Ended>,
+    /// Their system ids.
+    pub(super) at: BTreeSet<String>,
+    /// Those whose step has ended since the last look: what was seen of them is of before.
+    pub(super) just_ended: BTreeSet<String>,
+    /// When the next step is due.
+    pub(super) next_ms: Option<Millis>,
+    /// Servers that the engine installs anew, by system id.
+    pub(in crate::pools) installed_anew: BTreeSet<String>,
+    /// Servers that are marked as broken once their disks are erased, by system id, with the reason.
+    pub(super) to_be_marked: BTreeMap<String, String>,
+    /// Those with which nothing more can be done, by host name, with the reason.
+    pub(super) given_up: BTreeMap<String, String>,
+    /// The host names of those that were brought back.
+    pub(in crate::pools) back: BTreeSet<String>,
+    /// The same of those whose place others take.
+    pub(super) replaced: BTreeSet<String>,
+    /// The pools that allow something, each with whether one of its steps switches a server on.
+    pools: BTreeMap<String, bool>,
+}
+
+impl Repairs {
+    pub(in crate::pools) fn on() -> Self {
+        Self {
+            is_on: true,
+            ..Self::default()
+        }
+    }
+
+    /// Nothing is done with a server that somebody has named, for this reason.
+    pub(super) fn give_up(&mut self, hostname: &str, why: &str) {
+        if self.named.remove(hostname) {
+            self.given_up.insert(hostname.to_owned(), why.to_owned());
+        }
+    }
+
+    /// For other pools.
+    pub(in crate::pools) fn anew(&self) -> Self {
+        Self {
+            is_alone: self.is_alone,
+            allowed: self.allowed.clone(),
+            ..Self::on()
+        }
+    }
+
+    pub(super) fn of(options: &RepairOptions) -> Self {
+        Self {
+            allowed: options.allowed.clone(),
+            named: options.machines.iter().cloned().collect(),
+            is_alone: true,
+            ..Self::on()
+        }
+    }
+
+    /// Notes which pools allow something by now.
+    pub(in crate::pools) fn read(&mut self, goal: &PoolsGoal) {
+        let cares = Care::of_pools(goal, self.allowed.as_ref(), &BTreeSet::new());
+        let pools = cares.into_iter().filter(|_| self.is_on).map(|care| {
+            let starts = care
+                .repair
+                .restart_after_s
+                .or(care.repair.power_cycle_after_s);
+            (care.pool, starts.is_some())
+        });
+        self.pools = pools.collect();
+    }
+
+    /// Whether these repairs say when silent servers of a pool are replaced.
+    pub(in crate::pools) fn looks_after(&self, pool: &str) -> bool {
+        self.pools.contains_key(pool)
+    }
+
+    /// Whether they also decide about those that are off, which the engine would switch on and replace.
+    pub(in crate::pools) fn decides_about_power(&self, pool: &str) -> bool {
+        let starts = self.pools.get(pool);
+        starts.is_some_and(|starts| *starts || self.is_alone)
+    }
+
+    /// Whether the operation has to do with this pool: one that only repairs leaves those alone that allow nothing.
+    pub(in crate::pools) fn is_about(&self, pool: Option<&String>) -> bool {
+        !self.is_alone || pool.is_some_and(|pool| self.looks_after(pool))
+    }
+
+    /// Hides all other pools from the engine.
+    pub(in crate::pools) fn confine(&self, world: &mut World) {
+        for spec in &mut world.desired.clusters {
+            spec.workers.retain(|pool| self.is_about(Some(&pool.id)));
+        }
+        let observed = &mut world.observed;
+        observed
+            .nodes
+            .retain(|node| self.is_about(Some(&node.pool)));
+        let is_shown = |owner: &Owner| self.is_about(owner.pool.as_ref());
+        observed
+            .machines
+            .retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
+    }
+
+    /// Whether what the last poll has shown of a machine is outdated by something that was done since.
+    pub(in crate::pools) fn has_changed(&self, system_id: &str) -> bool {
+        self.just_ended.contains(system_id)
+    }
+
+    /// Whether there is nothing to do, and nothing under way.
+    pub(in crate::pools) fn is_done(&self) -> bool {
+        !self.is_on || self.has_looked && !self.is_waiting()
+    }
+
+    pub(super) fn is_at(&self, system_id: &str) -> bool {
+        self.at.contains(system_id) || self.just_ended.contains(system_id)
+    }
+
+    pub(super) fn is_due_at(&mut self, at_ms: Millis) {
+        self.next_ms = Some(self.next_ms.map_or(at_ms, |next| next.min(at_ms)));
+    }
+
+    pub(in crate::pools) fn has_running_steps(&self) -> bool {
+        !self.at.is_empty()
+    }
+
+    /// Whether something is under way.
+    pub(in crate::pools) fn is_at_work(&self) -> bool {
+        let is_idle = self.at.is_empty()
+            && self.just_ended.is_empty()
+            && self.named.is_empty()
+            && self.to_be_marked.is_empty();
+        !is_idle
+    }
+
+    /// Whether something is under way or will be.
+    pub(in crate::pools) fn is_waiting(&self) -> bool {
+        self.is_at_work() || self.next_ms.is_some()
+    }
+
+    /// Rests until the time is over or a step has ended. Steps go on meanwhile.
+    pub(in crate::pools) async fn rest(&mut self, time: impl Future<Output = ()>) {
+        if self.running.is_empty() {
+            return time.await;
+        }
+        if let Either::Right((Some(ended), _)) = select(pin!(time), self.running.next()).await {
+            self.ended.push(ended);
+        }
+    }
+
+    /// Begins a step. It goes on while the operation rests, and ends with it.
+    pub(super) fn begin(
+        &mut self,
+        driver: &PoolDriver,
+        goal: &PoolsGoal,
+        server: ToRepair,
+        label: Option<String>,
+        report: &Reporter,
+    ) {
+        let (driver, goal, report) = (driver.clone(), goal.clone(), report.clone());
+        let (system_id, hostname) = (server.system_id.clone(), server.hostname.clone());
+        self.at.insert(system_id.clone());
+        self.running.push(Box::pin(async move {
+            let outcome = Box::pin(driver.repair_server(&goal, server, &report)).await;
+            Ended {
+                system_id,
+                hostname,
+                label,
+                outcome,
+            }
+        }));
+    }
+}

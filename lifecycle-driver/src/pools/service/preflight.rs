@@ -1,0 +1,488 @@
+//! Which servers are to be serviced, and why that may be impossible. Whatever MAAS would do to them is known before the first one is touched.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use lifecycle_core::spec::{PoolsDocument, fingerprint};
+use lifecycle_core::{Owner, ms_of};
+use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
+use sdk_transport::{Error, ErrorKind};
+
+use super::annotation::{Job, Note, Phase, is_under_way};
+use super::options::{ServiceOptions, ServicePreview};
+use super::parameters;
+use super::shut_down;
+use super::shut_down::is_cut;
+use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
+use crate::pools::desired::PoolsGoal;
+use crate::pools::driver::PoolDriver;
+use crate::pools::hooks::Hook;
+use crate::pools::scripts::{is_good, unknown_tests};
+use crate::pools::snapshot::Seen;
+use crate::problem::problems_to_error;
+use crate::{Agreement, Problem, Purpose};
+
+/// So long a server takes to leave its pods, to start again and to get ready, at most.
+const RESTART_S: u32 = 1800;
+/// The time of a script that has no limit in MAAS: most of them end within it.
+const UNLIMITED_S: u32 = 3600;
+
+/// What is to be done, as a call finds it.
+pub(super) struct ServiceWork {
+    /// The job as annotations record it, with secrets masked.
+    pub(super) job: Job,
+    pub(super) preview: ServicePreview,
+    /// Those that are left.
+    pub(super) turns: Vec<Waiting>,
+    /// Servers that an earlier run has held, and their cluster gives back.
+    pub(super) stranded: Vec<String>,
+}
+
+/// A server that is to have its turn.
+pub(super) struct Waiting {
+    pub(super) system_id: String,
+    pub(super) hostname: String,
+    /// What an earlier call has begun with it.
+    pub(super) begun: Option<Note>,
+}
+
+impl PoolDriver {
+    /// What this call has to do.
+    pub(super) async fn work_for(
+        &self,
+        goal: &PoolsGoal,
+        options: &ServiceOptions,
+    ) -> Result<ServiceWork, Error> {
+        let name = &goal.spec.id;
+        let seen = self.look_with_workers(goal).await?.or_foreign();
+        seen.held()?;
+        seen.check_pause()?;
+        let mut blockers = unknown_pools(goal, options);
+        blockers.extend(seen.owner_blocker());
+        let mut job = Job::of(options);
+        let scripts = self.scripts(&job.tests).await?;
+        parameters::secrets(&options.parameters, &scripts)
+            .for_each(|secret| self.maas.mask(secret));
+        job.parameters = parameters::masked(&options.parameters, &scripts);
+        blockers.extend(unfit(&job, &scripts));
+        if job.tests.is_empty() && options.older_than_s.is_some() {
+            let message =
+                "only tests leave results in MAAS by which older ones are known".to_owned();
+            blockers.push(refusal(message, "name tests, or service all servers"));
+        }
+        let (cluster, has_tests) = (&seen.cluster, !job.tests.is_empty());
+        if has_tests && let Some(why) = &cluster.tests_unsupported_reason {
+            blockers.push(refusal(why.clone(), "its servers can be restarted"));
+        }
+        if has_tests && self.maas.whoami().await?.is_no_administrator() {
+            let message = "only administrators of MAAS may test servers";
+            let error = Error::new(ErrorKind::Forbidden, message);
+            blockers.push(Problem::from_error(&error.with_hint("use the key of one")));
+        }
+        let hosts = self.vm_hosts().await?;
+        let mut servers: Vec<_> = seen.ours().collect();
+        let place = |pool: &Option<String>| {
+            let mut pools = goal.spec.pools();
+            pools.position(|it| Some(&it.id) == pool.as_ref())
+        };
+        // Those that were begun first: they are out of service.
+        servers.sort_by_key(|(machine, owner)| {
+            let is_begun = Note::read(&machine.workload_annotations)
+                .is_some_and(|note| note.job.is_same_as(&job) && note.phase != Phase::Done);
+            (!is_begun, place(&owner.pool), machine.hostname.clone())
+        });
+        let (mut turns, mut done) = (Vec::new(), Vec::new());
+        let (mut warnings, mut away) = (seen.foreign_warnings(), Vec::new());
+        let mut cut = Vec::new();
+        for (machine, owner) in servers {
+            let why_away = seen.why_away(machine, owner, options);
+            away.extend(why_away.as_ref().map(|why| named(machine, why)));
+            if !options.concerns(owner) {
+                continue;
+            }
+            if let Some(why) = why_away.or_else(|| left_out(&seen, machine)) {
+                warnings.push(left_alone(machine, &why));
+                continue;
+            }
+            let note = Note::read(&machine.workload_annotations);
+            // An earlier release may have stored secrets, which must not be written again.
+            let own = note.filter(|note| note.job.is_same_as(&job));
+            let own = own.map(|note| Note {
+                job: job.clone(),
+                ..note
+            });
+            if own.as_ref().is_some_and(|note| note.phase == Phase::Done) {
+                done.push(machine.hostname.clone());
+                continue;
+            }
+            if own.is_none()
+                && self
+                    .has_passed_lately(machine, &job, &scripts, options)
+                    .await?
+            {
+                continue;
+            }
+            if let Some(why) = why_not(machine, own.is_some(), &hosts) {
+                blockers.push(cannot(machine, &why));
+            }
+            let has_begun = own
+                .as_ref()
+                .is_some_and(|note| note.phase == Phase::Working);
+            if is_cut(machine) && !has_begun && !self.hooks.has(Hook::ShutDown) {
+                cut.push(&*machine.hostname);
+            }
+            turns.push(Waiting {
+                system_id: machine.system_id.clone(),
+                hostname: machine.hostname.clone(),
+                begun: own,
+            });
+        }
+        if !cut.is_empty() {
+            let names = cut.join(", ");
+            if options.allow_power_cut {
+                warnings.push(shut_down::warning(&names));
+            } else {
+                blockers.push(Problem::from_error(&shut_down::refused(&names)));
+            }
+        }
+        let replaces = cluster.remediation_warning.iter();
+        warnings.extend(replaces.map(|message| Problem::warning(REPLACED, message)));
+        if let Some(why) = &cluster.busy_reason {
+            warnings.push(warning(format!("the first server waits: {why}")));
+        }
+        if let Some(workers) = &seen.workers {
+            let budgets = workers.strict_budgets().await?;
+            warnings.extend(budgets.iter().map(|budget| {
+                let message = format!(
+                    "the disruption budget {budget} lets no pod go now: servers that run one wait for it"
+                );
+                warning(message)
+            }));
+        }
+        let leaving: Vec<String> = turns.iter().map(|it| it.hostname.clone()).collect();
+        warnings.extend(seen.pods_that_end(&leaving).await?);
+        warnings.extend(seen.unread(&leaving).await?);
+        // Those that this call has out of service come back first.
+        if turns.first().is_some_and(|next| next.begun.is_none()) {
+            blockers.extend(no_room(&away, options.at_once()));
+        }
+        let room = options.at_once().saturating_sub(away.len()).max(1);
+        let rounds = turns.len().div_ceil(room);
+        let tests_s: u32 = scripts.iter().map(limit_s).sum();
+        let drains = goal.spec.pools().map(|pool| pool.drain_deadline_s);
+        let drain_s = drains.max().filter(|_| seen.workers.is_some());
+        let turn_s = RESTART_S
+            .max(drain_s.unwrap_or(0))
+            .saturating_add(tests_s)
+            .saturating_add(options.between_s);
+        let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
+        let is_next = |machine: &Machine| turns.iter().any(|it| it.system_id == machine.system_id);
+        let masked = ServiceOptions {
+            parameters: job.parameters.clone(),
+            ..options.clone()
+        };
+        let agreement = Agreement::new(Purpose::Service, name, self.place(), fingerprint(&masked))
+            .of_machines(&seen, is_next);
+        let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
+        Ok(ServiceWork {
+            job,
+            preview: ServicePreview {
+                name: name.clone(),
+                machines: turns.iter().map(|server| server.hostname.clone()).collect(),
+                done,
+                agreement: blockers.is_empty().then(|| agreement.seal()),
+                blockers,
+                warnings,
+                most_s: rounds.saturating_mul(turn_s),
+            },
+            turns,
+            stranded: stranded.map(|it| it.system_id.clone()).collect(),
+        })
+    }
+
+    /// Whether silent servers can be tested as pools want it.
+    ///
+    /// # Errors
+    /// [`Refused`](ErrorKind::Refused) for scripts that there are not, and for those that would cost a server its disks or its addresses.
+    pub(in crate::pools) async fn check_repairs(
+        &self,
+        document: &PoolsDocument,
+    ) -> Result<(), Error> {
+        for repair in document.pools.iter().filter_map(|it| it.repair.as_ref()) {
+            let job = Job {
+                tests: repair.tests.clone(),
+                ..Job::default()
+            };
+            let problems = unfit(&job, &self.scripts(&job.tests).await?);
+            if !problems.is_empty() {
+                return Err(problems_to_error(&problems));
+            }
+        }
+        Ok(())
+    }
+
+    /// Why a server in use cannot be restarted or tested.
+    pub(in crate::pools) async fn why_not_repaired(
+        &self,
+        seen: &Seen,
+        machine: &Machine,
+    ) -> Result<Option<String>, Error> {
+        if let Some(why) = left_out(seen, machine) {
+            return Ok(Some(why));
+        }
+        Ok(why_not(machine, true, &self.vm_hosts().await?))
+    }
+
+    /// Why nobody gives a server back that does not answer.
+    pub(in crate::pools) async fn why_not_replaced(
+        &self,
+        machine: &Machine,
+    ) -> Result<Option<String>, Error> {
+        let why = why_kept(machine, &self.vm_hosts().await?);
+        Ok(why.map(str::to_owned))
+    }
+
+    /// The system ids of machines that are VM hosts.
+    async fn vm_hosts(&self) -> Result<BTreeSet<String>, Error> {
+        let hosts = match self.maas.vm_hosts().list().await {
+            // Later versions of MAAS have none.
+            Err(error) if error.kind() == ErrorKind::Gone => return Ok(BTreeSet::new()),
+            hosts => hosts?.complete()?,
+        };
+        let ids = hosts.into_iter().filter_map(|host| host.host?.system_id);
+        Ok(ids.collect())
+    }
+
+    /// Whether a server has passed all scripts of its tests within the time that was named.
+    async fn has_passed_lately(
+        &self,
+        machine: &Machine,
+        job: &Job,
+        scripts: &[Script],
+        options: &ServiceOptions,
+    ) -> Result<bool, Error> {
+        let Some(older_than_s) = options.older_than_s else {
+            return Ok(false);
+        };
+        let since_ms = self.now_ms().saturating_sub(ms_of(older_than_s));
+        let sets = self.test_results(&machine.system_id).await?;
+        let passed = |script: &Script| {
+            sets.iter().any(|set| {
+                // One for each disk that it tests.
+                let mut results = set.results.iter().filter(|it| it.name == script.name);
+                let is_passed = |result: &ScriptResult| {
+                    let ended = result.ended.map(Timestamp::as_millisecond);
+                    is_good(result.status) && ended.is_some_and(|ended| ended >= since_ms)
+                };
+                results.next().is_some_and(is_passed) && results.all(is_passed)
+            })
+        };
+        let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
+        let mut others = others.into_iter();
+        Ok(!passed.is_empty() && others.all(|it| is_for_others(it, job, &sets)))
+    }
+}
+
+/// Whether MAAS has left a script out on a machine when it ran others of its tag there: it is for other hardware.
+fn is_for_others(script: &Script, job: &Job, sets: &[ScriptSet]) -> bool {
+    let came = script.history.iter().filter_map(|it| it.created).min();
+    let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
+    !script.for_hardware.is_empty()
+        && !job.tests.contains(&script.name)
+        && !sets.iter().any(has_run)
+        && sets.iter().any(|set| set.started > came)
+}
+
+fn refusal(message: String, hint: impl Into<String>) -> Problem {
+    Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
+}
+
+fn unknown_pools(goal: &PoolsGoal, options: &ServiceOptions) -> Vec<Problem> {
+    let known: Vec<&str> = goal.spec.pools().map(|pool| &*pool.id).collect();
+    let unknown = options
+        .pools
+        .iter()
+        .filter(|name| !known.contains(&&***name));
+    let problems = unknown.map(|name| {
+        if goal.manager.is_some() && *name == "control-plane" {
+            let message = format!("the control plane of {} is not serviced", goal.spec.id);
+            return refusal(
+                message,
+                "etcd could lose its majority with each server of it",
+            );
+        }
+        let message = format!("{} has no pool {name}", goal.spec.id);
+        refusal(message, format!("it has {}", known.join(", ")))
+    });
+    problems.collect()
+}
+
+/// Scripts that there are not, and those that would cost a server in use its disks or its addresses.
+fn unfit(job: &Job, scripts: &[Script]) -> Vec<Problem> {
+    let missing = unknown_tests(&job.tests, scripts).map(|test| {
+        let message = format!("MAAS has no testing script {test}");
+        let hint = "`palette-maas maas scripts list` shows all of them";
+        refusal(message, hint)
+    });
+    let unfit = scripts.iter().filter_map(|script| {
+        let why = match (script.destructive, script.apply_configured_networking) {
+            (true, _) => "it writes on the disks of servers that are in use",
+            (_, true) => "a server that does not start with it loses its addresses and bridges",
+            _ => return None,
+        };
+        let message = format!("the script {} cannot be run: {why}", script.name);
+        Some(refusal(message, "test with it before a server is deployed"))
+    });
+    missing.chain(unfit).collect()
+}
+
+/// Why a server would be lost, or never come back.
+fn why_not(machine: &Machine, is_begun: bool, hosts: &BTreeSet<String>) -> Option<String> {
+    let is_in_order = machine.status == NodeStatus::Deployed
+        || is_begun && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
+    Some(if !is_in_order {
+        format!("it is {}", machine.status_name)
+    } else if let Some(why) = why_kept(machine, hosts) {
+        why.to_owned()
+    } else if machine.osystem.is_empty() {
+        "MAAS has forgotten what runs on it, and would take it for a free one after a failure"
+            .to_owned()
+    } else {
+        return None;
+    })
+}
+
+/// What would be lost beyond the server itself.
+fn why_kept(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
+    if machine.ephemeral_deploy {
+        Some("it runs from memory, and nothing of it is there after a restart")
+    } else if hosts.contains(&machine.system_id) {
+        Some("it is a VM host, whose machines would stop with it")
+    } else {
+        None
+    }
+}
+
+fn cannot(machine: &Machine, why: &str) -> Problem {
+    let message = format!("{} cannot be serviced: {why}", machine.hostname);
+    refusal(
+        message,
+        "`palette-maas pools maintenance` has it left out; it counts as away then",
+    )
+}
+
+/// Why no server may leave, if so many are away already.
+fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
+    if away.len() < at_once {
+        return None;
+    }
+    let (away, more) = (away.join(", "), away.len() + 1);
+    let message =
+        format!("no server can leave: {at_once} may be away at a time, and away already: {away}");
+    let hint = format!("end that first, or let {more} be away with `max_parallel`");
+    Some(refusal(message, hint))
+}
+
+/// Why a server has no turn.
+pub(in crate::pools) fn left_out(seen: &Seen, machine: &Machine) -> Option<String> {
+    let worker = seen.cluster.worker(&machine.system_id);
+    if let Some(why) = worker.and_then(|it| it.skip_reason.as_ref()) {
+        Some(why.clone())
+    } else if ["", "manual"].contains(&&*machine.power_type) {
+        Some("MAAS cannot switch it".to_owned())
+    } else {
+        None
+    }
+}
+
+pub(in crate::pools) fn left_alone(machine: &Machine, why: &str) -> Problem {
+    warning(format!("{} is left out: {why}", machine.hostname))
+}
+
+fn warning(message: String) -> Problem {
+    Problem::warning(LEFT_ALONE, message)
+}
+
+/// `0:30:00`, or `2 days, 0:00:00`.
+fn limit_s(script: &Script) -> u32 {
+    let (days, time) = match script.timeout.split_once(" day") {
+        Some((days, rest)) => (days.parse().unwrap_or(0), rest.rsplit(' ').next()),
+        None => (0, Some(&*script.timeout)),
+    };
+    let parts = time.unwrap_or_default().split(':');
+    let time = parts.fold(0, |sum: u32, part| {
+        let part: f64 = part.parse().unwrap_or(0.0);
+        sum.saturating_mul(60).saturating_add(part as u32)
+    });
+    match time.saturating_add(u32::saturating_mul(days, 86_400)) {
+        0 => UNLIMITED_S,
+        limit => limit,
+    }
+}
+
+/// A server that is away, with the reason.
+pub(super) fn named(machine: &Machine, why: &str) -> String {
+    format!("{} ({why})", machine.hostname)
+}
+
+impl Seen {
+    /// Why a server is away that a call with these options would not bring back.
+    pub(super) fn why_away(
+        &self,
+        machine: &Machine,
+        owner: &Owner,
+        options: &ServiceOptions,
+    ) -> Option<String> {
+        let notes = &machine.workload_annotations;
+        let note = Note::read(notes);
+        if machine.locked {
+            Some("it is locked".to_owned())
+        } else if !is_under_way(notes) {
+            let is_set_aside = self.is_in_maintenance(machine);
+            is_set_aside.then(|| "it is in maintenance".to_owned())
+        } else if options.concerns(owner)
+            && note
+                .as_ref()
+                .is_some_and(|note| note.job.is_same_as(&Job::of(options)))
+        {
+            None
+        } else {
+            let tests = note.map(|note| note.job.tests.join(", "));
+            Some(match tests.as_deref() {
+                None => "a newer program has it out of service".to_owned(),
+                Some("") => "another call has it out of service for a restart".to_owned(),
+                Some(tests) => format!("another call has it out of service for {tests}"),
+            })
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_script_for_other_hardware_is_not_missing() {
+        let script = |came: &str| -> Script {
+            let history = json!([{"created": came}]);
+            let script = json!({"name": "bios-r740", "tags": ["firmware"], "for_hardware": ["pci:8086:1918"], "history": history});
+            serde_json::from_value(script).unwrap()
+        };
+        let set =
+            json!({"started": "Wed, 02 Dec 2026 10:00:00 +0000", "results": [{"name": "bmc"}]});
+        let sets: [ScriptSet; 1] = [serde_json::from_value(set).unwrap()];
+        let (old, new) = (
+            script("Tue, 01 Dec 2026 10:00:00 +0000"),
+            script("Thu, 03 Dec 2026 10:00:00 +0000"),
+        );
+        let by = |test: &str| Job {
+            tests: vec![test.to_owned()],
+            ..Job::default()
+        };
+        assert!(is_for_others(&old, &by("firmware"), &sets));
+        assert!(!is_for_others(&new, &by("firmware"), &sets));
+        assert!(!is_for_others(&old, &by("bios-r740"), &sets));
+    }
+}

@@ -1,0 +1,120 @@
+//! Checks the user data of each pool before any machine is released or deployed for it.
+
+use std::collections::BTreeMap;
+
+use lifecycle_core::{Action, Code, Plan, Verb, World};
+use maas_client::{user_data_error, user_data_problems, user_data_size_error};
+use sdk_transport::Error;
+
+use super::desired::PoolsGoal;
+use super::driver::PoolDriver;
+use super::file::PoolsFile;
+use crate::Problem;
+use crate::plan::render::has_action;
+use crate::problem::problems_to_error;
+
+/// The problems in each pool's user data, which is in `texts`. Unusable data is an error if a machine may be deployed with it.
+pub(super) fn left_out(
+    file: &PoolsFile,
+    texts: &BTreeMap<String, String>,
+    plan: &Plan,
+    world: &World,
+) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for (index, pool) in file.document.pools.iter().enumerate() {
+        let Some(text) = texts.get(&pool.name) else {
+            continue;
+        };
+        let may_deploy = has_action(plan, "deploy", &pool.name) || is_unfinished(world, &pool.name);
+        let is_fatal = may_deploy && user_data_error(text).is_some();
+        problems.extend(user_data_problems(text).iter().map(|what| match is_fatal {
+            true => problem(file, index, what),
+            false => problem(file, index, what).into_warning(),
+        }));
+    }
+    problems
+}
+
+/// Rejects user data that MAAS cannot accept, before a run spends time on planning with it.
+///
+/// # Errors
+/// [`Refused`](sdk_transport::ErrorKind::Refused) for each pool that would deploy such data.
+pub(super) fn check_size(file: &PoolsFile) -> Result<(), Error> {
+    let texts = file.user_data()?;
+    let pools = file.document.pools.iter().enumerate();
+    let problems = pools
+        .filter(|(_, pool)| pool.size > 0)
+        .filter_map(|(index, pool)| {
+            let what = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
+            Some(problem(file, index, &what))
+        });
+    match &*problems.collect::<Vec<_>>() {
+        [] => Ok(()),
+        problems => Err(problems_to_error(problems)),
+    }
+}
+
+/// Removes the actions that would replace a machine with one that has unusable user data, and returns the reason.
+///
+/// This is for repairs, which make no plan first and can still restart machines.
+pub(super) fn hold_back(goal: &PoolsGoal, actions: &mut Vec<Action>) -> Option<Error> {
+    let mut problems = Vec::new();
+    for (index, pool) in goal.document.as_ref()?.pools.iter().enumerate() {
+        let replaces = |action: &Action| {
+            action.pool() == Some(&pool.name)
+                && matches!(
+                    action.verb,
+                    Verb::Allocate { .. }
+                        | Verb::Deploy { .. }
+                        | Verb::Drain { .. }
+                        | Verb::Release { .. }
+                )
+        };
+        let template = goal.templates.get(&pool.name);
+        let text = template.and_then(|template| template.user_data.as_deref());
+        let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
+        if let Some(what) = text.and_then(user_data_error) {
+            actions.retain(|action| !replaces(action));
+            problems.push(unlocated_problem(&pool.name, index, &what));
+        }
+    }
+    (!problems.is_empty()).then(|| problems_to_error(&problems))
+}
+
+fn problem(file: &PoolsFile, index: usize, what: &str) -> Problem {
+    unlocated_problem(&file.document.pools[index].name, index, what).located(&file.positions)
+}
+
+fn unlocated_problem(pool: &str, index: usize, what: &str) -> Problem {
+    let message = format!("`user_data` of {pool} {what}");
+    Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
+}
+
+/// Whether a pool has fewer up-to-date machines than its size. A watch deploys the rest later, even if no plan can do so now.
+fn is_unfinished(world: &World, pool: &str) -> bool {
+    let mut specs = world.desired.clusters.iter().filter_map(|it| it.pool(pool));
+    specs.any(|spec| {
+        let nodes = world.observed.nodes.iter().filter(|node| node.pool == pool);
+        let up_to_date = nodes.filter(|node| node.revision.as_ref() == Some(&spec.revision));
+        up_to_date.count() < spec.size as usize
+    })
+}
+
+impl PoolDriver {
+    /// The errors among them, for those who make no plan before they begin.
+    ///
+    /// # Errors
+    /// Those of the client.
+    pub(super) async fn unusable_user_data(&self, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+        let texts = file.user_data()?;
+        if texts
+            .values()
+            .all(|text| user_data_problems(text).is_empty())
+        {
+            return Ok(Vec::new());
+        }
+        let mut blockers = self.preview(file).await?.blockers;
+        blockers.retain(|problem| problem.path.ends_with("/user_data"));
+        Ok(blockers)
+    }
+}
