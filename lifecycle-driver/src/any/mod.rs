@@ -55,7 +55,7 @@ impl AnyDriver {
         let watch = match &mut self {
             Self::Clusters(driver) => &mut driver.context.watch,
             Self::ClusterApi(driver) => &mut driver.watch,
-            Self::Pools(driver) => &mut driver.watch,
+            Self::Pools(driver) => &mut driver.context.watch,
         };
         *watch = watch.clone().timeout(timeout);
         self
@@ -68,7 +68,7 @@ impl AnyDriver {
         let limits = match &mut self {
             Self::Clusters(driver) => &mut driver.context.limits,
             Self::ClusterApi(driver) => &mut driver.limits,
-            Self::Pools(driver) => &mut driver.limits,
+            Self::Pools(driver) => &mut driver.context.limits,
         };
         let agreed = agreed.map(|agreed| Arc::new(agreed.clone()));
         *limits = OperationLimits {
@@ -125,7 +125,7 @@ impl AnyDriver {
         match self {
             Self::Clusters(driver) => driver.plan_in_words(plan).await,
             Self::ClusterApi(_) => Ok(plan.clone()),
-            Self::Pools(driver) => render::describe_plan(plan, &driver.maas).await,
+            Self::Pools(driver) => render::describe_plan(plan, &driver.context.maas).await,
         }
     }
 
@@ -259,9 +259,7 @@ impl AnyDriver {
     /// gateways.
     pub fn servers(&self, name: &str, document: Option<&AnyDocument>) -> Result<Servers, Error> {
         match (self, document) {
-            (Self::Pools(driver), Some(document)) => {
-                Ok(Servers::of_pools(driver, &document.pools()?))
-            }
+            (Self::Pools(driver), Some(document)) => Ok(driver.targets(&document.pools()?)),
             (Self::Pools(_), None) => Err(Error::invalid_input(format!(
                 "{name}: the servers of machine pools are serviced by their document"
             ))

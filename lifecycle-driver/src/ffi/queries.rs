@@ -135,7 +135,7 @@ pub(super) async fn run_query(
         ),
         Query::CheckManifests(source) => {
             let cluster = source.cluster()?;
-            to_json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
+            to_json(&check(&pools()?.context.maas, &cluster, &cluster.positions).await)
         }
     }
 }

@@ -9,28 +9,28 @@ use maas_client::{IpAddressFilter, Link, LinkMode, Machine, ReleaseIpAddress, Re
 use sdk_transport::{Error, ErrorKind};
 
 use super::codes::ADDRESS_RESERVED;
-use super::driver::PoolDriver;
+use super::context::Context;
 use super::store::annotations::{ADDRESSES, RESERVED_ADDRESSES};
 use crate::Problem;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::is_transient;
 
-fn annotated<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
+fn read_annotation<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
     let value = machine.workload_annotations.get(key);
     value.iter().flat_map(|it| it.split_whitespace()).collect()
 }
 
-async fn annotate(
-    driver: &PoolDriver,
+async fn write_annotation(
+    ctx: &Context,
     machine: &Machine,
     key: &str,
     addresses: BTreeSet<&str>,
 ) -> Result<(), Error> {
-    if addresses == annotated(machine, key) {
+    if addresses == read_annotation(machine, key) {
         return Ok(());
     }
     let value = Vec::from_iter(addresses).join(" ");
-    driver.mark(&machine.system_id, vec![(key, value)]).await
+    ctx.annotate(&machine.system_id, vec![(key, value)]).await
 }
 
 /// Returns the IP addresses that a machine's installed system uses.
@@ -38,7 +38,7 @@ async fn annotate(
 /// These are its addresses in MAAS, and those that its machine pool has reserved for it because MAAS released them after a failed test.
 #[must_use]
 pub fn addresses_of(machine: &Machine) -> Vec<String> {
-    let reserved = annotated(machine, RESERVED_ADDRESSES).into_iter();
+    let reserved = read_annotation(machine, RESERVED_ADDRESSES).into_iter();
     let assigned = machine.ip_addresses.iter().cloned();
     reserved.map(str::to_owned).chain(assigned).collect()
 }
@@ -48,21 +48,21 @@ fn automatic_links(machine: &Machine) -> impl Iterator<Item = &Link> {
     links.filter(|link| link.mode == LinkMode::Auto)
 }
 
-fn automatic(machine: &Machine) -> BTreeSet<&str> {
-    let mut addresses = annotated(machine, ADDRESSES);
+fn automatic_addresses(machine: &Machine) -> BTreeSet<&str> {
+    let mut addresses = read_annotation(machine, ADDRESSES);
     addresses.extend(automatic_links(machine).filter_map(|link| link.ip_address.as_deref()));
     addresses
 }
 
 /// The annotation that records the automatic addresses of a new member, so that any process can detect their loss.
-pub(super) fn annotation(machine: &Machine) -> Option<(&'static str, String)> {
-    let addresses = Vec::from_iter(automatic(machine));
+pub(super) fn initial_annotation(machine: &Machine) -> Option<(&'static str, String)> {
+    let addresses = Vec::from_iter(automatic_addresses(machine));
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
 }
 
 /// Records the automatic addresses before a test starts. Members that earlier releases deployed have no record yet.
-pub(super) async fn track(driver: &PoolDriver, machine: &Machine) -> Result<(), Error> {
-    annotate(driver, machine, ADDRESSES, automatic(machine)).await
+pub(super) async fn track(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+    write_annotation(ctx, machine, ADDRESSES, automatic_addresses(machine)).await
 }
 
 /// Whether the machine has automatic addresses that a failed test puts at risk.
@@ -78,7 +78,7 @@ pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
         return Vec::new();
     }
     let held = addresses_of(machine);
-    let tracked = annotated(machine, ADDRESSES).into_iter();
+    let tracked = read_annotation(machine, ADDRESSES).into_iter();
     tracked
         .filter(|address| !held.iter().any(|it| it == address))
         .collect()
@@ -88,17 +88,17 @@ pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) names an address that can no longer be reserved. The machine must then stay off.
-pub(super) async fn secure(
-    driver: &PoolDriver,
+pub(super) async fn reserve_released(
+    ctx: &Context,
     machine: &Machine,
     report: &Reporter,
 ) -> Result<(), Error> {
     let name = &machine.hostname;
-    let mut reserved = annotated(machine, RESERVED_ADDRESSES);
+    let mut reserved = read_annotation(machine, RESERVED_ADDRESSES);
     for address in unprotected(machine) {
-        reserve(driver, machine, address).await?;
+        reserve(ctx, machine, address).await?;
         reserved.insert(address);
-        annotate(driver, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
+        write_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
         let message = format!(
             "MAAS released the address {address} of {name} after a failed test; the address is now reserved, because the installed system still uses it"
         );
@@ -108,8 +108,8 @@ pub(super) async fn secure(
     Ok(())
 }
 
-async fn reserve(driver: &PoolDriver, machine: &Machine, address: &str) -> Result<(), Error> {
-    let api = driver.maas.ip_addresses();
+async fn reserve(ctx: &Context, machine: &Machine, address: &str) -> Result<(), Error> {
+    let api = ctx.maas.ip_addresses();
     let Err(error) = api.reserve(&ReserveIpAddress::new().ip(address)).await else {
         return Ok(());
     };
@@ -133,9 +133,9 @@ async fn reserve(driver: &PoolDriver, machine: &Machine, address: &str) -> Resul
 }
 
 /// Frees the addresses that were reserved for a machine that has left its pool. A failure is reported as a warning.
-pub(super) async fn release_reserved(driver: &PoolDriver, machine: &Machine, report: &Reporter) {
-    let api = driver.maas.ip_addresses();
-    for address in annotated(machine, RESERVED_ADDRESSES) {
+pub(super) async fn release_reserved(ctx: &Context, machine: &Machine, report: &Reporter) {
+    let api = ctx.maas.ip_addresses();
+    for address in read_annotation(machine, RESERVED_ADDRESSES) {
         if let Err(error) = api.release(address, &ReleaseIpAddress::new()).await {
             let message = format!(
                 "the address {address} of {} may still be reserved: {}",

@@ -7,32 +7,201 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Millis, Rev, World};
+use lifecycle_core::{ClusterSpec, Code, Millis, Rev, Verb, World};
 use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 
-use super::driver::PoolDriver;
-use super::snapshot::Seen;
-use super::state::BetweenPolls;
-use super::sticky;
-use super::sticky::disks::{Keeps, choose};
-use super::store::annotations;
-use super::store::annotations::{LEAVING, REMOVED, REVISION};
-use super::template::deployment;
-use super::unfit::USABLE_BY;
+use super::context::Context;
+use super::desired::{PreservedDisks, deploy_options};
+use super::snapshot::Snapshot;
+use super::sticky::disks::select_disks;
+use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
+use super::store::read_tag_comment;
+use crate::Problem;
+
+/// What is known of machines between two polls.
+#[derive(Default)]
+pub(super) struct Candidates {
+    /// Images and free addresses, with the time when they were read.
+    facts: Option<(Millis, DeployFacts)>,
+    /// The host names of machines that are not taken, by the reason.
+    unusable: BTreeMap<String, BTreeSet<String>>,
+    /// The comments of the tags of pools that preserve disks, by tag.
+    tag_comments: BTreeMap<String, String>,
+    /// How often MAAS has refused to deploy a machine, by system ID.
+    refusals: BTreeMap<String, u32>,
+}
+
+impl Candidates {
+    /// Why machines are not taken, as sentences with their host names.
+    pub(super) fn reasons(&self) -> impl Iterator<Item = String> {
+        self.unusable.iter().map(|(why, hostnames)| {
+            let mut names: Vec<&str> = hostnames.iter().map(|name| &**name).collect();
+            let more = names.len().saturating_sub(MAX_LISTED_NAMES);
+            names.truncate(MAX_LISTED_NAMES);
+            match more {
+                0 => format!("{}: {why}", names.join(", ")),
+                more => format!("{} and {more} more: {why}", names.join(", ")),
+            }
+        })
+    }
+
+    /// Adds to a lack of machines which ones are not for the pools, and why.
+    pub(super) fn explain_blockers(&self, blockers: &mut [Problem]) {
+        let lacks = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
+        for problem in &mut *blockers {
+            if let Some(message) = without_tag(&problem.message) {
+                problem.message = message;
+                "change the document, or add a machine that the pool can use"
+                    .clone_into(&mut problem.hint);
+            }
+        }
+        let mut lacking = blockers.iter_mut();
+        if let Some(problem) = lacking.find(|problem| lacks.contains(&&*problem.code)) {
+            for reason in self.reasons() {
+                problem.message = format!("{}; {reason}", problem.message);
+            }
+        }
+    }
+
+    /// Counts a refusal to deploy a machine.
+    pub(super) fn record_refusal(&mut self, system_id: &str, error: &Error) {
+        let refusals = self.refusals.entry(system_id.to_owned()).or_default();
+        *refusals = if is_permanent(error) {
+            MAX_DEPLOY_REFUSALS
+        } else {
+            refusals.saturating_add(1)
+        };
+    }
+
+    /// Whether MAAS will not deploy this machine.
+    pub(super) fn is_refused(&self, system_id: &str) -> bool {
+        let refusals = self.refusals.get(system_id);
+        refusals.is_some_and(|refusals| *refusals >= MAX_DEPLOY_REFUSALS)
+    }
+
+    /// Forgets the refusals of machines that are no longer members.
+    pub(super) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
+        self.refusals.retain(|id, _| is_member(id));
+    }
+
+    /// Reads the data that [`Self::restrict`] needs. Makes no request unless a pool may need another machine.
+    pub(super) async fn refresh(
+        &mut self,
+        ctx: &Context,
+        document: &PoolsDocument,
+        spec: &ClusterSpec,
+        snapshot: &Snapshot,
+    ) -> Result<(), Error> {
+        let machines = candidate_machines(spec, snapshot);
+        let mut pools = document.pools.iter();
+        let is_short = pools.any(|pool| needs_machine(pool, snapshot, spec));
+        let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > FACTS_TTL_MS;
+        if is_short && !machines.is_empty() && self.facts.as_ref().is_none_or(is_stale) {
+            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
+            self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
+        }
+        self.tag_comments.clear();
+        for pool in &document.pools {
+            if is_short && !pool.keep_disks.is_empty() {
+                let tag = pool_tag(&document.name, &pool.name);
+                let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();
+                self.tag_comments.insert(tag, comment);
+            }
+        }
+        Ok(())
+    }
+
+    /// Restricts the engine to the machines that each pool can use.
+    pub(super) fn restrict(
+        &mut self,
+        document: &PoolsDocument,
+        snapshot: &Snapshot,
+        world: &mut World,
+    ) {
+        let mut requirements: Vec<PoolRequirements<'_>> = Vec::new();
+        for pool in &document.pools {
+            let (tag, deployment) = (pool_tag(&document.name, &pool.name), deploy_options(pool));
+            let earlier = requirements.iter();
+            requirements.push(PoolRequirements {
+                pool,
+                cache_key: earlier.take_while(|it| it.deployment != deployment).count(),
+                deployment,
+                comment: self.tag_comments.get(&tag).cloned(),
+                tag,
+            });
+        }
+        let specs = world.desired.clusters.iter();
+        let machines = specs.flat_map(|spec| candidate_machines(spec, snapshot));
+        let machines = machines.map(|(machine, leaving_pool)| {
+            let candidate = Candidate {
+                machine,
+                leaving_pool,
+                facts: self.facts.as_ref().map(|(_, facts)| facts),
+                cache: BTreeMap::new(),
+            };
+            (&*machine.system_id, candidate)
+        });
+        let machines = machines.collect();
+        self.unusable = exclude_unusable(&requirements, machines, world);
+    }
+}
+
+/// How the tag begins by which the engine is told which machines a pool can use. MAAS has no such tag.
+const USABLE_BY: &str = "usable-by-";
+
+/// What the engine says of a pool's own machine that lacks this tag, for people; nothing for any other text.
+pub(super) fn without_tag(text: &str) -> Option<String> {
+    let (before, after) = text.split_once(&format!(", pool now needs {USABLE_BY}"))?;
+    let (machine, _) = before.rsplit_once(" has ")?;
+    let rest = after.find(',').map_or("", |end| &after[end..]);
+    Some(format!("{machine} could not come back{rest}"))
+}
+
+/// So many host names stand in a sentence.
+const MAX_LISTED_NAMES: usize = 5;
+/// After so many refusals that could pass an allocated machine is given back.
+const MAX_DEPLOY_REFUSALS: u32 = 3;
+
+/// Whether MAAS says that it cannot deploy a machine as it is, such as one without a root filesystem or a locked one. Another machine may do.
+pub(super) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
+    matches!(verb, Verb::Deploy { .. }) && is_permanent(error)
+}
+
+fn is_permanent(error: &Error) -> bool {
+    matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::Forbidden)
+}
+
+/// Returns the free machines, and the outdated members with the pool that they are about to leave.
+fn candidate_machines<'a>(
+    spec: &ClusterSpec,
+    snapshot: &'a Snapshot,
+) -> Vec<(&'a Machine, Option<&'a str>)> {
+    let free = snapshot.machines.iter().filter(|machine| {
+        machine.status == NodeStatus::Ready && !snapshot.owners.contains_key(&machine.system_id)
+    });
+    let outdated = snapshot.members().filter_map(|(machine, owner)| {
+        let pool = owner.pool.as_deref()?;
+        let is_outdated =
+            machine.workload_annotations.get(REVISION) != desired_revision(pool, spec);
+        (machine.status == NodeStatus::Deployed && is_outdated).then_some((machine, Some(pool)))
+    });
+    free.map(|machine| (machine, None))
+        .chain(outdated)
+        .collect()
+}
 
 /// So long images and free addresses are taken for what they were.
-const FACTS_FOR_MS: Millis = 300_000;
-
+const FACTS_TTL_MS: Millis = 300_000;
 /// What stands in the way of deploying a machine only until it is given back.
-const WHILE_IN_USE: [&str; 4] = ["status", "owner", "locked", "addresses"];
+const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
 
 /// A pool, with what free machines are compared with.
-struct Wanted<'a> {
+struct PoolRequirements<'a> {
     pool: &'a MachinePool,
     deployment: DeployOptions,
     /// The index of the first pool with that deployment.
-    like: usize,
+    cache_key: usize,
     /// The tag of its own machines.
     tag: String,
     /// What that tag says, if disks are kept.
@@ -40,35 +209,39 @@ struct Wanted<'a> {
 }
 
 /// What MAAS says of deployments of a machine: many pools want the same one.
-struct Deployable<'a> {
+struct Candidate<'a> {
     machine: &'a Machine,
     /// The pool that is about to give it back, unless it is free.
-    leaves: Option<&'a str>,
+    leaving_pool: Option<&'a str>,
     facts: Option<&'a DeployFacts>,
-    known: BTreeMap<usize, Option<String>>,
+    cache: BTreeMap<usize, Option<String>>,
 }
 
-impl Deployable<'_> {
+impl Candidate<'_> {
     /// Why MAAS would refuse it. That there is no such image at all is said elsewhere.
-    fn refusal(&mut self, wanted: &Wanted<'_>) -> Option<String> {
+    fn refusal(&mut self, wanted: &PoolRequirements<'_>) -> Option<String> {
         let facts = self.facts.filter(|it| it.has_image(&wanted.pool.image))?;
         let check = || {
             let check = facts.check(self.machine, &wanted.deployment);
-            let passes = |code: &str| self.leaves.is_some() && WHILE_IN_USE.contains(&code);
+            let passes =
+                |code: &str| self.leaving_pool.is_some() && CLEARED_BY_RELEASE.contains(&code);
             let problems = check.problems.into_iter();
             let fatal = problems.filter(|problem| problem.fatal && !passes(&problem.code));
             let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
             (!fatal.is_empty()).then(|| fatal.join("; "))
         };
-        self.known.entry(wanted.like).or_insert_with(check).clone()
+        self.cache
+            .entry(wanted.cache_key)
+            .or_insert_with(check)
+            .clone()
     }
 }
 
-impl Wanted<'_> {
+impl PoolRequirements<'_> {
     /// Why a machine is not for this pool once it is free.
-    fn refusal(&self, deployable: &mut Deployable<'_>) -> Option<String> {
+    fn refusal(&self, deployable: &mut Candidate<'_>) -> Option<String> {
         let machine = deployable.machine;
-        match deployable.leaves {
+        match deployable.leaving_pool {
             // Its kept disks are looked at right before it goes.
             Some(pool) if pool == self.pool.name => return deployable.refusal(self),
             Some(_) => return None,
@@ -80,11 +253,11 @@ impl Wanted<'_> {
         if let Some(refusal) = deployable.refusal(self) {
             return Some(refusal);
         }
-        let keeps = Keeps {
+        let keeps = PreservedDisks {
             tag: &self.tag,
             disks: &self.pool.keep_disks,
         };
-        let error = choose(machine, keeps, self.comment.as_deref()?).err()?;
+        let error = select_disks(machine, keeps, self.comment.as_deref()?).err()?;
         Some(match error.hint() {
             Some(hint) => format!("{} ({hint})", error.message()),
             None => error.message().to_owned(),
@@ -92,104 +265,32 @@ impl Wanted<'_> {
     }
 }
 
-impl PoolDriver {
-    /// Has the engine choose only among machines that the pools can take, and prefer a pool's own ones, `now` or later.
-    ///
-    /// # Errors
-    /// Those of the client.
-    pub(super) async fn choose_candidates(
-        &self,
-        document: &PoolsDocument,
-        seen: &Seen,
-        world: &mut World,
-        kept: &mut BetweenPolls,
-        now: bool,
-    ) -> Result<(), Error> {
-        sticky::bind(document, world, now);
-        let is_free = |machine: &&Machine| {
-            machine.status == NodeStatus::Ready && !seen.owners.contains_key(&machine.system_id)
-        };
-        let free = seen.machines.iter().filter(is_free);
-        let free = free.map(|machine| (machine, None));
-        let outdated = seen.ours().filter_map(|(machine, owner)| {
-            let pool = owner.pool.as_deref()?;
-            let noted = machine.workload_annotations.get(REVISION);
-            let goes = machine.status == NodeStatus::Deployed && noted != revision(pool, world);
-            goes.then_some((machine, Some(pool)))
-        });
-        let machines: Vec<(&Machine, Option<&str>)> = free.chain(outdated).collect();
-        // At rest nothing more is asked.
-        let is_short = document.pools.iter().any(|pool| lacks(pool, seen, world));
-        let facts = &mut kept.candidates.facts;
-        let is_old = |(at_ms, _): &(Millis, _)| seen.at_ms - at_ms > FACTS_FOR_MS;
-        if is_short && !machines.is_empty() && facts.as_ref().is_none_or(is_old) {
-            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
-            let now = DeployFacts::gather(&self.maas, all).await?;
-            *facts = Some((seen.at_ms, now));
-        }
-        let mut wanted: Vec<Wanted<'_>> = Vec::with_capacity(document.pools.len());
-        for pool in &document.pools {
-            let tag = annotations::pool_tag(&document.name, &pool.name);
-            let comment = if is_short && !pool.keep_disks.is_empty() {
-                Some(self.comment_of(&tag).await?.unwrap_or_default())
-            } else {
-                None
-            };
-            let deployment = deployment(pool);
-            let like = wanted
-                .iter()
-                .take_while(|it| it.deployment != deployment)
-                .count();
-            wanted.push(Wanted {
-                pool,
-                deployment,
-                like,
-                tag,
-                comment,
-            });
-        }
-        let facts = facts.as_ref().map(|(_, facts)| facts);
-        let machines = machines.into_iter().map(|(machine, leaves)| {
-            let deployable = Deployable {
-                machine,
-                leaves,
-                facts,
-                known: BTreeMap::new(),
-            };
-            (&*machine.system_id, deployable)
-        });
-        kept.candidates.unfit = leave_out(&wanted, machines.collect(), world);
-        Ok(())
-    }
-}
-
 /// What machines of a pool are to be made from.
-fn revision<'a>(pool: &str, world: &'a World) -> Option<&'a Rev> {
-    let mut specs = world.desired.clusters.iter();
-    specs.find_map(|spec| Some(&spec.pool(pool)?.revision))
+fn desired_revision<'a>(pool: &str, spec: &'a ClusterSpec) -> Option<&'a Rev> {
+    Some(&spec.pool(pool)?.revision)
 }
 
 /// Whether a pool may need another machine now.
-fn lacks(pool: &MachinePool, seen: &Seen, world: &World) -> bool {
-    let revision = revision(&pool.name, world);
+fn needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) -> bool {
+    let revision = desired_revision(&pool.name, spec);
     let is_settled = |machine: &Machine| {
         let marks = &machine.workload_annotations;
         machine.status == NodeStatus::Deployed
             && marks.get(REVISION) == revision
             && !marks.contains_key(LEAVING)
             && !marks.contains_key(REMOVED)
-            && !seen.unready.contains_key(&machine.system_id)
+            && !snapshot.unready.contains_key(&machine.system_id)
     };
-    let own = seen
-        .ours()
+    let own = snapshot
+        .members()
         .filter(|(machine, owner)| owner.pool.as_ref() == Some(&pool.name) && is_settled(machine));
     own.count() < pool.size as usize
 }
 
 /// Has the engine leave out machines that a pool cannot use. Their host names, by the reason.
-fn leave_out(
-    wanted: &[Wanted<'_>],
-    mut machines: BTreeMap<&str, Deployable<'_>>,
+fn exclude_unusable(
+    wanted: &[PoolRequirements<'_>],
+    mut machines: BTreeMap<&str, Candidate<'_>>,
     world: &mut World,
 ) -> BTreeMap<String, BTreeSet<String>> {
     let mut reasons: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();

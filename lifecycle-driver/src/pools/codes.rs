@@ -91,3 +91,6 @@ pub const CODES: [(&str, &str); 15] = [
         "A machine in use was taken for these pools, but nothing says for which: it is left as it is.",
     ),
 ];
+
+/// The error of an operation that waits for what does not come by itself.
+pub(super) const STUCK: &str = "E_STUCK";

@@ -11,40 +11,33 @@ use maas_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
-use super::driver::PoolDriver;
-use super::ownership::Identity;
-use super::snapshot::{RETURNING, Seen};
-use super::store::annotations::{AGREED, CREATED, JOINED, LEAVING, NODE_ANNOTATION, moment};
+use super::context::Context;
+use super::snapshot::Snapshot;
+use super::store::annotations::{
+    AGREED, CREATED, JOINED, LEAVING, NODE_ANNOTATION, parse_timestamp,
+};
+use super::store::ownership::{Identity, RELEASE_STATUSES};
 use crate::ResourceKind;
-use crate::plan::agreement::{Agreement, Lost, Place, plan_changed_error};
-use crate::plan::limits::limit_setters;
-
-impl PoolDriver {
-    limit_setters!();
-
-    pub(super) fn gate(&self) -> Gate<'_> {
-        Gate {
-            maas: &self.maas,
-            identity: &self.identity,
-            agreed: self.limits.agreement.as_deref(),
-        }
-    }
-
-    pub(super) fn place(&self) -> Place {
-        Place::for_maas(&self.maas)
-    }
-}
+use crate::plan::agreement::{Agreement, Lost, plan_changed_error};
 
 /// What may be done with machines.
 #[derive(Clone, Copy)]
-pub(super) struct Gate<'a> {
+pub(super) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
     agreed: Option<&'a Agreement>,
 }
 
 #[expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
-impl Gate<'_> {
+impl<'a> Guard<'a> {
+    pub(super) fn new(ctx: &'a Context) -> Self {
+        Self {
+            maas: &ctx.maas,
+            identity: &ctx.identity,
+            agreed: ctx.limits.agreement.as_deref(),
+        }
+    }
+
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
     /// A machine that was allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
@@ -53,17 +46,19 @@ impl Gate<'_> {
             return true;
         };
         if has_been_ready {
-            return agreed.allows_loss_of(&as_lost(machine, None));
+            return agreed.allows_loss_of(&to_affected_resource(machine, None));
         }
         let notes = &machine.workload_annotations;
         // The process that allocated it stopped before it wrote the annotations.
         let is_nameless =
             machine.status == NodeStatus::Allocated && !notes.contains_key(NODE_ANNOTATION);
-        is_nameless || is_taken_under(machine, agreed) || agreed.covers(&as_lost(machine, None))
+        is_nameless
+            || is_allocated_under(machine, agreed)
+            || agreed.covers(&to_affected_resource(machine, None))
     }
 
     /// Reads the machine again, and fails unless the caller owns it.
-    async fn owned(&self, machine: &Machine) -> Result<Machine, Error> {
+    async fn reload_owned(&self, machine: &Machine) -> Result<Machine, Error> {
         let now = self.maas.machine(&machine.system_id).get().await?;
         if self.identity.owns(&now).await? {
             return Ok(now);
@@ -77,12 +72,12 @@ impl Gate<'_> {
     }
 
     /// The handle of a machine that the caller owns and the saved plan covers.
-    async fn handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
-        let now = self.owned(machine).await?;
+    async fn checked_handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
+        let now = self.reload_owned(machine).await?;
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.agreed {
             Some(agreed) if !self.covers(machine, has_joined) => {
-                let more = [as_lost(machine, None).describe_loss()];
+                let more = [to_affected_resource(machine, None).describe_loss()];
                 Err(plan_changed_error(&agreed.name, &more, "it stays as it is"))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
@@ -93,7 +88,7 @@ impl Gate<'_> {
     ///
     /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
     pub(super) async fn power_on_if_off(&self, machine: &Machine) -> Result<bool, Error> {
-        self.owned(machine).await?;
+        self.reload_owned(machine).await?;
         let handle = self.maas.machine(&machine.system_id);
         let is_off = handle.query_power_state().await? == PowerState::Off;
         if is_off {
@@ -107,7 +102,7 @@ impl Gate<'_> {
         &self,
         machine: &Machine,
     ) -> Result<Machine, Error> {
-        self.owned(machine).await?;
+        self.reload_owned(machine).await?;
         let handle = self.maas.machine(&machine.system_id);
         handle.override_failed_testing(None).await
     }
@@ -122,7 +117,7 @@ impl Gate<'_> {
         machine: &Machine,
         options: &DeployOptions,
     ) -> Result<Machine, Error> {
-        self.handle(machine).await?.deploy(options).await
+        self.checked_handle(machine).await?.deploy(options).await
     }
 
     pub(super) async fn release(
@@ -130,7 +125,7 @@ impl Gate<'_> {
         machine: &Machine,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
-        self.handle(machine).await?.release(options).await
+        self.checked_handle(machine).await?.release(options).await
     }
 
     pub(super) async fn test(
@@ -138,7 +133,7 @@ impl Gate<'_> {
         machine: &Machine,
         options: &TestOptions,
     ) -> Result<Machine, Error> {
-        self.handle(machine).await?.test(options).await
+        self.checked_handle(machine).await?.test(options).await
     }
 
     pub(super) async fn power_off(
@@ -146,79 +141,94 @@ impl Gate<'_> {
         machine: &Machine,
         options: &PowerOffOptions,
     ) -> Result<Option<Machine>, Error> {
-        self.handle(machine).await?.power_off(options).await
+        self.checked_handle(machine).await?.power_off(options).await
     }
 
     pub(super) async fn mark_broken(&self, machine: &Machine, why: &str) -> Result<Machine, Error> {
-        self.handle(machine).await?.mark_broken(Some(why)).await
+        self.checked_handle(machine)
+            .await?
+            .mark_broken(Some(why))
+            .await
     }
 }
 
-fn is_taken_under(machine: &Machine, agreed: &Agreement) -> bool {
+/// Returns the system IDs of the machines that these actions release.
+pub(super) fn released_ids<'a>(actions: impl IntoIterator<Item = &'a Action>) -> BTreeSet<&'a str> {
+    let ids = actions.into_iter().filter_map(|action| match &action.verb {
+        Verb::Release { system_id, .. } => Some(&**system_id),
+        _ => None,
+    });
+    ids.collect()
+}
+
+fn is_allocated_under(machine: &Machine, agreed: &Agreement) -> bool {
     machine.workload_annotations.get(AGREED) == Some(&agreed.id)
 }
 
 /// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may have been in use while no
 /// controller was running to record that.
-fn has_been_ready(machine: &Machine, seen: &Seen) -> bool {
-    let unready = seen.unready.get(&machine.system_id);
-    let is_failing = unready.is_some_and(|it| !it.is_blameless());
+fn has_been_ready(machine: &Machine, snapshot: &Snapshot) -> bool {
+    let unready = snapshot.unready.get(&machine.system_id);
+    let is_failing = unready.is_some_and(|it| !it.is_pending());
     machine.workload_annotations.contains_key(JOINED)
         || machine.status == NodeStatus::Deployed && !is_failing
 }
 
 /// Whether it does what it was taken for. One that is on its way in or out does not.
-pub(super) fn serves(machine: &Machine) -> bool {
+pub(super) fn is_in_service(machine: &Machine) -> bool {
     let has_served = machine.workload_annotations.contains_key(JOINED);
-    machine.status == NodeStatus::Deployed || has_served && !RETURNING.contains(&machine.status)
+    machine.status == NodeStatus::Deployed
+        || has_served && !RELEASE_STATUSES.contains(&machine.status)
 }
 
-pub(super) fn as_lost(machine: &Machine, pool: Option<&String>) -> Lost {
+fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
     let (name, uid) = (&machine.hostname, &machine.system_id);
     Lost {
         pool: pool.cloned(),
-        taken_ms: moment(&machine.workload_annotations, CREATED),
+        taken_ms: parse_timestamp(&machine.workload_annotations, CREATED),
         installation: machine.current_installation_result_id,
         ..Lost::new(ResourceKind::Machine, name, uid)
     }
 }
 
-impl Agreement {
-    /// With the machines of pools: those that `goes` names may be lost, and all that do not serve yet may be installed or given back.
-    pub(super) fn of_machines(mut self, seen: &Seen, goes: impl Fn(&Machine) -> bool) -> Self {
-        for (machine, owner) in seen.ours() {
-            let named = as_lost(machine, owner.pool.as_ref());
-            if !serves(machine) {
-                // Its installation is still to come.
-                let installation = None;
-                if !goes(machine) {
-                    self.staying.push(machine.system_id.clone());
-                }
-                self.unfinished.push(Lost {
-                    installation,
-                    ..named
-                });
-            } else if goes(machine) {
-                self.lost.push(named);
+/// With the machines of pools: those that `goes` names may be lost, and all that do not serve yet may be installed or given back.
+pub(super) fn with_affected_machines(
+    mut agreement: Agreement,
+    snapshot: &Snapshot,
+    goes: impl Fn(&Machine) -> bool,
+) -> Agreement {
+    for (machine, owner) in snapshot.members() {
+        let named = to_affected_resource(machine, owner.pool.as_ref());
+        if !is_in_service(machine) {
+            // Its installation is still to come.
+            let installation = None;
+            if !goes(machine) {
+                agreement.staying.push(machine.system_id.clone());
             }
+            agreement.unfinished.push(Lost {
+                installation,
+                ..named
+            });
+        } else if goes(machine) {
+            agreement.lost.push(named);
         }
-        self
     }
+    agreement
+}
 
-    /// With the machines that a plan takes.
-    pub(super) fn taking(mut self, plan: &Plan) -> Self {
-        for action in plan.steps.iter().flat_map(|step| &step.actions) {
-            if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
-                *self.taken.entry(pool.to_owned()).or_default() += 1;
-            }
+/// With the machines that a plan takes.
+pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreement {
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
+            *agreement.taken.entry(pool.to_owned()).or_default() += 1;
         }
-        self
     }
+    agreement
 }
 
 /// What an operation would need beyond what was agreed to.
 #[derive(Default)]
-pub(super) struct Unagreed {
+pub(super) struct AgreementOverrun {
     /// As its preview has it, before anything is done.
     before: Vec<String>,
     /// What the last decision would have done.
@@ -228,7 +238,7 @@ pub(super) struct Unagreed {
 
 /// The machines of a pool, as an agreement counts them.
 #[derive(Clone, Copy, Default)]
-struct Count {
+struct PoolCounts {
     /// That may be lost, and how many of them are still there.
     named: u32,
     left: u32,
@@ -239,9 +249,9 @@ struct Count {
     present: u32,
 }
 
-impl Count {
+impl PoolCounts {
     /// Whether one has gone for which none has come yet, also none that somebody else has taken.
-    const fn lacks_one(self, size: u32) -> bool {
+    const fn needs_replacement(self, size: u32) -> bool {
         self.taken + self.left < self.named && self.present < size
     }
 
@@ -251,14 +261,18 @@ impl Count {
     }
 }
 
-impl Unagreed {
+impl AgreementOverrun {
     /// Compares an agreement with what is needed by now.
-    pub(super) fn compare(agreed: Option<&Agreement>, needed: &Agreement, seen: &Seen) -> Self {
+    pub(super) fn compare(
+        agreed: Option<&Agreement>,
+        needed: &Agreement,
+        snapshot: &Snapshot,
+    ) -> Self {
         let Some(agreed) = agreed else {
             return Self::default();
         };
         let mut with_earlier = needed.clone();
-        let counts = counts(agreed, seen, &BTreeSet::new());
+        let counts = count_by_pool(agreed, snapshot, &BTreeSet::new());
         for (pool, count) in &mut with_earlier.taken {
             *count += counts.get(pool).map_or(0, |it| it.taken);
         }
@@ -269,24 +283,25 @@ impl Unagreed {
     }
 
     /// Leaves out of a decision what was not agreed to. If something is, no new turn begins, and those that were begun are finished.
-    pub(super) fn hold_back(
+    pub(super) fn filter_actions(
         &mut self,
         actions: &mut Vec<Action>,
-        gate: Gate<'_>,
-        seen: &Seen,
+        guard: Guard<'_>,
+        snapshot: &Snapshot,
         spec: &ClusterSpec,
     ) {
-        let Some(agreed) = gate.agreed else {
+        let Some(agreed) = guard.agreed else {
             return;
         };
         let meant = |action: &Action| {
-            let costs = matches!(action.verb.name(), "deploy" | "release" | "drain");
-            seen.target_of(action).filter(|_| costs)
+            let costs = matches!(
+                action.verb,
+                Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. }
+            );
+            snapshot.target_of(action).filter(|_| costs)
         };
-        let leaving = actions.iter().filter(|it| it.verb.name() == "release");
-        let leaving = leaving.filter_map(|it| it.verb.system_id());
-        let leaving: BTreeSet<&str> = leaving.collect();
-        let counts = counts(agreed, seen, &leaving);
+        let leaving = released_ids(&*actions);
+        let counts = count_by_pool(agreed, snapshot, &leaving);
         self.now.clear();
         let mut planned = counts.clone();
         actions.retain(|action| {
@@ -296,8 +311,8 @@ impl Unagreed {
                 (Verb::Allocate { .. }, _) if count.taken >= count.may_take => {
                     format!("another machine for {pool}")
                 }
-                (_, Some(machine)) if !gate.covers(machine, has_been_ready(machine, seen)) => {
-                    as_lost(machine, Some(&pool.to_owned())).describe_loss()
+                (_, Some(machine)) if !guard.covers(machine, has_been_ready(machine, snapshot)) => {
+                    to_affected_resource(machine, Some(&pool.to_owned())).describe_loss()
                 }
                 (Verb::Allocate { .. }, _) => {
                     count.taken += 1;
@@ -317,26 +332,27 @@ impl Unagreed {
             let count = planned.entry(pool.to_owned()).or_default();
             match (&action.verb, meant(action)) {
                 (Verb::Allocate { .. }, _) => {
-                    let lacks_one = count.lacks_one(spec.pool(pool).map_or(0, |it| it.size));
+                    let lacks_one =
+                        count.needs_replacement(spec.pool(pool).map_or(0, |it| it.size));
                     count.taken += u32::from(lacks_one);
                     count.present += u32::from(lacks_one);
                     lacks_one
                 }
                 (Verb::Drain { .. } | Verb::Release { .. }, Some(machine)) => {
                     let is_begun = machine.workload_annotations.contains_key(LEAVING);
-                    is_begun || !serves(machine) || count.has_surplus()
+                    is_begun || !is_in_service(machine) || count.has_surplus()
                 }
                 _ => true,
             }
         });
     }
 
-    pub(super) fn has_acted(&mut self) {
+    pub(super) fn record_action(&mut self) {
         self.has_acted = true;
     }
 
     /// Why an operation ends that has nothing left to finish.
-    pub(super) fn changed(&self, name: &str) -> Option<Error> {
+    pub(super) fn to_error(&self, name: &str) -> Option<Error> {
         let new = self.now.iter().filter(|it| !self.before.contains(it));
         let more: Vec<String> = self.before.iter().chain(new).cloned().collect();
         let then = match self.has_acted {
@@ -348,29 +364,33 @@ impl Unagreed {
 }
 
 /// By pool. Those that `leave` are not counted among the taken ones: others come in their place.
-fn counts(agreed: &Agreement, seen: &Seen, leave: &BTreeSet<&str>) -> BTreeMap<String, Count> {
-    let mut counts: BTreeMap<String, Count> = BTreeMap::new();
+fn count_by_pool(
+    agreed: &Agreement,
+    snapshot: &Snapshot,
+    leave: &BTreeSet<&str>,
+) -> BTreeMap<String, PoolCounts> {
+    let mut counts: BTreeMap<String, PoolCounts> = BTreeMap::new();
     for (pool, may_take) in &agreed.taken {
         counts.entry(pool.clone()).or_default().may_take = *may_take;
     }
     for pool in agreed.lost.iter().filter_map(|it| it.pool.as_ref()) {
         counts.entry(pool.clone()).or_default().named += 1;
     }
-    for (machine, owner) in seen.ours() {
+    for (machine, owner) in snapshot.members() {
         let Some(pool) = &owner.pool else { continue };
         let count = counts.entry(pool.clone()).or_default();
         let stays = !leave.contains(&*machine.system_id)
-            && !RETURNING.contains(&machine.status)
+            && !RELEASE_STATUSES.contains(&machine.status)
             && machine.status != NodeStatus::FailedDeployment;
         count.present += u32::from(stays);
-        if is_taken_under(machine, agreed) {
+        if is_allocated_under(machine, agreed) {
             count.taken += u32::from(stays);
         } else if agreed
             .lost
             .iter()
-            .any(|it| it.is_same_resource(&as_lost(machine, None)))
+            .any(|it| it.is_same_resource(&to_affected_resource(machine, None)))
         {
-            count.left += u32::from(!RETURNING.contains(&machine.status));
+            count.left += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }
     }
     counts

@@ -1,27 +1,41 @@
 //! Which pools there are, and the document of those that nobody has one of any more. Both are read off the notes on machines.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 
-use futures_util::future::BoxFuture;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Owner, Rev};
 use maas_client::{Machine, MachineFilter, NodeStatus};
 use sdk_transport::warning::warn;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::disk_notes::notes_in;
-use super::driver::PoolDriver;
-use super::snapshot::{RETURNING, Seen};
-use super::store::annotations;
-use super::store::annotations::{ERASE, LEAVING, REVISION};
-use super::template::deployed_with;
-use crate::Look;
+use super::context::Context;
+use super::desired::deployed_fields;
+use super::observe::{
+    FULL_POLL_INTERVAL, machines_with_new_events, read_snapshot, read_snapshot_and_warn,
+};
+use super::preflight::check_pause_tag;
+use super::scale::size_bounds;
+use super::snapshot::Snapshot;
+use super::sticky::disks::parse_records;
+use super::sticky::list_pool_tags;
+use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
+use super::store::ownership::RELEASE_STATUSES;
 use crate::document::pools_of;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::{Look, WatchOptions};
+
+pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    Ok(snapshot.or_foreign().to_status_with_pause())
+}
 
 /// What a machine can be doing while it belongs to a pool.
-const IN_USE: [NodeStatus; 11] = [
+const MEMBER_STATUSES: [NodeStatus; 11] = [
     NodeStatus::Allocated,
     NodeStatus::Deploying,
     NodeStatus::Deployed,
@@ -29,140 +43,113 @@ const IN_USE: [NodeStatus; 11] = [
     NodeStatus::Broken,
     NodeStatus::Testing,
     NodeStatus::FailedTesting,
-    RETURNING[0],
-    RETURNING[1],
-    RETURNING[2],
-    RETURNING[3],
+    RELEASE_STATUSES[0],
+    RELEASE_STATUSES[1],
+    RELEASE_STATUSES[2],
+    RELEASE_STATUSES[3],
 ];
 
-impl PoolDriver {
-    /// All pools that machines belong to, by the names of their documents, each as [`PoolDriver::status`] shows it. Lists the machines once.
-    ///
-    /// # Errors
-    /// Those of the client.
-    pub fn list(&self) -> BoxFuture<'_, Result<BTreeMap<String, Look>, Error>> {
-        Box::pin(async move {
-            let in_use = MachineFilter::new().status(IN_USE);
-            let mut machines = self.machines(&in_use).await?;
-            machines.retain(|it| annotations::owner(&it.workload_annotations).is_some());
-            let caller = self.identity.caller(&machines).await?;
-            let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
-            for machine in machines {
-                if let Some(owner) = annotations::owner(&machine.workload_annotations) {
-                    by_name.entry(owner.cluster).or_default().push(machine);
-                }
-            }
-            let shown = by_name.into_iter().map(|(name, machines)| {
-                let mut seen = Seen::empty(self, &name);
-                seen.take_claimed(machines, &caller);
-                (name, seen.or_foreign().shown_with_state())
-            });
-            Ok(shown.collect())
-        })
-    }
-
-    /// The pools of this name, as [`PoolDriver::status`] shows them.
-    ///
-    /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) with the names that there are; those of the client.
-    pub fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
-        Box::pin(async move {
-            self.check_name(name).await?;
-            self.status(name).await
-        })
-    }
-
-    /// Says which pools there are if none has this name.
-    ///
-    /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) with the names that there are; those of the client.
-    pub fn check_name<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?.or_foreign();
-            // Those of a deletion that was broken off have tags only.
-            if seen.ours().next().is_some() || !self.tags_of(name).await?.is_empty() {
-                return Ok(());
-            }
-            let (names, is_paused) = tokio::join!(self.list(), self.check_pause_tag(name));
-            if is_paused.is_err_and(|error| error.kind() == ErrorKind::Refused) {
-                return Ok(());
-            }
-            let names: Vec<String> = names?.into_keys().collect();
-            let message = format!("there are no machine pools named {name}");
-            Err(
-                Error::new(ErrorKind::NotFound, message).with_hint(match &*names {
-                    [] => "no machine of this MAAS belongs to any".to_owned(),
-                    names => format!("there are: {}", names.join(", ")),
-                }),
-            )
-        })
-    }
-
-    /// The document of pools that have machines: applying it changes nothing. MAAS does not know everything that the first one said: a warning names what to
-    /// add. Where machines got `user_data`, it names a file, which has to be there first.
-    ///
-    /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) with the names that there are; those of the client.
-    pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<PoolsDocument, Error>> {
-        Box::pin(async move {
-            let seen = Seen::look_and_warn(self, name).await?.or_foreign();
-            let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
-            for (machine, Owner { pool, .. }) in seen.ours() {
-                let stays = !machine.workload_annotations.contains_key(LEAVING)
-                    && !RETURNING.contains(&machine.status);
-                if let Some(pool) = pool.as_deref().filter(|_| stays) {
-                    pools.entry(pool).or_default().push(machine);
-                }
-            }
-            if pools.is_empty() {
-                self.check_name(name).await?;
-                let message = format!("no machine of {name} stays: there is nothing to describe");
-                return Err(Error::new(ErrorKind::StateConflict, message));
-            }
-            let mut fields = Vec::new();
-            for (pool, machines) in &pools {
-                let tag = annotations::pool_tag(name, pool);
-                let disks = self.kept_disks(&tag, machines).await?;
-                let mut described = described(pool, machines, disks);
-                if let Some((least, most)) = seen.bounds_of(pool) {
-                    (described["min_size"], described["max_size"]) = (least.into(), most.into());
-                }
-                fields.push(described);
-            }
-            let fields = json!({"schema_version": 1, "name": name, "pools": fields});
-            let mut document = pools_of(&fields, &Positions::default())?;
-            for (pool, machines) in document.pools.iter_mut().zip(pools.values()) {
-                spell_as_noted(pool, machines[0]);
-            }
-            warn(
-                "MAAS does not know conditions for machines, their tests, ready checks, rolling updates, limits and the Kubernetes cluster of these pools: add what you need",
-            );
-            Ok(document)
-        })
-    }
-
-    /// Which disks a pool keeps on its machines; nothing if it takes any machine.
-    async fn kept_disks(
-        &self,
-        tag: &str,
-        machines: &[&Machine],
-    ) -> Result<Option<Vec<String>>, Error> {
-        let mut tags = machines.iter().flat_map(|machine| &machine.tag_names);
-        if !tags.any(|it| it == tag) {
-            return Ok(None);
+pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
+    let in_use = MachineFilter::new().status(MEMBER_STATUSES);
+    let mut machines = ctx.list_machines(&in_use).await?;
+    machines.retain(|it| parse_owner(&it.workload_annotations).is_some());
+    let caller = ctx.identity.caller(&machines).await?;
+    let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
+    for machine in machines {
+        if let Some(owner) = parse_owner(&machine.workload_annotations) {
+            by_name.entry(owner.cluster).or_default().push(machine);
         }
-        let comment = self.maas.tags().get(tag).await?.comment;
-        let notes = notes_in(&comment).into_iter();
-        let notes = notes.filter(|note| note.pool == tag);
-        let disks: BTreeSet<String> = notes.flat_map(|note| note.keeps.into_keys()).collect();
-        Ok(Some(disks.into_iter().collect()))
     }
+    let shown = by_name.into_iter().map(|(name, machines)| {
+        let mut snapshot = Snapshot::empty(ctx, &name);
+        snapshot.add_claimed(machines, &caller);
+        (name, snapshot.or_foreign().to_status_with_pause())
+    });
+    Ok(shown.collect())
+}
+
+pub(super) async fn get_pools(ctx: &Context, name: &str) -> Result<Look, Error> {
+    check_exists(ctx, name).await?;
+    read_status(ctx, name).await
+}
+
+pub(super) async fn check_exists(ctx: &Context, name: &str) -> Result<(), Error> {
+    let snapshot = read_snapshot(ctx, name, None).await?.or_foreign();
+    // Those of a deletion that was broken off have tags only.
+    if snapshot.members().next().is_some() || !list_pool_tags(ctx, name).await?.is_empty() {
+        return Ok(());
+    }
+    let (names, is_paused) = tokio::join!(list_pools(ctx), check_pause_tag(ctx, name));
+    if is_paused.is_err_and(|error| error.kind() == ErrorKind::Refused) {
+        return Ok(());
+    }
+    let names: Vec<String> = names?.into_keys().collect();
+    let message = format!("there are no machine pools named {name}");
+    Err(
+        Error::new(ErrorKind::NotFound, message).with_hint(match &*names {
+            [] => "no machine of this MAAS belongs to any".to_owned(),
+            names => format!("there are: {}", names.join(", ")),
+        }),
+    )
+}
+
+pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
+    let snapshot = read_snapshot_and_warn(ctx, name).await?.or_foreign();
+    let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
+    for (machine, Owner { pool, .. }) in snapshot.members() {
+        let stays = !machine.workload_annotations.contains_key(LEAVING)
+            && !RELEASE_STATUSES.contains(&machine.status);
+        if let Some(pool) = pool.as_deref().filter(|_| stays) {
+            pools.entry(pool).or_default().push(machine);
+        }
+    }
+    if pools.is_empty() {
+        check_exists(ctx, name).await?;
+        let message = format!("no machine of {name} stays: there is nothing to describe");
+        return Err(Error::new(ErrorKind::StateConflict, message));
+    }
+    let mut fields = Vec::new();
+    for (pool, machines) in &pools {
+        let tag = pool_tag(name, pool);
+        let disks = preserved_disk_names(ctx, &tag, machines).await?;
+        let mut described = pool_fields(pool, machines, disks);
+        if let Some((least, most)) = size_bounds(&snapshot, pool) {
+            (described["min_size"], described["max_size"]) = (least.into(), most.into());
+        }
+        fields.push(described);
+    }
+    let fields = json!({"schema_version": 1, "name": name, "pools": fields});
+    let mut document = pools_of(&fields, &Positions::default())?;
+    for (pool, machines) in document.pools.iter_mut().zip(pools.values()) {
+        match_annotated_revision(pool, machines[0]);
+    }
+    warn(
+        "MAAS does not know conditions for machines, their tests, ready checks, rolling updates, limits and the Kubernetes cluster of these pools: add what you need",
+    );
+    Ok(document)
+}
+
+/// Which disks a pool keeps on its machines; nothing if it takes any machine.
+async fn preserved_disk_names(
+    ctx: &Context,
+    tag: &str,
+    machines: &[&Machine],
+) -> Result<Option<Vec<String>>, Error> {
+    let mut tags = machines.iter().flat_map(|machine| &machine.tag_names);
+    if !tags.any(|it| it == tag) {
+        return Ok(None);
+    }
+    let comment = ctx.maas.tags().get(tag).await?.comment;
+    let notes = parse_records(&comment).into_iter();
+    let notes = notes.filter(|note| note.pool == tag);
+    let disks: BTreeSet<String> = notes.flat_map(|note| note.keeps.into_keys()).collect();
+    Ok(Some(disks.into_iter().collect()))
 }
 
 /// A pool by what its machines say; `keeps` is for one whose machines stay the same ones.
-fn described(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) -> Value {
+fn pool_fields(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) -> Value {
     let notes = &machines[0].workload_annotations;
-    let mut fields = deployed_with(machines[0]);
+    let mut fields = deployed_fields(machines[0]);
     fields["name"] = name.into();
     fields["size"] = machines.len().into();
     fields["erase"] = notes.get(ERASE).map_or("none", |erase| erase).into();
@@ -178,12 +165,12 @@ fn described(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) -> V
 }
 
 /// Spells an image as the first document did, or names a file for the user data that it had: otherwise the machine would be outdated.
-fn spell_as_noted(pool: &mut MachinePool, machine: &Machine) {
+fn match_annotated_revision(pool: &mut MachinePool, machine: &Machine) {
     let noted = machine.workload_annotations.get(REVISION);
     let found = pool.image.clone();
     for image in [&found, &machine.distro_series] {
         pool.image.clone_from(image);
-        if noted == Some(&revision(pool)) {
+        if noted == Some(&revision_without_user_data(pool)) {
             return;
         }
     }
@@ -197,7 +184,90 @@ fn spell_as_noted(pool: &mut MachinePool, machine: &Machine) {
 }
 
 /// What machines of this pool are made from without user data.
-fn revision(pool: &MachinePool) -> Rev {
+fn revision_without_user_data(pool: &MachinePool) -> Rev {
     let alone = PoolsDocument::new("", vec![pool.clone()]);
     alone.plan(&BTreeMap::new()).workers[0].revision.clone()
+}
+
+pub(super) async fn follow_status(
+    ctx: &Context,
+    name: &str,
+    report: &Reporter,
+) -> Result<(), Error> {
+    check_exists(ctx, name).await?;
+    let mut follower = StatusFollower {
+        ctx: ctx,
+        name,
+        last: Look::default(),
+        newest: None,
+        follows_own: None,
+        warned: BTreeSet::new(),
+    };
+    let options = without_timeout(&ctx.watch);
+    Box::pin(reconcile(&mut follower, &ctx.clock, &options, report)).await
+}
+
+struct StatusFollower<'a> {
+    ctx: &'a Context,
+    name: &'a str,
+    last: Look,
+    /// The newest event of MAAS that was seen.
+    newest: Option<i64>,
+    /// Whether the caller owned members at the first poll. The stream then ends with the last of them, whatever other users have.
+    follows_own: Option<bool>,
+    /// The messages of warnings that were reported.
+    warned: BTreeSet<String>,
+}
+
+impl Reconciler for StatusFollower<'_> {
+    type Observation = ();
+    type Step = Infallible;
+
+    async fn observe(&mut self, report: &Reporter) -> Result<(), Error> {
+        if self.newest.is_none() {
+            machines_with_new_events(&self.ctx.maas, &mut self.newest).await?;
+        }
+        let snapshot = read_snapshot(self.ctx, self.name, None).await?;
+        let has_members = !snapshot.owners.is_empty();
+        if *self.follows_own.get_or_insert(has_members) {
+            for warning in snapshot.foreign_warnings() {
+                if self.warned.insert(warning.message.clone()) {
+                    report.warn(warning);
+                }
+            }
+        }
+        let mut look = match self.follows_own {
+            Some(true) => snapshot.to_status_with_pause(),
+            _ => snapshot.or_foreign().to_status_with_pause(),
+        };
+        // Pools that are not paused have no word for their state.
+        look.state.get_or_insert_with(|| "Active".to_owned());
+        for change in look.changes(&self.last) {
+            report.emit(change);
+        }
+        self.last = look;
+        Ok(())
+    }
+
+    fn plan(&mut self, (): ()) -> Result<Next<Infallible>, Error> {
+        let is_gone = self.last.nodes.is_empty();
+        Ok(if is_gone { Next::Done } else { Next::Wait })
+    }
+
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
+        match step {}
+    }
+
+    /// Rests until MAAS has events of these machines, or it is time for a full poll.
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+        for _ in 0..FULL_POLL_INTERVAL {
+            clock.sleep(options.poll_interval()).await;
+            let changed = machines_with_new_events(&self.ctx.maas, &mut self.newest).await;
+            let is_ours = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
+            // The next poll tells why it failed.
+            if changed.map_or(true, |changed| changed.iter().any(is_ours)) {
+                return;
+            }
+        }
+    }
 }

@@ -9,10 +9,11 @@ use lifecycle_core::{Action, ClusterSpec, Decision, Millis, Node, Verb, World, d
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::desired::PoolsGoal;
-use super::guard::serves;
-use super::snapshot::{RETURNING, Seen};
-use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, moment};
+use super::desired::DesiredState;
+use super::guard::is_in_service;
+use super::snapshot::Snapshot;
+use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, parse_timestamp};
+use super::store::ownership::RELEASE_STATUSES;
 use crate::plan::agreement::Agreement;
 use crate::plan::limits::OperationLimits;
 use crate::status::count;
@@ -25,10 +26,10 @@ struct Change {
 }
 
 impl Change {
-    fn of(goal: &PoolsGoal) -> Self {
-        let pools = goal.spec.pools();
+    fn from_desired(desired: &DesiredState) -> Self {
+        let pools = desired.spec.pools();
         Self {
-            document: goal.fingerprint.clone(),
+            document: desired.fingerprint.clone(),
             sizes: pools.map(|pool| (pool.id.clone(), pool.size)).collect(),
         }
     }
@@ -38,16 +39,16 @@ impl Change {
 type Allocation = (String, Option<Millis>);
 
 fn allocation(machine: &Machine) -> Allocation {
-    let allocated_ms = moment(&machine.workload_annotations, CREATED);
+    let allocated_ms = parse_timestamp(&machine.workload_annotations, CREATED);
     (machine.system_id.clone(), allocated_ms)
 }
 
 /// A plan without the machines that are marked for replacement by a repair or an operator. Those do not count towards the limit.
-pub(super) fn without_repairs(plan: &Agreement, seen: &Seen) -> Agreement {
+pub(super) fn without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreement {
     let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
     let mut plan = plan.clone();
     plan.lost
-        .retain(|lost| !seen.machine(&lost.uid).is_some_and(is_marked));
+        .retain(|lost| !snapshot.machine(&lost.uid).is_some_and(is_marked));
     plan
 }
 
@@ -101,31 +102,34 @@ impl Losses {
     pub(super) fn decide(
         &mut self,
         limits: &OperationLimits,
-        goal: &PoolsGoal,
-        seen: &Seen,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
         world: &mut World,
     ) -> Decision {
         let mut decision = decide(world);
-        self.enforce(limits, goal, seen, world, &mut decision.actions);
+        self.enforce(limits, desired, snapshot, world, &mut decision.actions);
         let Some(refusal) = self.refusal.take() else {
             return decision;
         };
         // Omitting the actions is not enough: a machine that may not leave would keep the slot that a repair needs.
         let actual = world.clone();
-        self.suspend_change(seen, world);
+        self.suspend_change(snapshot, world);
         let mut decision = decide(world);
-        self.enforce(limits, goal, seen, &actual, &mut decision.actions);
+        self.enforce(limits, desired, snapshot, &actual, &mut decision.actions);
         self.refusal = Some(refusal);
         decision
     }
 
     /// Makes the desired state match the members that have to stay: their revision, their number and their zones.
-    fn suspend_change(&self, seen: &Seen, world: &mut World) {
+    fn suspend_change(&self, snapshot: &Snapshot, world: &mut World) {
         let stays = |node: &Node| {
-            let machine = node.system_id.as_deref().and_then(|id| seen.machine(id));
+            let machine = node
+                .system_id
+                .as_deref()
+                .and_then(|id| snapshot.machine(id));
             machine.is_some_and(|machine| {
-                seen.owners.contains_key(&machine.system_id)
-                    && !RETURNING.contains(&machine.status)
+                snapshot.owners.contains_key(&machine.system_id)
+                    && !RELEASE_STATUSES.contains(&machine.status)
                     && !machine.workload_annotations.contains_key(LEAVING)
                     && !self.admitted.contains_key(&allocation(machine))
             }) && node.must_go.is_none()
@@ -152,22 +156,22 @@ impl Losses {
     fn enforce(
         &mut self,
         limits: &OperationLimits,
-        goal: &PoolsGoal,
-        seen: &Seen,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
         world: &World,
         actions: &mut Vec<Action>,
     ) {
-        self.track(Change::of(goal), seen);
-        let members = self.members(&goal.spec, seen, world, actions);
+        self.track(Change::from_desired(desired), snapshot);
+        let members = self.members(&desired.spec, snapshot, world, actions);
         self.forget_cancelled(&members);
         let mut pending = Pending::default();
         let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
         for pool in pools {
-            let size = goal.spec.pool(pool).map_or(0, |pool| pool.size);
+            let size = desired.spec.pool(pool).map_or(0, |pool| pool.size);
             let of_pool: Vec<&Member<'_>> = members.iter().filter(|it| it.pool == pool).collect();
             self.assess(&of_pool, size, &mut pending);
         }
-        let of_document = goal.document.as_ref().and_then(|it| it.max_lost);
+        let of_document = desired.document.as_ref().and_then(|it| it.max_lost);
         let limit = limits.loss_limit(of_document.filter(|_| !self.ignores_document_limit));
         self.refusal = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
@@ -178,7 +182,7 @@ impl Losses {
             };
             let in_use = in_use.max(lost);
             let consequence = "no further machine is released for this change";
-            limit.check(&seen.name, lost, in_use, consequence).err()
+            limit.check(&snapshot.name, lost, in_use, consequence).err()
         });
         if self.refusal.is_none() {
             let starting = pending.starting.into_iter();
@@ -189,16 +193,19 @@ impl Losses {
             Verb::Allocate { .. } => !pending
                 .full_pools
                 .contains(action.pool().unwrap_or_default()),
-            _ => victim(action, seen).is_none_or(|it| !pending.starting.contains(&allocation(it))),
+            _ => removal_target(action, snapshot)
+                .is_none_or(|it| !pending.starting.contains(&allocation(it))),
         });
     }
 
     /// Starts counting again if the desired state has changed.
-    fn track(&mut self, change: Change, seen: &Seen) {
+    fn track(&mut self, change: Change, snapshot: &Snapshot) {
         if self.change.as_ref() == Some(&change) {
             return;
         }
-        let in_use = seen.held_machines().filter(|machine| serves(machine));
+        let in_use = snapshot
+            .member_machines()
+            .filter(|machine| is_in_service(machine));
         *self = Self {
             ignores_document_limit: self.ignores_document_limit,
             change: Some(change),
@@ -210,7 +217,7 @@ impl Losses {
     fn members<'a>(
         &self,
         spec: &ClusterSpec,
-        seen: &'a Seen,
+        snapshot: &'a Snapshot,
         world: &World,
         actions: &[Action],
     ) -> Vec<Member<'a>> {
@@ -218,11 +225,13 @@ impl Losses {
         let nodes: BTreeMap<&str, &Node> = nodes
             .filter_map(|node| Some((node.system_id.as_deref()?, node)))
             .collect();
-        let victims = actions.iter().filter_map(|action| victim(action, seen));
+        let victims = actions
+            .iter()
+            .filter_map(|action| removal_target(action, snapshot));
         let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
-        let present = seen
-            .ours()
-            .filter(|(it, _)| !RETURNING.contains(&it.status));
+        let present = snapshot
+            .members()
+            .filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
         let members = present.map(|(machine, owner)| {
             let (allocation, annotations) = (allocation(machine), &machine.workload_annotations);
             let pool = owner.pool.as_deref().unwrap_or_default();
@@ -241,7 +250,7 @@ impl Losses {
                     .is_none_or(|pool| revision.is_some_and(|it| *it != pool.revision)),
                 needs_replacing: is(|node| node.must_go.is_some() || node.failed.is_some()),
                 is_pinned: machine.locked
-                    || seen.is_in_maintenance(machine)
+                    || snapshot.is_in_maintenance(machine)
                     || is(|node| node.cordoned) && !is_draining,
                 is_leaving: is_draining || victims.contains(&*machine.system_id),
                 allocation,
@@ -331,9 +340,9 @@ struct Pending {
 }
 
 /// The machine that an action drains or releases.
-fn victim<'a>(action: &Action, seen: &'a Seen) -> Option<&'a Machine> {
+fn removal_target<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
     match action.verb {
-        Verb::Drain { .. } | Verb::Release { .. } => seen.target_of(action),
+        Verb::Drain { .. } | Verb::Release { .. } => snapshot.target_of(action),
         _ => None,
     }
 }

@@ -1,84 +1,475 @@
-//! Pools of machines on MAAS, carried out by the engine itself, without Palette.
+//! Machine pools on MAAS, managed by the lifecycle engine without Palette.
 //!
-//! MAAS is the only memory. While a machine is ours, `agent_name` and workload annotations say whose it is, so that any process can go on from there.
+//! MAAS stores all state: the agent name and the workload annotations of a machine identify its pool, so any process
+//! can resume an operation.
 
 mod addresses;
 mod admin;
 mod apply;
 mod candidates;
-mod check;
 mod codes;
+mod context;
 mod delete;
 mod desired;
-mod disk_notes;
-mod driver;
 mod engine_input;
 mod execute;
-mod fields;
-mod file;
-mod follow;
 mod guard;
 mod hooks;
-mod left_alone;
 mod list;
-mod locks;
 mod losses;
-mod memory;
-mod names;
 mod nodes;
 mod observe;
-mod ownership;
-mod poll;
 mod preflight;
 mod preview;
-mod program;
-mod questions;
 mod readiness;
 mod reconciler;
-mod refusals;
-mod reinstallation;
 mod repair;
 mod scale;
-mod scripts;
 mod service;
 mod snapshot;
 mod state;
 mod sticky;
 mod store;
-mod template;
-mod unfit;
-mod unready;
-mod unreturned;
 mod user_data;
 mod watch;
-
-use lifecycle_core::Owner;
-use maas_client::Machine;
 
 pub use self::addresses::addresses_of;
 pub use self::apply::AppliedPools;
 pub use self::codes::CODES;
 pub use self::delete::ReleasedPools;
-pub use self::driver::PoolDriver;
-pub use self::file::PoolsFile;
+pub use self::desired::PoolsFile;
+pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::preview::PoolsPreview;
-pub use self::questions::{Answers, Asking, Question, Told};
-pub use self::repair::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
-pub use self::service::{Servers, ServiceOptions, ServicePreview, ServicedPools};
-pub use self::store::allowlist::snapshot_annotations;
-pub use self::store::annotations::rename_notes;
+pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
+pub use self::service::options::{ServiceOptions, ServicePreview, ServicedPools};
+pub use self::service::targets::ServiceTargets;
+pub use self::store::annotations::{rename_annotations, snapshot_annotations};
+pub use self::store::ownership::{agent_name_of, owner_of};
 pub use self::watch::PoolsSource;
 
-/// Whose a machine is that belongs to machine pools: `cluster` is the name of their document.
-#[must_use]
-pub fn owner_of(machine: &Machine) -> Option<Owner> {
-    store::annotations::owner(&machine.workload_annotations)
+// Former names, which existing code may still use.
+#[doc(hidden)]
+pub use self::{
+    HookReplies as Answers, HookRequest as Question, HookedOperation as Asking,
+    OperationItem as Told, ServiceTargets as Servers, rename_annotations as rename_notes,
+};
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use futures_util::future::BoxFuture;
+use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::{MachineSet, Pct};
+use maas_client::Client;
+use sdk_transport::Error;
+use tokio::sync::mpsc::UnboundedReceiver;
+
+use self::admin::{
+    begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
+    scale_pool,
+};
+use self::apply::run_apply;
+use self::context::Context;
+use self::delete::{preview_delete, release_all, release_document};
+use self::hooks::{Hook, Hooks, hook_setters};
+use self::list::{check_exists, describe_pools, follow_status, get_pools, list_pools, read_status};
+use self::preview::{check_document, preview_apply};
+use self::repair::state::Repairs;
+use self::service::targets::targets_for_machine;
+use self::watch::run_continuously;
+use crate::deletion::DeletionPreview;
+use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Purpose, WatchOptions};
+
+/// Manages machine pools in one MAAS region, without Palette.
+///
+/// A machine pool is a group of machines that are deployed with the same configuration. Describe the pools in a
+/// document and read it with [`PoolsFile`](crate::PoolsFile). Then call [`preview`](Self::preview) to see the plan, and
+/// [`apply`](Self::apply) to allocate, deploy, replace and release machines.
+///
+/// The driver is cheap to clone and stateless: each call reads the current state from MAAS.
+///
+/// ```
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
+/// use palette_maas::driver::{PoolDriver, PoolsFile};
+/// use palette_maas::{Error, maas};
+///
+/// async fn deploy_pools(maas: maas::Client) -> Result<(), Error> {
+///     let driver = PoolDriver::new(maas);
+///     let pools = PoolsFile::read("pools.yaml")?;
+///     println!("{}", driver.preview(&pools).await?);
+///     println!("{}", driver.apply(&pools).await?);
+///     Ok(())
+/// }
+/// # #[tokio::main]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// #     std::env::set_current_dir("../examples")?;
+/// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
+/// #     let (now, timer) = (bed.clock(), bed.clock());
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
+/// #         let timer = timer.clone();
+/// #         async move { timer.sleep(duration).await }
+/// #     });
+/// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
+/// #     let maas = maas.clock(clock).build()?;
+/// #     Ok(deploy_pools(maas).await?)
+/// # }
+/// ```
+#[derive(Clone, Debug)]
+pub struct PoolDriver {
+    pub(crate) context: Context,
 }
 
-/// The name by which MAAS finds a machine of machine pools. It shows that name nowhere, and forgets it when a release begins.
-#[must_use]
-pub fn agent_name_of(machine: &Machine) -> Option<String> {
-    let is_kept = !snapshot::RETURNING.contains(&machine.status);
-    let owner = owner_of(machine).filter(|_| is_kept)?;
-    Some(store::annotations::agent_name(&owner.cluster))
+impl PoolDriver {
+    /// Creates a driver that uses this MAAS client and its clock.
+    #[must_use]
+    pub fn new(maas: Client) -> Self {
+        let context = Context::new(maas);
+        Self { context }
+    }
+
+    /// Sets the poll interval and the timeout of operations.
+    #[must_use]
+    pub fn watch(mut self, options: WatchOptions) -> Self {
+        self.context.watch = options;
+        self
+    }
+
+    /// Restricts operations to a saved plan, which is the `agreement` of a preview. An operation that needs more
+    /// finishes the work in progress and then fails with `PLAN_CHANGED`.
+    #[must_use]
+    pub fn agreed(mut self, agreement: &Agreement) -> Self {
+        self.context.limits.agreement = Some(Arc::new(agreement.clone()));
+        self
+    }
+
+    /// Sets the maximum number or percentage of in-use machines that an operation may release or redeploy. Overrides
+    /// `max_lost` in the document.
+    #[must_use]
+    pub fn max_lost(mut self, limit: Pct) -> Self {
+        self.context.limits.max_lost = Some(limit);
+        self
+    }
+
+    /// Sets a ready check, which runs for every deployed machine at each poll. A rolling update waits for machines
+    /// that are not ready.
+    #[must_use]
+    pub fn is_ready<W>(mut self, check: impl Fn(NodeSeen) -> W + Send + Sync + 'static) -> Self
+    where
+        W: Future<Output = Result<bool, Error>> + Send + 'static,
+    {
+        self.hooks_mut().set(Hook::IsReady, check);
+        self
+    }
+
+    hook_setters! {
+        /// Sets a hook that must succeed before an in-use machine is released. If it fails, it is retried later, and
+        /// another machine may be released instead. After an interruption it can run twice for one machine.
+        before_release: BeforeRelease;
+
+        /// Sets a hook that runs when a new machine is deployed and ready, or when its drain is cancelled. The machine
+        /// counts as ready once the hook succeeds. If it fails, it is retried later.
+        after_deploy: AfterDeploy;
+
+        /// Sets a hook that must succeed before a machine is taken out of service. If it fails, the machine stays in
+        /// service and no further machine is serviced.
+        before_service: BeforeService;
+
+        /// Sets a hook that runs when a machine is back in service. The operation waits for it.
+        after_service: AfterService;
+
+        /// Sets a hook that shuts down a drained machine before a restart or test, for example with `ssh … poweroff`.
+        /// It runs only if MAAS cannot request a soft shutdown. The driver then waits until MAAS reports the machine as
+        /// off. If the hook fails, the machine stays out of service and powered on.
+        shut_down: ShutDown;
+    }
+
+    /// Checks whether [`apply`](Self::apply) could apply a document, and reports all problems. Changes nothing.
+    ///
+    /// It never fails: errors are reported as failed checks.
+    pub fn check<'a>(&'a self, file: &'a PoolsFile) -> BoxFuture<'a, Preflight> {
+        Box::pin(check_document(&self.context, file))
+    }
+
+    /// Returns the plan that [`apply`](Self::apply) would run. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of the MAAS client. Problems that prevent the plan are listed in [`PoolsPreview::blockers`].
+    pub fn preview<'a>(
+        &'a self,
+        file: &'a PoolsFile,
+    ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+        preview_apply(&self.context, file)
+    }
+
+    /// Allocates and deploys the machines that a document describes, replaces outdated machines and releases surplus
+    /// machines. Call it again at any time to resume an interrupted run.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
+    pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
+        let (ctx, file) = (self.context.clone(), file.clone());
+        Operation::start(ctx.clock.clone(), |report| async move {
+            run_apply(&ctx, &file, Purpose::Apply, &report).await
+        })
+    }
+
+    /// Reconciles the pools until the operation is stopped. Replaces failed machines, retries after MAAS errors and
+    /// reloads a changed file. While idle, it polls for MAAS events every 30 seconds.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document is invalid at the start. Later errors
+    /// are reported as events.
+    pub fn keep(&self, source: impl Into<PoolsSource>) -> Operation<()> {
+        let (ctx, source) = (self.context.clone(), source.into());
+        Operation::start(ctx.clock.clone(), |report| async move {
+            run_continuously(&ctx, &source, Repairs::on(), &report).await
+        })
+    }
+
+    /// Returns the effects of [`delete`](Self::delete) or, given a document with `kubernetes`, those of
+    /// [`give_back`](Self::give_back). Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of the MAAS client. Problems that prevent the deletion are listed in [`DeletionPreview::blockers`].
+    pub fn preview_delete<'a>(
+        &'a self,
+        name: &'a str,
+        file: Option<&'a PoolsFile>,
+    ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
+        Box::pin(preview_delete(&self.context, name, file))
+    }
+
+    /// Releases all machines of the named pools without draining them. For Kubernetes workers, use
+    /// [`give_back`](Self::give_back).
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Errors of the MAAS client.
+    pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
+        let (ctx, name) = (self.context.clone(), name.to_owned());
+        Operation::start(ctx.clock.clone(), |report| async move {
+            release_all(&ctx, &name, &report).await
+        })
+    }
+
+    /// Releases all machines of a document's pools. Kubernetes workers are drained first, and their Nodes are deleted.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
+    pub fn give_back(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
+        let (ctx, file) = (self.context.clone(), file.clone());
+        Operation::start(ctx.clock.clone(), |report| async move {
+            release_document(&ctx, &file, &report).await
+        })
+    }
+
+    /// Returns the current machines of the named pools. The state is `Paused` or absent.
+    ///
+    /// # Errors
+    /// Errors of the MAAS client.
+    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+        Box::pin(read_status(&self.context, name))
+    }
+
+    /// Returns the [`status`](Self::status) of pools that must exist.
+    ///
+    /// # Errors
+    /// Errors of [`check_name`](Self::check_name).
+    pub fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+        Box::pin(get_pools(&self.context, name))
+    }
+
+    /// Returns the [`status`](Self::status) of all pools that have machines, by document name. Lists machines once.
+    ///
+    /// # Errors
+    /// Errors of the MAAS client.
+    pub fn list(&self) -> BoxFuture<'_, Result<BTreeMap<String, Look>, Error>> {
+        Box::pin(list_pools(&self.context))
+    }
+
+    /// Checks that machine pools with this name exist.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) lists the existing names. Errors of the MAAS client.
+    pub fn check_name<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(check_exists(&self.context, name))
+    }
+
+    /// Reconstructs a document from existing pools. Applying that document changes nothing.
+    ///
+    /// MAAS does not store every field, so a warning lists the fields to add. If the machines were deployed with
+    /// `user_data`, the document refers to a file that you must create.
+    ///
+    /// # Errors
+    /// Errors of [`check_name`](Self::check_name).
+    pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<PoolsDocument, Error>> {
+        Box::pin(describe_pools(&self.context, name))
+    }
+
+    /// Reports the status of the named pools and every change, until their last machine is gone. Changes nothing.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Permanent errors of the MAAS client.
+    pub fn follow(&self, name: &str) -> Operation<()> {
+        let (ctx, name) = (self.context.clone(), name.to_owned());
+        Operation::start(ctx.clock.clone(), |report| async move {
+            follow_status(&ctx, &name, &report).await
+        })
+    }
+
+    /// Overrides the size of a pool, within the `min_size` and `max_size` of its document, and returns the pool's name.
+    ///
+    /// The next [`apply`](Self::apply) uses the size, and [`keep`](Self::keep) does so within a minute. `pool` is
+    /// optional if only one pool can be scaled.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document does not allow the size.
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pool does not exist. Errors of the MAAS client.
+    pub fn scale<'a>(
+        &'a self,
+        name: &'a str,
+        pool: Option<&'a str>,
+        size: u32,
+    ) -> BoxFuture<'a, Result<String, Error>> {
+        Box::pin(scale_pool(&self.context, name, pool, size))
+    }
+
+    /// Marks a machine, given by hostname or system ID, for replacement by the next [`apply`](Self::apply). The pools
+    /// do not allocate it again for a week, unless you [`readmit`](Self::readmit) it.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the machine is not a member. Errors of the MAAS client.
+    pub fn remove<'a>(
+        &'a self,
+        name: &'a str,
+        machine: &'a str,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(remove_machine(&self.context, name, machine))
+    }
+
+    /// Lets the pools allocate a removed or failed machine again, and cancels its pending removal.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the machine does not exist, or the pools have no machines.
+    /// Errors of the MAAS client.
+    pub fn readmit<'a>(
+        &'a self,
+        name: &'a str,
+        machine: &'a str,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(readmit_machine(&self.context, name, machine))
+    }
+
+    /// Puts machines into maintenance, and returns their hostnames. Select a single machine by hostname or system ID.
+    ///
+    /// The machines get the MAAS tag `maintenance`, so no pool or cluster allocates, replaces or releases them. Free
+    /// machines are also marked broken, so that other MAAS clients cannot allocate them.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if no machine matches.
+    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) without an administrator's API key.
+    pub fn begin_maintenance<'a>(
+        &'a self,
+        machines: &'a MachineSet,
+    ) -> BoxFuture<'a, Result<Vec<String>, Error>> {
+        Box::pin(begin_maintenance(&self.context, machines))
+    }
+
+    /// Takes machines out of maintenance, and returns their hostnames.
+    ///
+    /// # Errors
+    /// Errors of [`begin_maintenance`](Self::begin_maintenance).
+    pub fn end_maintenance<'a>(
+        &'a self,
+        machines: &'a MachineSet,
+    ) -> BoxFuture<'a, Result<Vec<String>, Error>> {
+        Box::pin(end_maintenance(&self.context, machines))
+    }
+
+    /// Stops every [`apply`](Self::apply) of the named pools until they are resumed. [`delete`](Self::delete) still
+    /// works. Pausing pools without machines requires an administrator's API key.
+    ///
+    /// # Errors
+    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) if all machines are locked or belong to another MAAS user.
+    /// Errors of the MAAS client.
+    pub fn pause<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(pause_pools(&self.context, name))
+    }
+
+    /// Resumes paused pools, and retries a rolling update that was suspended because its machines failed.
+    ///
+    /// # Errors
+    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) if a machine with the pause annotation is locked or belongs
+    /// to another MAAS user. The pools then stay paused. Errors of the MAAS client.
+    pub fn resume<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(resume_pools(&self.context, name))
+    }
+
+    /// Returns the plan that [`service`](Self::service) would run. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of [`ServiceTargets::preview_service`].
+    pub fn preview_service<'a>(
+        &'a self,
+        file: &'a PoolsFile,
+        options: &'a ServiceOptions,
+    ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
+        Box::pin(async move { self.targets(file).preview_service(options).await })
+    }
+
+    /// Runs a rolling restart or rolling hardware tests on the machines of a document's pools.
+    ///
+    /// # Errors
+    /// Errors of [`ServiceTargets::service`].
+    pub fn service(&self, file: &PoolsFile, options: &ServiceOptions) -> Operation<ServicedPools> {
+        self.targets(file).service(options)
+    }
+
+    /// Lists the unhealthy machines and the next step that [`repair`](Self::repair) would take. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of [`ServiceTargets::preview_repair`].
+    pub fn preview_repair<'a>(
+        &'a self,
+        file: &'a PoolsFile,
+        options: &'a RepairOptions,
+    ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
+        Box::pin(async move { self.targets(file).preview_repair(options).await })
+    }
+
+    /// Repairs the unhealthy machines of a document's pools.
+    ///
+    /// # Errors
+    /// Errors of [`ServiceTargets::repair`].
+    pub fn repair(&self, file: &PoolsFile, options: &RepairOptions) -> Operation<RepairedServers> {
+        self.targets(file).repair(options)
+    }
+
+    /// Returns the machines of the pools that contain `hostname`. Without their document, only machines that you name
+    /// in [`RepairOptions::machines`] can be repaired.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if no pool has this machine. Errors of the MAAS client.
+    pub fn servers_around<'a>(
+        &'a self,
+        hostname: &'a str,
+    ) -> BoxFuture<'a, Result<ServiceTargets, Error>> {
+        Box::pin(targets_for_machine(&self.context, hostname))
+    }
+
+    pub(crate) fn targets(&self, file: &PoolsFile) -> ServiceTargets {
+        ServiceTargets::of_pools(&self.context, file)
+    }
+
+    /// Forwards the named hooks to a channel, for the language bindings.
+    pub(crate) fn asking(
+        mut self,
+        hooks: &[String],
+    ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
+        let (requests, replies) = self.hooks_mut().forward_to_channel(hooks)?;
+        Ok((self, requests, replies))
+    }
+
+    fn hooks_mut(&mut self) -> &mut Hooks {
+        &mut self.context.hooks
+    }
 }

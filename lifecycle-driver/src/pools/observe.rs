@@ -1,13 +1,216 @@
-//! What has changed in MAAS since it was last asked.
+//! Reads machines and events from MAAS. Makes no writes.
 
-use maas_client::{Client, EventFilter};
-use sdk_transport::Error;
+use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::{ClusterSpec, Owner};
+use maas_client::{Client, EventFilter, Machine, MachineFilter, NodeStatus};
+use sdk_transport::warning::warn;
+use sdk_transport::{Error, ErrorKind};
+
+use super::context::Context;
+use super::desired::DesiredState;
+use super::nodes::read_workers;
+use super::snapshot::Snapshot;
+use super::store::annotations::{JOINED, agent_name, parse_owner, pool_tag};
+use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
+use crate::cluster_manager::ClusterManager;
+use crate::reconcile::operation::Reporter;
+use crate::status::count;
+use crate::{EventKind, Look};
+
+/// The read-only inputs of one tick of the reconcile loop.
+#[derive(Clone, Copy)]
+pub(super) struct Tick<'a> {
+    pub(super) ctx: &'a Context,
+    pub(super) desired: &'a DesiredState,
+    pub(super) snapshot: &'a Snapshot,
+    pub(super) report: &'a Reporter,
+}
+
+impl<'a> Tick<'a> {
+    pub(super) fn new(
+        ctx: &'a Context,
+        desired: &'a DesiredState,
+        snapshot: &'a Snapshot,
+        report: &'a Reporter,
+    ) -> Self {
+        Self {
+            ctx,
+            desired,
+            snapshot,
+            report,
+        }
+    }
+}
+
+/// A machine that was marked as broken and mended has lost its agent name, and still runs what was installed.
+const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
+
+/// Asks MAAS; free machines are looked for only with a specification.
+pub(super) async fn read_snapshot(
+    ctx: &Context,
+    name: &str,
+    spec: Option<&ClusterSpec>,
+) -> Result<Snapshot, Error> {
+    read_snapshot_with_fixed(ctx, name, spec, None).await
+}
+
+/// The same when it is known which machines were mended: MAAS finds those by their system ids only.
+async fn read_snapshot_with_fixed(
+    ctx: &Context,
+    name: &str,
+    spec: Option<&ClusterSpec>,
+    fixed: Option<&[String]>,
+) -> Result<Snapshot, Error> {
+    let mut snapshot = Snapshot::empty(ctx, name);
+    let began = ctx.clock.uncorrected();
+    let machines = ctx.maas.machines();
+    let ours = MachineFilter::new().agent_name([agent_name(name)]);
+    // As a condition an empty text is refused: it may be a variable that is not set.
+    let without_agent = MachineFilter::new()
+        .status(FIXED_STATUSES)
+        .extra("agent_name", "");
+    let without_agent = match fixed {
+        Some(known) => without_agent.system_id(known.to_vec()),
+        None => without_agent,
+    };
+    let returning = MachineFilter::new().status(RELEASE_STATUSES);
+    let pools = spec.into_iter().flat_map(ClusterSpec::pools);
+    let mut pools: Vec<String> = pools.map(|pool| pool.resource_pool.clone()).collect();
+    pools.sort();
+    pools.dedup();
+    let mut free = MachineFilter::new().status([NodeStatus::Ready]);
+    // The empty text stands for all.
+    if pools.first().is_some_and(|pool| !pool.is_empty()) {
+        free = free.pool(pools.clone());
+    }
+    // One after the other, in the order in which a machine comes back: asked side by side, one on its way could be in none of the answers.
+    let mut claimed = machines.list(&ours).await?.complete()?;
+    // The first answer of all tells how wrong this host's clock is.
+    snapshot.at_ms = ctx.clock.put_right(began).as_millisecond();
+    let fixed = match fixed {
+        Some([]) => Vec::new(),
+        _ => machines.list(&without_agent).await?.complete()?,
+    };
+    let returning = machines.list(&returning).await?.complete()?;
+    let free = match &*pools {
+        [] => Vec::new(),
+        _ => machines.list(&free).await?.complete()?,
+    };
+    let is_annotated = |machine: &Machine| {
+        parse_owner(&machine.workload_annotations).is_some_and(|owner| owner.cluster == name)
+    };
+    let fixed: Vec<Machine> = fixed.into_iter().filter(is_annotated).collect();
+    snapshot.fixed = fixed.iter().map(|it| it.system_id.clone()).collect();
+    claimed.extend(fixed);
+    claimed.extend(returning.into_iter().filter(is_annotated));
+    let caller = ctx.identity.caller(&claimed).await?;
+    snapshot.add_claimed(claimed, &caller);
+    deduplicate_node_names(&snapshot.machines, &mut snapshot.owners);
+    for machine in free {
+        snapshot.add_machine(machine, None);
+    }
+    Ok(snapshot)
+}
+
+/// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
+pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
+    let snapshot = read_snapshot(ctx, name, None).await?;
+    for warning in snapshot.foreign_warnings() {
+        warn(&format!("{}: {}", warning.message, warning.hint));
+    }
+    Ok(snapshot)
+}
+
+/// Adds machines of pools to a snapshot that are in none of its lists: another program has taken them while MAAS was asked for one list after the
+/// other. Without them a machine of nobody would take their place.
+pub(super) async fn add_missed_members(
+    ctx: &Context,
+    document: &PoolsDocument,
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
+    for pool in document.pools.iter().filter(|pool| pool.same_machine) {
+        let tag = pool_tag(&document.name, &pool.name);
+        let own = snapshot
+            .machines
+            .iter()
+            .filter(|it| it.tag_names.contains(&tag));
+        if own.count() >= pool.size as usize {
+            continue;
+        }
+        let own = MachineFilter::new()
+            .agent_name([agent_name(&document.name)])
+            .tags([tag]);
+        match ctx.maas.machines().list(&own).await {
+            // There is no such tag yet.
+            Err(error) if error.kind() == ErrorKind::BadRequest => {}
+            listed => {
+                let claimed = listed?.complete()?;
+                let caller = ctx.identity.caller(&claimed).await?;
+                snapshot.add_claimed(claimed, &caller);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The machines of the pools, with their Nodes.
+pub(super) async fn read_snapshot_with_nodes(
+    ctx: &Context,
+    desired: &DesiredState,
+) -> Result<Snapshot, Error> {
+    let name = &desired.spec.id;
+    let mut snapshot = match &desired.manager {
+        Some(manager) => read_managed_workers(ctx, name, &**manager).await?,
+        None => read_snapshot(ctx, name, None).await?,
+    };
+    if let Some(api) = &desired.kubernetes {
+        snapshot.workers = Some(read_workers(api, &snapshot, desired.document.as_ref()).await?);
+    }
+    Ok(snapshot)
+}
+
+/// The workers of a cluster, as machines of its pools.
+async fn read_managed_workers(
+    ctx: &Context,
+    cluster: &str,
+    manager: &dyn ClusterManager,
+) -> Result<Snapshot, Error> {
+    let mut snapshot = Snapshot::empty(ctx, cluster);
+    let mut found = manager.workers(cluster).await?;
+    let ids = found.workers.iter().map(|worker| worker.system_id.clone());
+    let mut machines = match ids.collect::<Vec<_>>() {
+        ids if ids.is_empty() => Vec::new(),
+        ids => {
+            ctx.list_machines(&MachineFilter::new().system_id(ids))
+                .await?
+        }
+    };
+    let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
+    found.workers.retain(|worker| is_known(&worker.system_id));
+    for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
+        let is_it = |it: &maas_client::Machine| it.system_id == worker.system_id;
+        let Some(place) = machines.iter().position(is_it) else {
+            continue;
+        };
+        let mut machine = machines.swap_remove(place);
+        let notes = &mut machine.workload_annotations;
+        notes.insert(JOINED.to_owned(), snapshot.at_ms.to_string());
+        let owner = Owner {
+            cluster: cluster.to_owned(),
+            pool: Some(worker.pool.clone()),
+            node: Some(machine.hostname.clone()),
+        };
+        snapshot.add_machine(machine, Some(owner));
+    }
+    snapshot.cluster = found;
+    Ok(snapshot)
+}
 
 /// After so many times all machines are looked at: not every change makes an event.
-pub(super) const FULL_POLL: u32 = 10;
+pub(super) const FULL_POLL_INTERVAL: u32 = 10;
 
 /// The nodes of which there are events after the newest one that was seen.
-pub(super) async fn changed_since(
+pub(super) async fn machines_with_new_events(
     maas: &Client,
     newest: &mut Option<i64>,
 ) -> Result<Vec<String>, Error> {
@@ -20,4 +223,118 @@ pub(super) async fn changed_since(
     let last = page.events.iter().map(|event| event.id).max();
     *newest = last.max(*newest).or(Some(0));
     Ok(page.events.into_iter().map(|event| event.node).collect())
+}
+
+/// Machines by their system ids and host names.
+pub(super) type Hosts = Vec<(String, String)>;
+
+/// As progress: percent, what is done, and how much there is.
+pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
+    let percent = done.saturating_mul(100) / total.max(1);
+    (u8::try_from(percent).unwrap_or(100), done, total)
+}
+
+/// The results of earlier ticks, used to detect changes and to decide when to poll again.
+#[derive(Default)]
+pub(super) struct Observer {
+    last_event_id: Option<i64>,
+    /// System IDs of members that were marked fixed. They have no agent name to search for.
+    fixed: Option<Vec<String>>,
+    /// The members before the first tick.
+    initial_machines: Hosts,
+    last_status: Look,
+    /// The number of machines that are ready and up to date.
+    up_to_date: u32,
+    /// Whether a machine of a `same_machine` pool is about to become Ready.
+    awaits_member: bool,
+    /// Whether the caller has owned a member at any tick. Other users' machines cannot block the operation after that.
+    has_had_members: bool,
+}
+
+impl Observer {
+    pub(super) fn set_initial_machines(&mut self, snapshot: &Snapshot) {
+        let machines = snapshot.member_machines();
+        let machines = machines.map(|it| (it.system_id.clone(), it.hostname.clone()));
+        self.initial_machines = machines.collect();
+    }
+
+    /// Reads the members and the free machines that the pools could allocate.
+    pub(super) async fn read(
+        &mut self,
+        ctx: &Context,
+        desired: &DesiredState,
+    ) -> Result<Snapshot, Error> {
+        let (spec, fixed) = (&desired.spec, self.fixed.as_deref());
+        let mut snapshot = read_snapshot_with_fixed(ctx, &spec.id, Some(spec), fixed).await?;
+        self.fixed = Some(std::mem::take(&mut snapshot.fixed));
+        if let Some(document) = &desired.document {
+            add_missed_members(ctx, document, &mut snapshot).await?;
+        }
+        Ok(snapshot)
+    }
+
+    /// Reads the ID of the latest MAAS event, unless one is known already.
+    pub(super) async fn init_event_cursor(&mut self, maas: &Client) -> Result<(), Error> {
+        if self.last_event_id.is_none() {
+            self.poll_events(maas).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the system IDs of the machines that have new events.
+    pub(super) async fn poll_events(&mut self, maas: &Client) -> Result<Vec<String>, Error> {
+        machines_with_new_events(maas, &mut self.last_event_id).await
+    }
+
+    /// Returns the machines that were members at the last tick and are no longer.
+    pub(super) fn take_departed(&mut self, snapshot: &Snapshot) -> Hosts {
+        let previous = self.last_status.machines.iter();
+        let mut departed = std::mem::take(&mut self.initial_machines);
+        departed.extend(previous.map(|it| (it.system_id.clone(), it.hostname.clone())));
+        departed.retain(|(id, _)| !snapshot.owners.contains_key(id));
+        departed
+    }
+
+    pub(super) fn track_membership(&mut self, snapshot: &Snapshot) {
+        self.has_had_members |= !snapshot.owners.is_empty();
+    }
+
+    pub(super) const fn has_had_members(&self) -> bool {
+        self.has_had_members
+    }
+
+    pub(super) fn record_plan(&mut self, up_to_date: u32, awaits_member: bool) {
+        (self.up_to_date, self.awaits_member) = (up_to_date, awaits_member);
+    }
+
+    pub(super) const fn awaits_member(&self) -> bool {
+        self.awaits_member
+    }
+
+    pub(super) const fn last_status(&self) -> &Look {
+        &self.last_status
+    }
+
+    /// Emits the changes since the last tick.
+    pub(super) fn report_changes(&mut self, status: &Look, report: &Reporter) {
+        // Other changes of a node repeat the MAAS status, which the machine's own event has.
+        let is_news = |change: &EventKind| match change {
+            EventKind::Node { state, ready, .. } => *ready || state == "Gone",
+            _ => true,
+        };
+        let changes = status.changes(&self.last_status).into_iter();
+        changes
+            .filter(is_news)
+            .for_each(|change| report.emit(change));
+        self.last_status = status.clone();
+    }
+
+    /// Returns the progress in up-to-date machines or, for a deletion, in `released` machines.
+    pub(super) fn progress(&self, spec: &ClusterSpec, released: u32) -> (u8, u32, u32) {
+        if spec.delete_requested_ms.is_some() {
+            return to_progress(released, released + count(self.last_status.machines.iter()));
+        }
+        let total = spec.pools().map(|pool| pool.size).sum();
+        to_progress(self.up_to_date.min(total), total)
+    }
 }

@@ -1,104 +1,269 @@
 //! What a document needs of the region as a whole: an administrator's key, and settings that keep its promises about disks.
 
+use std::borrow::Cow;
+
 use lifecycle_core::Erase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use sdk_transport::{Error, ErrorKind};
 
-use super::driver::PoolDriver;
-use super::fields::needs_administrator;
+use super::codes::{NOT_MENTIONED, NOT_SERVICED};
+use super::context::Context;
+use super::desired::PoolsFile;
+use super::execute::testing::{list_test_scripts, unknown_tests};
+use super::observe::read_snapshot;
+use super::scale::resolve_sizes;
+use super::service::preflight::check_repair_tests;
+use super::snapshot::{Snapshot, paused_error};
+use super::store::annotations::pause_tag;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
+use crate::inventory::list_images;
 use crate::{Problem, inventory};
+
+/// Whether these pools may be changed at all.
+pub(super) async fn check_preconditions(
+    ctx: &Context,
+    file: &PoolsFile,
+) -> Result<Snapshot, Error> {
+    let name = &file.document.name;
+    check_region(ctx, &file.document).await?;
+    let snapshot = read_snapshot(ctx, name, None).await?;
+    snapshot.check_pause()?;
+    if snapshot.owners.is_empty() {
+        check_pause_tag(ctx, name).await?;
+    }
+    Ok(snapshot)
+}
+
+/// The same document, as it is to be carried out on this region now.
+pub(super) async fn resolve_document<'a>(
+    ctx: &Context,
+    file: &'a PoolsFile,
+) -> Result<Cow<'a, PoolsFile>, Error> {
+    resolve_sizes(ctx, resolve_image_names(ctx, file).await?).await
+}
+
+/// The same document, with the names of releases in place of numbers: `22.04` is what MAAS calls `jammy` on the machines.
+async fn resolve_image_names<'a>(
+    ctx: &Context,
+    file: &'a PoolsFile,
+) -> Result<Cow<'a, PoolsFile>, Error> {
+    let is_number = |pool: &MachinePool| {
+        let release = pool.image.rsplit('/').next().unwrap_or_default();
+        release.starts_with(|first: char| first.is_ascii_digit())
+    };
+    if !file.document.pools.iter().any(is_number) {
+        return Ok(Cow::Borrowed(file));
+    }
+    let known = list_images(&ctx.maas).await?;
+    let mut file = file.clone();
+    for pool in file
+        .document
+        .pools
+        .iter_mut()
+        .filter(|pool| is_number(pool))
+    {
+        if let Some(image) = known.iter().find(|image| image.has_name(&pool.image)) {
+            pool.image.clone_from(&image.name);
+        }
+    }
+    Ok(Cow::Owned(file))
+}
+
+/// Images that MAAS does not have: nothing begins then.
+pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+    let known = list_images(&ctx.maas).await?;
+    let pools = file.document.pools.iter().enumerate();
+    let missing = pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
+    let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
+    names.dedup();
+    let problems = missing.map(|(index, pool)| {
+        let path = format!("/pools/{index}/image");
+        let message = format!("MAAS has no image {}", pool.image);
+        let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
+        let problem = problem.hint(format!("there is: {}", names.join(", ")));
+        problem.located(&file.positions)
+    });
+    Ok(problems.collect())
+}
+
+/// Before anything begins: whether MAAS allows what a document describes.
+///
+/// # Errors
+/// [`Refused`](sdk_transport::ErrorKind::Refused) with what stands in the way, [`Forbidden`](sdk_transport::ErrorKind::Forbidden) where it takes an
+/// administrator.
+pub(super) async fn check_region(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    check_erase_settings(ctx, document).await?;
+    check_in_memory(ctx, document).await?;
+    check_test_scripts(ctx, document).await?;
+    check_repair_tests(ctx, document).await?;
+    check_admin_rights(ctx, document).await
+}
+
+/// The field of a pool for which only an administrator's key will do.
+fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
+    let fields = [
+        ("same_machine", pool.same_machine),
+        ("tests", !pool.tests.is_empty()),
+        (
+            "repair/tests",
+            pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty()),
+        ),
+    ];
+    let mut used = fields.into_iter().filter(|(_, is_used)| *is_used);
+    used.next().map(|(field, _)| field)
+}
 
 /// How the region erases disks where it erases those of every released machine, whatever a request asks for: the setting, and what it has to be
 /// for a secure erasure.
-const WAYS_TO_ERASE: [(&str, bool); 2] = [
+const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
     ("disk_erase_with_secure_erase", true),
     ("disk_erase_with_quick_erase", false),
 ];
 
-impl PoolDriver {
-    /// What of the region stands in the way of a document, for previews.
-    pub(super) async fn unmet_by_region(
-        &self,
-        document: &PoolsDocument,
-    ) -> Result<Option<Problem>, Error> {
-        match self.check_region(document).await {
-            Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
-                Ok(Some(Problem::from_error(&error)))
-            }
-            checked => checked.map(|()| None),
+/// What of the region stands in the way of a document, for previews.
+pub(super) async fn region_blocker(
+    ctx: &Context,
+    document: &PoolsDocument,
+) -> Result<Option<Problem>, Error> {
+    match check_region(ctx, document).await {
+        Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
+            Ok(Some(Problem::from_error(&error)))
         }
-    }
-
-    /// Whether machines can run from memory, if a document wants that.
-    pub(super) async fn check_in_memory(&self, document: &PoolsDocument) -> Result<(), Error> {
-        let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
-            return Ok(());
-        };
-        inventory::check_in_memory_support(&self.maas.version().await?.version, &pool.name)
-    }
-
-    /// Whether the region erases disks as a document promises.
-    pub(super) async fn check_disks(&self, document: &PoolsDocument) -> Result<(), Error> {
-        let pools = || document.pools.iter();
-        let keeps = pools().find(|pool| !pool.keep_disks.is_empty());
-        let promises = pools().find(|pool| pool.erase == Erase::Secure);
-        if keeps.or(promises).is_none() || !self.erases_disks().await? {
-            return Ok(());
-        }
-        // The region erases the disks of every released machine.
-        if let Some(pool) = keeps {
-            return Err(erases_kept_disks(&pool.name));
-        }
-        let version = self.maas.version().await?.major_minor();
-        // Before 3.5 a request had its own way, also there.
-        let Some(pool) = promises.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
-            return Ok(());
-        };
-        for (setting, needed) in WAYS_TO_ERASE {
-            if self.maas.configuration().get(setting).await? != needed {
-                let message = format!(
-                    "`erase: secure` of {}: MAAS erases the disks of every released machine in its own way, and that is less, because {setting} is not {needed}",
-                    pool.name
-                );
-                return Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
-                    "set MAAS's setting {setting} to {needed}, or switch {ERASE_ON_RELEASE_SETTING} off"
-                )));
-            }
-        }
-        Ok(())
-    }
-
-    /// Whether the key is an administrator's, if a document needs one.
-    pub(super) async fn check_rights(&self, document: &PoolsDocument) -> Result<(), Error> {
-        let needs = |pool: &MachinePool| Some((pool.name.clone(), needs_administrator(pool)?));
-        let Some((pool, field)) = document.pools.iter().find_map(needs) else {
-            return Ok(());
-        };
-        if !self.maas.whoami().await?.is_no_administrator() {
-            return Ok(());
-        }
-        let message = format!("`{field}` of {pool} needs an administrator of MAAS");
-        Err(Error::new(ErrorKind::Forbidden, message)
-            .with_hint("use the API key of an administrator, or leave it out"))
-    }
-
-    /// Whether the region erases the disks of every released machine, whatever a request asks for.
-    pub(super) async fn erases_disks(&self) -> Result<bool, Error> {
-        Ok(self
-            .maas
-            .configuration()
-            .get(ERASE_ON_RELEASE_SETTING)
-            .await?
-            != false)
+        checked => checked.map(|()| None),
     }
 }
 
+/// Whether machines can run from memory, if a document wants that.
+async fn check_in_memory(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
+        return Ok(());
+    };
+    inventory::check_in_memory_support(&ctx.maas.version().await?.version, &pool.name)
+}
+
+/// Whether the region erases disks as a document promises.
+async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let pools = || document.pools.iter();
+    let keeps = pools().find(|pool| !pool.keep_disks.is_empty());
+    let promises = pools().find(|pool| pool.erase == Erase::Secure);
+    if keeps.or(promises).is_none() || !region_erases_disks(ctx).await? {
+        return Ok(());
+    }
+    // The region erases the disks of every released machine.
+    if let Some(pool) = keeps {
+        return Err(erases_preserved_disks_error(&pool.name));
+    }
+    let version = ctx.maas.version().await?.major_minor();
+    // Before 3.5 a request had its own way, also there.
+    let Some(pool) = promises.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
+        return Ok(());
+    };
+    for (setting, needed) in SECURE_ERASE_SETTINGS {
+        if ctx.maas.configuration().get(setting).await? != needed {
+            let message = format!(
+                "`erase: secure` of {}: MAAS erases the disks of every released machine in its own way, and that is less, because {setting} is not {needed}",
+                pool.name
+            );
+            return Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
+                "set MAAS's setting {setting} to {needed}, or switch {ERASE_ON_RELEASE_SETTING} off"
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Whether the key is an administrator's, if a document needs one.
+async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let needs = |pool: &MachinePool| Some((pool.name.clone(), admin_only_field(pool)?));
+    let Some((pool, field)) = document.pools.iter().find_map(needs) else {
+        return Ok(());
+    };
+    if !ctx.maas.whoami().await?.is_no_administrator() {
+        return Ok(());
+    }
+    let message = format!("`{field}` of {pool} needs an administrator of MAAS");
+    Err(Error::new(ErrorKind::Forbidden, message)
+        .with_hint("use the API key of an administrator, or leave it out"))
+}
+
+/// Whether the region erases the disks of every released machine, whatever a request asks for.
+pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
+    Ok(ctx
+        .maas
+        .configuration()
+        .get(ERASE_ON_RELEASE_SETTING)
+        .await?
+        != false)
+}
+
 /// No machine of this pool is given back then.
-pub(super) fn erases_kept_disks(pool: &str) -> Error {
+pub(super) fn erases_preserved_disks_error(pool: &str) -> Error {
     let message =
         format!("MAAS erases the disks of every released machine, also those that {pool} keeps");
     Error::refused("E_UNSUPPORTED", message).with_hint(format!(
         "switch MAAS's setting {ERASE_ON_RELEASE_SETTING} off, or leave `keep_disks` out"
     ))
+}
+
+/// Whether the tests of new machines can be run.
+///
+/// # Errors
+/// [`Refused`](ErrorKind::Refused) for scripts that there are not, or that would erase disks which are kept; [`Forbidden`](ErrorKind::Forbidden)
+/// where it takes an administrator.
+async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let tests = |pool: &&MachinePool| !pool.tests.is_empty();
+    for pool in document.pools.iter().filter(tests) {
+        let scripts = list_test_scripts(ctx, &pool.tests).await?;
+        if let Some(test) = unknown_tests(&pool.tests, &scripts).next() {
+            let message = format!(
+                "MAAS has no testing script {test}, which machines of {} are to pass",
+                pool.name
+            );
+            return Err(Error::refused(NOT_SERVICED, message)
+                .with_hint("`palette-maas maas scripts list` shows all of them"));
+        }
+        let erases = scripts.iter().find(|script| script.destructive);
+        if let Some(script) = erases.filter(|_| !pool.keep_disks.is_empty()) {
+            let message = format!(
+                "{} would erase the disks that {} keeps",
+                script.name, pool.name
+            );
+            return Err(Error::refused(NOT_SERVICED, message).with_hint("leave one of the two out"));
+        }
+    }
+    Ok(())
+}
+
+/// Whether pools without machines are paused.
+pub(super) async fn check_pause_tag(ctx: &Context, name: &str) -> Result<(), Error> {
+    match ctx.maas.tags().get(&pause_tag(name)).await {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(error),
+        Ok(_) => Err(paused_error(name, "")),
+    }
+}
+
+/// Pools in MAAS that the document does not mention: they may be those of another one with this name.
+pub(super) fn unlisted_pools_problem(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
+    let name = &file.document.name;
+    let is_mentioned = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
+    let pools = snapshot
+        .members()
+        .filter_map(|(_, owner)| owner.pool.as_ref());
+    let mut missing: Vec<&str> = pools
+        .filter(|pool| !is_mentioned(pool))
+        .map(|pool| &**pool)
+        .collect();
+    missing.sort_unstable();
+    missing.dedup();
+    if missing.is_empty() {
+        return None;
+    }
+    let pools = missing.join(" and ");
+    let message = format!("{name} has machines in {pools}, which this document does not mention");
+    let hint = "if they are to go, write the pool with `size: 0`; if another document has this name, give one of them another";
+    let error = Error::refused(NOT_MENTIONED, message).with_hint(hint);
+    let mut problem = Problem::from_error(&error);
+    problem.position = file.positions.locate("/pools");
+    Some(problem)
 }

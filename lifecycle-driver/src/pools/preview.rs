@@ -1,31 +1,44 @@
 //! What would become of pools.
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use call_definitions::plain;
 use futures_util::future::BoxFuture;
-use lifecycle_core::{Plan, PreviewOptions, decide, duration_text, preview};
-use sdk_transport::{Error, write_escaped, write_line};
+use lifecycle_core::{
+    Decision, Plan, PreviewOptions, Verdict, decide, duration_text, moment_text, preview,
+};
+use maas_client::Machine;
+use sdk_transport::{Error, ErrorKind, write_escaped, write_line};
 
-use super::driver::PoolDriver;
-use super::execute::testing;
-use super::file::PoolsFile;
-use super::guard::serves;
-use super::left_alone::left_alone;
+use super::codes::LEFT_ALONE;
+use super::context::Context;
+use super::desired::PoolsFile;
+use super::engine_input::{build_world, hostname_table};
+use super::execute::testing::test_duration_warning;
+use super::guard::{is_in_service, released_ids, with_affected_machines, with_allocations};
 use super::losses::without_repairs;
-use super::snapshot::Seen;
-use super::store::lease::{got_by, not_mentioned};
-use super::{reinstallation, state, user_data};
+use super::nodes::check_cluster_access;
+use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
+use super::observe::{add_missed_members, read_snapshot};
+use super::preflight::{missing_images, region_blocker, resolve_document, unlisted_pools_problem};
+use super::snapshot::Snapshot;
+use super::state::ReconcileState;
+use super::sticky::{check_preserved_disks, redeployment_risk, reserve_members};
+use super::store::annotations::{BY, CREATED, parse_timestamp};
+use super::store::lease::ControllerId;
+use super::store::ownership::RELEASE_STATUSES;
+use super::user_data::check_user_data;
 use crate::plan::render::{
     Notice, Turnover, describe_actions, format_count, format_estimate, format_names, format_share,
     write_notices,
 };
+use crate::preflight::access_failure_checks;
+use crate::problem::problems_from_error;
 use crate::status::count;
-use crate::{Agreement, Problem, Purpose};
+use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
 
 /// So many steps are written out; more are counted.
-const FEW_STEPS: usize = 16;
+const MAX_LISTED_STEPS: usize = 16;
 
 /// What [`PoolDriver::apply`] would do.
 #[plain]
@@ -63,12 +76,12 @@ impl PoolsPreview {
         match (self.feasible, self.steps.is_empty()) {
             (false, _) => format!("{name} cannot be made like this"),
             (true, true) => format!("{name} is as described"),
-            (true, false) => self.turnover(&Turnover::from_plan(&self.plan)),
+            (true, false) => self.describe_turnover(&Turnover::from_plan(&self.plan)),
         }
     }
 
     /// How many machines are replaced, go and come.
-    fn turnover(&self, turnover: &Turnover) -> String {
+    fn describe_turnover(&self, turnover: &Turnover) -> String {
         let name = &self.name;
         let replaced = turnover.replaced().min(self.releases.len());
         let given_back = self.releases.len() - replaced;
@@ -123,7 +136,7 @@ impl fmt::Display for PoolsPreview {
         if !self.feasible {
             return Ok(());
         }
-        if self.steps.len() > FEW_STEPS && !f.alternate() {
+        if self.steps.len() > MAX_LISTED_STEPS && !f.alternate() {
             return write_line!(f, "  {} steps, which are in `steps`", self.steps.len());
         }
         for (after, actions) in &self.steps {
@@ -133,123 +146,186 @@ impl fmt::Display for PoolsPreview {
     }
 }
 
-impl PoolDriver {
-    /// What [`PoolDriver::apply`] would do. Changes nothing.
-    ///
-    /// # Errors
-    /// Those of the client. What stands in the way is in [`PoolsPreview::blockers`].
-    pub fn preview<'a>(
-        &'a self,
-        file: &'a PoolsFile,
-    ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-        self.preview_with(file, PreviewOptions::default())
-    }
+pub(super) fn preview_apply<'a>(
+    ctx: &'a Context,
+    file: &'a PoolsFile,
+) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+    preview_with_options(ctx, file, PreviewOptions::default())
+}
 
-    pub(super) fn preview_with<'a>(
-        &'a self,
-        file: &'a PoolsFile,
-        options: PreviewOptions,
-    ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-        Box::pin(async move {
-            let file = &*self.as_in_region(file).await?;
-            let spec = file.plan()?;
-            let texts = file.user_data()?;
-            let missing = self.missing_images(file).await?;
-            let mut seen = Seen::look(self, &spec.id, Some(&spec)).await?;
-            self.find_members(&file.document, &mut seen).await?;
-            let mut seen = seen.or_foreign();
-            let lacks_rights = self.begin_workers(file, &mut seen).await?;
-            let of_others = seen.owner_blocker();
-            let unmet = self.unmet_by_region(&file.document).await?;
-            let before = seen.shown(None);
-            let mut kept = state::BetweenPolls::default();
-            self.complete_notes(&mut seen, &spec, &mut kept, false)
-                .await?;
-            seen.read_revisions(&file.document.revisions(&texts));
-            seen.compare_images(&file.document);
-            kept.recall(&seen);
-            let mut world = seen.world(self, spec, &kept);
-            // Later it takes others, if its own are too few.
-            self.choose_candidates(&file.document, &seen, &mut world, &mut kept, false)
-                .await?;
-            let mut plan = preview(&world, None, &options);
-            let mut decision = decide(&world);
-            seen.hostnames().name_machines(&mut decision.explain);
-            let released = plan.steps.iter().flat_map(|step| &step.actions);
-            let released = released.filter(|action| action.verb.name() == "release");
-            let released = released.filter_map(|action| action.verb.system_id());
-            let released: BTreeSet<&str> = released.collect();
-            let machines = before.machines.iter();
-            let machines = machines.filter(|it| released.contains(&*it.system_id));
-            let mut releases: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
-            releases.sort();
-            let document = file.document.fingerprint(&texts);
-            let name = &file.document.name;
-            let agreement = Agreement::new(Purpose::Apply, name, self.place(), document)
-                .of_machines(&seen, |machine| released.contains(&*machine.system_id))
-                .taking(&plan);
-            let tested_first = testing::tested_first(&file.document, &plan);
-            let left_out = user_data::left_out(file, &texts, &plan, &world).into_iter();
-            let (unusable, left_out): (Vec<Problem>, Vec<Problem>) =
-                left_out.partition(Problem::is_error);
-            let lost = self.lost_by_release(file, &seen, &releases).await?;
-            let (lost, unknown_disks): (Vec<Problem>, Vec<Problem>) =
-                lost.into_iter().partition(Problem::is_error);
-            let pods_end = seen.pods_that_end(&releases).await?;
-            let unread = seen.unread(&releases).await?;
-            // Where nothing is to be done nothing can come in between.
-            let risk = reinstallation::risk(&file.document);
-            plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
-            let hostnames = seen.machines.iter();
-            let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
-            let nodes = seen.ours().filter_map(|(machine, owner)| {
-                Some((owner.node.clone()?, machine.hostname.clone()))
-            });
-            let words = describe_actions(&plan, &hostnames.chain(nodes).collect());
-            let start = plan.steps.first().map_or(0, |step| step.at_ms);
-            let steps = words.steps.iter().map(|step| {
-                let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
-                let after = u32::try_from(step.at_ms.saturating_sub(start) / 1000);
-                (after.unwrap_or(u32::MAX), actions.join(", "))
-            });
-            let blockers = plan.blockers.iter().cloned().map(Problem::from);
-            let hostnames = seen.hostnames();
-            let blockers = blockers.map(|problem| hostnames.named(problem));
-            let missing = missing.into_iter().chain(unmet).chain(lacks_rights);
-            let missing = missing.chain(of_others).chain(unusable);
-            let missing = missing.chain(not_mentioned(file, &seen));
-            let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
-            kept.candidates.explain(&mut blockers);
-            let feasible = plan.feasible && blockers.is_empty();
-            let in_use = count(seen.ours().filter(|(machine, _)| serves(machine)));
-            let limited = without_repairs(&agreement, &seen);
-            let too_many =
-                self.limits
-                    .limit_warning(Some(&limited), in_use, file.document.max_lost);
-            Ok(PoolsPreview {
-                name: file.document.name.clone(),
-                feasible,
-                in_use,
-                agreement: feasible.then(|| agreement.seal()),
-                releases,
-                got_by: got_by(&seen),
-                blockers,
-                warnings: seen
-                    .unclear()
-                    .chain(seen.foreign_warnings())
-                    .chain(left_alone(&decision))
-                    .chain(tested_first)
-                    .chain(left_out)
-                    .chain(unknown_disks)
-                    .chain(pods_end)
-                    .chain(unread)
-                    .chain(too_many)
-                    .collect(),
-                steps: steps.collect(),
-                plan,
-            })
+pub(super) fn preview_with_options<'a>(
+    ctx: &'a Context,
+    file: &'a PoolsFile,
+    options: PreviewOptions,
+) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+    Box::pin(async move {
+        let file = &*resolve_document(ctx, file).await?;
+        let spec = file.to_spec()?;
+        let texts = file.user_data()?;
+        let missing = missing_images(ctx, file).await?;
+        let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
+        add_missed_members(ctx, &file.document, &mut snapshot).await?;
+        let mut snapshot = snapshot.or_foreign();
+        let lacks_rights = check_cluster_access(file, &mut snapshot).await?;
+        let of_others = snapshot.owner_blocker();
+        let unmet = region_blocker(ctx, &file.document).await?;
+        let before = snapshot.to_status(None);
+        let mut state = ReconcileState::default();
+        state
+            .recovery
+            .restore_annotations(ctx, &mut snapshot, &spec, false)
+            .await?;
+        snapshot.normalize_revisions(&file.document.revisions(&texts));
+        snapshot.mark_wrong_images_outdated(&file.document);
+        state.memory.load(&snapshot);
+        let document = &file.document;
+        state
+            .candidates
+            .refresh(ctx, document, &spec, &snapshot)
+            .await?;
+        let mut world = build_world(&snapshot, ctx, spec, &state);
+        // A pool with too few machines of its own will allocate others later.
+        reserve_members(document, &mut world, false);
+        state.candidates.restrict(document, &snapshot, &mut world);
+        let mut plan = preview(&world, None, &options);
+        let mut decision = decide(&world);
+        hostname_table(&snapshot).name_machines(&mut decision.explain);
+        let released = released_ids(plan.steps.iter().flat_map(|step| &step.actions));
+        let machines = before.machines.iter();
+        let machines = machines.filter(|it| released.contains(&*it.system_id));
+        let mut releases: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
+        releases.sort();
+        let document = file.document.fingerprint(&texts);
+        let name = &file.document.name;
+        let agreement = Agreement::new(Purpose::Apply, name, ctx.endpoints(), document);
+        let is_released = |machine: &Machine| released.contains(&*machine.system_id);
+        let agreement = with_affected_machines(agreement, &snapshot, is_released);
+        let agreement = with_allocations(agreement, &plan);
+        let tested_first = test_duration_warning(&file.document, &plan);
+        let left_out = check_user_data(file, &texts, &plan, &world).into_iter();
+        let (unusable, left_out): (Vec<Problem>, Vec<Problem>) =
+            left_out.partition(Problem::is_error);
+        let lost = check_preserved_disks(ctx, file, &snapshot, &releases).await?;
+        let (lost, unknown_disks): (Vec<Problem>, Vec<Problem>) =
+            lost.into_iter().partition(Problem::is_error);
+        let pods_end = unmanaged_pods_warning(&snapshot, &releases).await?;
+        let unread = drain_permission_warnings(&snapshot, &releases).await?;
+        // Where nothing is to be done nothing can come in between.
+        let risk = redeployment_risk(&file.document);
+        plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
+        let hostnames = snapshot.machines.iter();
+        let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
+        let nodes = snapshot
+            .members()
+            .filter_map(|(machine, owner)| Some((owner.node.clone()?, machine.hostname.clone())));
+        let words = describe_actions(&plan, &hostnames.chain(nodes).collect());
+        let start = plan.steps.first().map_or(0, |step| step.at_ms);
+        let steps = words.steps.iter().map(|step| {
+            let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
+            let after = u32::try_from(step.at_ms.saturating_sub(start) / 1000);
+            (after.unwrap_or(u32::MAX), actions.join(", "))
+        });
+        let blockers = plan.blockers.iter().cloned().map(Problem::from);
+        let hostnames = hostname_table(&snapshot);
+        let blockers = blockers.map(|problem| hostnames.named(problem));
+        let missing = missing.into_iter().chain(unmet).chain(lacks_rights);
+        let missing = missing.chain(of_others).chain(unusable);
+        let missing = missing.chain(unlisted_pools_problem(file, &snapshot));
+        let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
+        state.candidates.explain_blockers(&mut blockers);
+        let feasible = plan.feasible && blockers.is_empty();
+        let in_use = count(
+            snapshot
+                .members()
+                .filter(|(machine, _)| is_in_service(machine)),
+        );
+        let limited = without_repairs(&agreement, &snapshot);
+        let too_many = ctx
+            .limits
+            .limit_warning(Some(&limited), in_use, file.document.max_lost);
+        Ok(PoolsPreview {
+            name: file.document.name.clone(),
+            feasible,
+            in_use,
+            agreement: feasible.then(|| agreement.seal()),
+            releases,
+            got_by: describe_existing_machines(&snapshot),
+            blockers,
+            warnings: snapshot
+                .unassigned_warnings()
+                .chain(snapshot.foreign_warnings())
+                .chain(skipped_machine_warnings(&decision))
+                .chain(tested_first)
+                .chain(left_out)
+                .chain(unknown_disks)
+                .chain(pods_end)
+                .chain(unread)
+                .chain(too_many)
+                .collect(),
+            steps: steps.collect(),
+            plan,
         })
+    })
+}
+
+pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight {
+    let checks = match preview_apply(ctx, file).await {
+        Ok(preview) => {
+            let got_by = preview.got_by.iter().map(|got_by| format!("; {got_by}"));
+            let headline = preview.headline() + &got_by.collect::<String>();
+            let mut problems = preview.blockers;
+            problems.extend(preview.warnings);
+            vec![Check::new(CheckName::Plan, headline, problems)]
+        }
+        Err(error) if error.kind() == ErrorKind::InvalidInput => {
+            let problems = problems_from_error(&error);
+            vec![Check::new(CheckName::Document, "cannot be used", problems)]
+        }
+        Err(error) => access_failure_checks(CheckName::MaasServer, CheckName::MaasKey, &error),
+    };
+    Preflight::from_checks(checks, None)
+}
+
+/// One warning for each of them, out of what the engine says of a decision.
+pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
+    let said = decision.explain.iter().filter(|said| {
+        said.verdict == Verdict::Blocked
+            && said.facts.contains_key("why")
+            && said.subject.split('/').count() == 3
+    });
+    let warnings = said.map(|said| {
+        let unblock = said.unblocks_when.first().map(ToString::to_string);
+        Problem::warning(LEFT_ALONE, &said.message).hint(unblock.unwrap_or_default())
+    });
+    warnings.collect()
+}
+
+/// Who got the machines that these pools have, for those who did not know that there are any: the first of them tells.
+fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
+    let notes = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
+    let created = |machine: &&Machine| parse_timestamp(&machine.workload_annotations, CREATED);
+    let stays = |machine: &&Machine| !RELEASE_STATUSES.contains(&machine.status);
+    let held: Vec<&Machine> = snapshot.member_machines().filter(stays).collect();
+    let first = held
+        .iter()
+        .copied()
+        .min_by_key(|it| (created(it), it.system_id.clone()))?;
+    let mut said = match &*held {
+        [_] => format!("{} has a machine already", snapshot.name),
+        all => format!("{} has {} machines already", snapshot.name, all.len()),
+    };
+    if let Some(owner) = &first.owner {
+        said.push_str(&format!(", got by {owner}"));
     }
+    let program = notes(first, BY).and_then(|text| ControllerId::parse(&text));
+    let host = program.and_then(|it| Some(it.place.split_once('/')?.0.to_owned()));
+    if let Some(host) = host.filter(|host| !host.is_empty()) {
+        said.push_str(&format!(" from {host}"));
+    }
+    if let Some(at) = created(&first) {
+        said.push_str(&format!(" at {}", moment_text(at)));
+    }
+    Some(said)
 }
 
 #[cfg(test)]

@@ -1,413 +1,492 @@
-//! The way of pools to what is described: each poll of MAAS is judged by the engine, whose decision is carried out.
+//! The phases of one tick of the reconcile loop, and the reconciler that runs them until the pools are up to date.
+//!
+//! The order of requests matters to concurrent controllers: change it only with `make prove`.
 
-use lifecycle_core::{Decision, Millis, Node, State, Verb, World, decide, guard_holds, ms_of};
+use lifecycle_core::{Decision, Millis, State, World, decide, ms_of};
 use maas_client::NodeStatus;
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use super::desired::PoolsGoal;
-use super::driver::PoolDriver;
-use super::observe::changed_since;
-use super::poll::Poll;
-use super::repair::Repairs;
-use super::snapshot::Seen;
-use super::state::BetweenPolls;
-use super::store::annotations;
-use super::{execute, sticky, user_data};
+use super::codes::STUCK;
+use super::context::{Context, may_succeed_later};
+use super::desired::DesiredState;
+use super::engine_input::{build_world, hostname_table, spec_for_repair};
+use super::execute::Executor;
+use super::execute::release::{drop_lease, release_own_allocations, renew_leases};
+use super::guard::Guard;
+use super::losses::Losses;
+use super::observe::Tick;
+use super::repair::state::Repairs;
+use super::scale::{apply_size_overrides, save_size_overrides};
+use super::snapshot::Snapshot;
+use super::state::ReconcileState;
+use super::sticky::{is_member_returning, reserve_members};
+use super::store::annotations::to_holder;
+use super::store::lease::find_foreign_releases;
+use super::user_data::skip_unusable_replacements;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
-use crate::status::{Look, count};
-use crate::{EventKind, Resource, WatchOptions};
+use crate::status::count;
+use crate::{Look, Resource, WatchOptions};
 
 /// So many looks without any movement end an operation that waits for something which does not come by itself.
-const PATIENCE: u32 = 3;
-
+const MAX_IDLE_TICKS: u32 = 3;
 /// After so many pauses without an event machines are looked at all the same.
-const QUIET_PAUSES: u32 = 6;
-
+const MAX_QUIET_INTERVALS: u32 = 6;
 /// While a server is to come back MAAS is asked so often for events between two polls.
-const QUESTIONS_FOR_SERVER: u32 = 20;
-
+const EVENT_CHECKS_PER_INTERVAL: u32 = 20;
 /// After ready checks that took longer the machines are looked at again.
-const LONG_CHECK_MS: Millis = 60_000;
+const STALE_SNAPSHOT_MS: Millis = 60_000;
 
-/// What one poll shows, and what the engine decides about it.
-pub(super) struct Polled {
-    seen: Seen,
+/// The engine's decision for one snapshot.
+pub(super) struct TickPlan {
+    snapshot: Snapshot,
     world: World,
     pub(super) decision: Decision,
-    pub(super) look: Look,
+    pub(super) status: Look,
     pub(super) is_done: bool,
-    /// Something was done, has changed, or is under way.
-    pub(super) is_moving: bool,
-    /// Pods leave a node, of which MAAS has no events.
+    /// Whether anything has changed or is in progress.
+    pub(super) is_progressing: bool,
+    /// Whether pods are leaving a node. MAAS has no events for that.
     is_draining: bool,
+    /// The reason why a repair could not replace a machine in this tick.
+    user_data_error: Option<Error>,
 }
 
-impl Polled {
-    /// Whether there is nothing to do until MAAS has finished something.
-    pub(super) fn is_quiet(&self) -> bool {
-        self.is_moving && !self.is_draining && self.decision.actions.is_empty()
+impl TickPlan {
+    /// Whether there is nothing to do until MAAS finishes an operation.
+    pub(super) fn is_waiting_for_maas(&self) -> bool {
+        self.is_progressing && !self.is_draining && self.decision.actions.is_empty()
     }
 
-    /// Whether somebody has given a pool another size since it was planned.
-    pub(super) fn is_scaled_anew(&self, goal: &PoolsGoal) -> bool {
-        let document = goal.document.clone();
-        document.is_some_and(|mut document| self.seen.scale(&mut document, &goal.said_sizes))
+    /// Whether a pool has been scaled since the desired state was computed.
+    pub(super) fn is_rescaled(&self, desired: &DesiredState) -> bool {
+        desired.document.clone().is_some_and(|mut document| {
+            apply_size_overrides(&self.snapshot, &mut document, &desired.document_sizes)
+        })
+    }
+
+    /// Returns the reason why actions of this tick were withheld.
+    pub(super) fn take_refusal(&mut self, losses: &mut Losses) -> Option<Error> {
+        losses.take_refusal().or(self.user_data_error.take())
     }
 }
 
-/// Pools that are being made as described, or given back.
-pub(super) struct PoolsRollout<'a> {
-    driver: &'a PoolDriver,
-    goal: &'a PoolsGoal,
-    kept: BetweenPolls,
-    last: Option<Box<Polled>>,
-    /// So many polls running nothing has moved.
-    still: u32,
+/// Starts a tick. Cancels the drains whose `before_release` hook has failed, so that the next read shows them as cancelled.
+pub(super) async fn prepare_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) {
+    state.lease.set_fingerprint(&desired.fingerprint);
+    state.repairs.load_policies(desired);
+    for system_id in state.hooks.take_refused() {
+        // If this fails, the engine checks again whether the machine may be released.
+        drop(drop_lease(ctx, &system_id, &mut state.lease, report).await);
+    }
 }
 
-impl<'a> PoolsRollout<'a> {
-    pub(super) fn new(driver: &'a PoolDriver, goal: &'a PoolsGoal, kept: BetweenPolls) -> Self {
+/// Restores lost annotations, and makes the revisions in a snapshot comparable with the desired state.
+async fn normalize_snapshot(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    state: &mut ReconcileState,
+) -> Result<(), Error> {
+    if let Some(document) = &desired.document {
+        let recovery = &mut state.recovery;
+        Box::pin(recovery.restore_annotations(ctx, snapshot, &desired.spec, true)).await?;
+        snapshot.normalize_revisions(&desired.revisions);
+        snapshot.mark_wrong_images_outdated(document);
+        if state.repairs.is_repair_only() {
+            snapshot.assume_up_to_date(&desired.spec);
+        }
+    }
+    state.lease.track_unannotated(snapshot);
+    Ok(())
+}
+
+/// The `sync` phase: restores annotations, detects other controllers, renews leases and completes the snapshot.
+pub(super) async fn sync_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
+    state.observer.track_membership(snapshot);
+    for warning in snapshot.foreign.warnings(&snapshot.name) {
+        state.reported.warn(warning, report);
+    }
+    if desired.document.is_some() {
+        snapshot.check_pause()?;
+        for warning in snapshot.unassigned_warnings() {
+            state.reported.warn(warning, report);
+        }
+    }
+    // This read follows the recovery, which determines the members.
+    let mut departed = state.observer.take_departed(snapshot);
+    departed.retain(|(id, _)| !state.releases.take_released(id));
+    let releases = Box::pin(find_foreign_releases(ctx, snapshot, departed)).await?;
+    let lease = &mut state.lease;
+    lease.detect_other_controllers(desired, snapshot, releases, report)?;
+    let tick = Tick::new(ctx, desired, snapshot, report);
+    Box::pin(renew_leases(tick, lease)).await?;
+    state.memory.load(snapshot);
+    // The remaining reads follow the renewal, because ready checks can be slow and must not delay it.
+    Box::pin(check_health(ctx, desired, snapshot, state, report)).await?;
+    let is_member = |id: &str| snapshot.owners.contains_key(id);
+    state.hooks.retain(is_member);
+    state.candidates.retain(is_member);
+    state.releases.retain(is_member);
+    state.memory.load_provisioned_time(snapshot);
+    if let Some(document) = &desired.document {
+        let (mut spec, repairs) = (desired.spec.clone(), &state.repairs);
+        spec.workers.retain(|pool| repairs.is_about(Some(&pool.id)));
+        Box::pin(state.candidates.refresh(ctx, document, &spec, snapshot)).await?;
+    }
+    Ok(())
+}
+
+/// Adds the Kubernetes Nodes and the results of ready checks to a snapshot. Reads MAAS again if that took long.
+async fn check_health(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let started_ms = report.now_ms();
+    let (drains, readiness) = (&mut state.drains, &mut state.readiness);
+    let tick = Tick::new(ctx, desired, snapshot, report);
+    snapshot.workers = drains.observe_workers(tick, &mut state.reported).await?;
+    let tick = Tick::new(ctx, desired, snapshot, report);
+    let checks = readiness.check_members(tick, &mut state.hooks, &mut state.repairs);
+    snapshot.unready = checks.await;
+    if report.now_ms() - started_ms > STALE_SNAPSHOT_MS {
+        let fresh = Box::pin(state.observer.read(ctx, desired)).await?;
+        let stale = std::mem::replace(snapshot, fresh);
+        Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
+        let checked = stale.running_ids();
+        (snapshot.unready, snapshot.workers) = (stale.unready, stale.workers);
+        if desired.document.is_some() {
+            snapshot.mark_unchecked_unready(&checked);
+        }
+    }
+    Ok(())
+}
+
+/// The `plan` phase: runs the engine. Performs no I/O.
+pub(super) fn plan_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: Snapshot,
+    state: &mut ReconcileState,
+) -> Box<TickPlan> {
+    let (document, is_repair_only) = (desired.document.as_ref(), state.repairs.is_repair_only());
+    let spec = match is_repair_only {
+        true => spec_for_repair(desired, &snapshot),
+        false => desired.spec.clone(),
+    };
+    let mut world = build_world(&snapshot, ctx, spec, state);
+    state.repairs.confine(&mut world);
+    if let Some(document) = document {
+        reserve_members(document, &mut world, true);
+        state.candidates.restrict(document, &snapshot, &mut world);
+    }
+    let up_to_date = count(world.observed.nodes.iter().filter(|node| {
+        let pool = desired.spec.pool(&node.pool);
+        node.ready.is_true() && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
+    }));
+    let losses = &mut state.losses;
+    let mut decision = match is_repair_only {
+        true => decide(&world),
+        false => losses.decide(&ctx.limits, desired, &snapshot, &mut world),
+    };
+    let awaits_member = document.is_some_and(|it| is_member_returning(it, &snapshot, &decision));
+    state.observer.record_plan(up_to_date, awaits_member);
+    hostname_table(&snapshot).name_machines(&mut decision.explain);
+    state.memory.update(&decision);
+    let cluster = decision.status.clusters.get(&desired.spec.id);
+    let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
+    let is_done = !state.losses.is_exceeded()
+        && match document {
+            Some(_) => {
+                cluster.is_some_and(|it| it.state == State::Running) && is_settled(&snapshot, state)
+            }
+            None => status.machines.is_empty(),
+        };
+    let is_busy = || {
+        let mut machines = snapshot.member_machines();
+        state.is_waiting(ctx, snapshot.at_ms) || machines.any(|it| is_transitional(it.status))
+    };
+    let has_changed = !status.changes(state.observer.last_status()).is_empty();
+    Box::new(TickPlan {
+        is_progressing: has_changed || !is_done && is_busy(),
+        snapshot,
+        world,
+        decision,
+        status,
+        is_done,
+        is_draining: false,
+        user_data_error: None,
+    })
+}
+
+/// Whether all members are ready, and no hook, repair or Node deletion is outstanding.
+fn is_settled(snapshot: &Snapshot, state: &ReconcileState) -> bool {
+    let is_ready = snapshot.members().all(|(machine, owner)| {
+        !state.repairs.is_about(owner.pool.as_ref())
+            || snapshot.is_in_maintenance(machine)
+            || snapshot.to_node_status(machine, owner).ready
+    });
+    is_ready
+        && !state.hooks.is_waiting(snapshot.at_ms)
+        && !snapshot.has_leftover_nodes()
+        && state.repairs.is_done()
+}
+
+/// Stores the engine's memory and the pool sizes in MAAS, then reports the changes since the last tick.
+pub(super) async fn persist_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    plan: &TickPlan,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    state.memory.save(ctx, &plan.snapshot).await?;
+    save_size_overrides(ctx, desired, &plan.snapshot).await?;
+    // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
+    for (machine, owner) in plan.snapshot.members().filter(|_| !ctx.is_continuous()) {
+        let id = Some(machine.system_id.clone());
+        let resource = Resource::machine(&machine.hostname, id).with_holder(to_holder(owner));
+        report.update_created(|created| created.put(resource.clone()));
+    }
+    state.observer.report_changes(&plan.status, report);
+    Ok(())
+}
+
+/// The `execute` phase: runs repairs and the engine's actions, and drains Kubernetes Nodes.
+pub(super) async fn execute_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    plan: &mut TickPlan,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let (snapshot, decision) = (&plan.snapshot, &mut plan.decision);
+    let tick = Tick::new(ctx, desired, snapshot, report);
+    if desired.document.is_some() {
+        Box::pin(Executor::new(tick, state).maintain_members()).await?;
+    }
+    let (overrun, actions) = (&mut state.overrun, &mut decision.actions);
+    overrun.filter_actions(actions, Guard::new(ctx), snapshot, &desired.spec);
+    if state.repairs.is_repair_only() {
+        plan.user_data_error = skip_unusable_replacements(desired, actions);
+    }
+    if !plan.is_done {
+        let mut executor = Executor::new(tick, state);
+        plan.is_progressing |= Box::pin(executor.execute_actions(decision, &plan.world)).await?;
+    }
+    let draining = state
+        .drains
+        .drain_workers(tick, decision, &mut state.reported);
+    plan.is_draining = Box::pin(draining).await?;
+    plan.is_progressing |= plan.is_draining;
+    Ok(())
+}
+
+/// Sleeps until the next tick, while hooks and repairs run. If only MAAS has work to do, its events end the sleep.
+pub(super) async fn sleep_until_next_tick(
+    ctx: &Context,
+    is_waiting_for_maas: bool,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) {
+    // Any MAAS user can allocate a returning machine as soon as it is Ready, so check for that often.
+    let awaits_member = state.observer.awaits_member();
+    let checks = match awaits_member {
+        true => EVENT_CHECKS_PER_INTERVAL,
+        false => 1,
+    };
+    for _ in 0..MAX_QUIET_INTERVALS {
+        let must_poll = !is_waiting_for_maas || state.is_waiting(ctx, report.now_ms());
+        for _ in 0..checks {
+            let sleep = ctx.clock.sleep(ctx.watch.poll_interval() / checks);
+            let sleep = state.repairs.run_during(sleep);
+            state.hooks.run_during(sleep, report).await;
+            if must_poll && !awaits_member {
+                return;
+            }
+            let changed = state.observer.poll_events(&ctx.maas).await;
+            let mut members = state.observer.last_status().machines.iter();
+            if changed.map_or(true, |ids| members.any(|it| ids.contains(&it.system_id))) {
+                return;
+            }
+        }
+        if must_poll {
+            return;
+        }
+    }
+}
+
+/// Reconciles machine pools with a fixed desired state, for `apply`, `delete` and a single `repair`.
+pub(super) struct PoolsReconciler<'a> {
+    ctx: &'a Context,
+    desired: &'a DesiredState,
+    state: ReconcileState,
+    last_plan: Option<Box<TickPlan>>,
+    /// The number of consecutive ticks without progress.
+    idle_ticks: u32,
+}
+
+impl<'a> PoolsReconciler<'a> {
+    pub(super) fn new(ctx: &'a Context, desired: &'a DesiredState, state: ReconcileState) -> Self {
         Self {
-            driver,
-            goal,
-            kept,
-            last: None,
-            still: 0,
+            ctx,
+            desired,
+            state,
+            last_plan: None,
+            idle_ticks: 0,
         }
     }
 
-    /// Goes on until all is as it should be. Gives what was seen last.
-    pub(super) async fn finish(mut self, report: &Reporter) -> Result<Box<Polled>, Error> {
-        let (driver, goal) = (self.driver, self.goal);
-        let outcome = Box::pin(reconcile(&mut self, &driver.clock, &driver.watch, report)).await;
-        if outcome.is_err() && self.kept.is_given_back {
-            let leaving = driver.leave_nothing(goal, &mut self.kept, report);
-            if let Err(error) = Box::pin(leaving).await {
+    /// Runs until the desired state is reached, and returns the last plan.
+    pub(super) async fn run(mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
+        let (ctx, desired) = (self.ctx, self.desired);
+        let outcome = Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await;
+        if outcome.is_err() && self.state.lease.is_deleted_by_other() {
+            let ReconcileState {
+                lease,
+                releases,
+                repairs,
+                ..
+            } = &mut self.state;
+            let cleanup = release_own_allocations(ctx, desired, lease, releases, repairs, report);
+            if let Err(error) = Box::pin(cleanup).await {
                 report.poll_failed(&error);
             }
         }
         outcome?;
-        let mut last = self.last.take().ok_or_else(|| self.timeout_error())?;
-        let carrying_on = driver.carry_on(&mut last, goal, &mut self.kept, report);
-        Box::pin(carrying_on).await?;
-        Ok(last)
+        let mut plan = self.last_plan.take().ok_or_else(|| self.timeout_error())?;
+        Box::pin(execute_tick(
+            ctx,
+            desired,
+            &mut plan,
+            &mut self.state,
+            report,
+        ))
+        .await?;
+        Ok(plan)
     }
 
-    /// Goes on until no server is to be repaired any more.
+    /// Runs until no machine needs a repair.
     pub(super) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {
-        let driver = self.driver;
-        Box::pin(reconcile(&mut self, &driver.clock, &driver.watch, report)).await?;
-        Ok(self.kept.repairs)
+        let ctx = self.ctx;
+        Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await?;
+        Ok(self.state.repairs)
     }
 }
 
-impl Reconciler for PoolsRollout<'_> {
-    type Observation = Box<Polled>;
-    type Step = Box<Polled>;
+impl Reconciler for PoolsReconciler<'_> {
+    type Observation = Box<Snapshot>;
+    type Step = Box<TickPlan>;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
-        self.last = None;
-        let polled = self.driver.poll(self.goal, &mut self.kept, report);
-        Ok(Box::new(Box::pin(polled).await?))
+    async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
+        self.last_plan = None;
+        Box::pin(prepare_tick(
+            self.ctx,
+            self.desired,
+            &mut self.state,
+            report,
+        ))
+        .await;
+        Ok(())
     }
 
-    fn plan(&mut self, polled: Self::Observation) -> Result<Next<Self::Step>, Error> {
-        if polled.is_done {
-            self.last = Some(polled);
+    async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
+        let snapshot = self.state.observer.read(self.ctx, self.desired);
+        Box::pin(snapshot).await.map(Box::new)
+    }
+
+    async fn sync(
+        &mut self,
+        mut snapshot: Box<Snapshot>,
+        report: &Reporter,
+    ) -> Result<Box<Snapshot>, Error> {
+        let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
+        Box::pin(sync_tick(ctx, desired, &mut snapshot, state, report)).await?;
+        Ok(snapshot)
+    }
+
+    fn plan(&mut self, snapshot: Box<Snapshot>) -> Result<Next<Self::Step>, Error> {
+        let plan = plan_tick(self.ctx, self.desired, *snapshot, &mut self.state);
+        if plan.is_done {
+            self.last_plan = Some(plan);
             return Ok(Next::Done);
         }
-        Ok(Next::Execute(polled))
+        Ok(Next::Execute(plan))
     }
 
-    async fn execute(
+    async fn after_plan(
         &mut self,
-        mut polled: Self::Step,
+        next: Next<Self::Step>,
         report: &Reporter,
-    ) -> Result<Requeue, Error> {
-        let (driver, goal) = (self.driver, self.goal);
-        Box::pin(driver.carry_on(&mut polled, goal, &mut self.kept, report)).await?;
-        let unagreed = self.kept.unagreed.changed(&goal.spec.id);
+    ) -> Result<Next<Self::Step>, Error> {
+        // If persisting fails, the final plan is dropped, so that the next tick starts without waiting for events.
+        let final_plan = self.last_plan.take();
+        if let (Next::Execute(plan), _) | (_, Some(plan)) = (&next, &final_plan) {
+            let state = &mut self.state;
+            Box::pin(persist_tick(self.ctx, self.desired, plan, state, report)).await?;
+        }
+        self.last_plan = final_plan;
+        Ok(next)
+    }
+
+    async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
+        let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
+        Box::pin(execute_tick(ctx, desired, &mut plan, state, report)).await?;
         // A repair would wait forever for a replacement that cannot be deployed.
-        let is_blocked =
-            self.kept.unusable_user_data.is_some() && !self.kept.repairs.has_running_steps();
-        let refusal = unagreed.or_else(|| self.kept.take_refusal());
-        if let Some(error) = refusal.filter(|_| is_blocked || !polled.is_moving) {
+        let is_blocked = plan.user_data_error.is_some() && !state.repairs.has_running_steps();
+        let overrun = state.overrun.to_error(&desired.spec.id);
+        let refusal = overrun.or_else(|| plan.take_refusal(&mut state.losses));
+        if let Some(error) = refusal.filter(|_| is_blocked || !plan.is_progressing) {
             return Err(error);
         }
-        let hold_off = ms_of(self.driver.policy.cancel_hold_s);
-        let now = polled.look.at_ms;
-        let waits =
-            polled.is_moving || self.kept.is_left_alone(now) || self.kept.holds_off(now, hold_off);
-        self.still = if waits { 0 } else { self.still + 1 };
-        if self.still >= PATIENCE {
-            return Err(stuck(&self.goal.spec.id, &polled.decision, &self.kept));
+        let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
+        let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
+        self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
+        if self.idle_ticks >= MAX_IDLE_TICKS {
+            return Err(stuck_error(&desired.spec.id, &plan.decision, state));
         }
-        self.last = Some(polled);
+        self.last_plan = Some(plan);
         Ok(Requeue::AfterInterval)
     }
 
     fn is_transient(&self, error: &Error) -> bool {
-        execute::may_pass(error)
+        may_succeed_later(error)
     }
 
     async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
-        let is_quiet = self.last.as_ref().is_some_and(|polled| polled.is_quiet());
-        let resting = self.driver.pause_between(is_quiet, &mut self.kept, report);
-        Box::pin(resting).await;
+        let (plan, state) = (self.last_plan.as_deref(), &mut self.state);
+        let is_waiting = plan.is_some_and(TickPlan::is_waiting_for_maas);
+        Box::pin(sleep_until_next_tick(self.ctx, is_waiting, state, report)).await;
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
-        Some(self.kept.progress(&self.goal.spec))
+        let released = self.state.releases.released_count();
+        Some(self.state.observer.progress(&self.desired.spec, released))
     }
 
     fn timeout_error(&self) -> Error {
-        let message = format!("{} is not as described yet", self.goal.spec.id);
+        let message = format!("{} is not as described yet", self.desired.spec.id);
         Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
     }
 }
 
-impl PoolDriver {
-    /// Rests until the next poll. While MAAS only goes on with what it does, events of the machines say when that is.
-    pub(super) async fn pause_between(
-        &self,
-        is_quiet: bool,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) {
-        // A server that comes back is anybody's until it is taken again.
-        let questions = if kept.awaits_server {
-            QUESTIONS_FOR_SERVER
-        } else {
-            1
-        };
-        for _ in 0..QUIET_PAUSES {
-            let must_look = !is_quiet || kept.is_waiting(report.now_ms());
-            for _ in 0..questions {
-                let pause = self.clock.sleep(self.watch.poll_interval() / questions);
-                let pause = kept.repairs.rest(pause);
-                kept.hooks.rest(pause, report).await;
-                if must_look && !kept.awaits_server {
-                    return;
-                }
-                let changed = changed_since(&self.maas, &mut kept.newest).await;
-                let mut ours = kept.before.machines.iter();
-                if changed.map_or(true, |nodes| ours.any(|it| nodes.contains(&it.system_id))) {
-                    return;
-                }
-            }
-            if must_look {
-                return;
-            }
-        }
-    }
-
-    /// The machines as they are now, with notes that say the same as the goal.
-    async fn look_again(&self, goal: &PoolsGoal, kept: &mut BetweenPolls) -> Result<Seen, Error> {
-        let (name, mended) = (&goal.spec.id, kept.mended.as_deref());
-        let mut seen = Seen::look_at(self, name, Some(&goal.spec), mended).await?;
-        kept.mended = Some(std::mem::take(&mut seen.mended));
-        if let Some(document) = &goal.document {
-            self.find_members(document, &mut seen).await?;
-            Box::pin(self.complete_notes(&mut seen, &goal.spec, kept, true)).await?;
-            seen.read_revisions(&goal.revisions);
-            seen.compare_images(document);
-            if kept.repairs.is_alone {
-                seen.take_as_described(&goal.spec);
-            }
-        }
-        kept.see_just_taken(&seen);
-        Ok(seen)
-    }
-
-    /// Looks at MAAS, and decides.
-    pub(super) async fn poll(
-        &self,
-        goal: &PoolsGoal,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<Polled, Error> {
-        kept.fingerprint.clone_from(&goal.fingerprint);
-        kept.repairs.read(goal);
-        for machine in kept.hooks.take_refused() {
-            // If this fails, the engine checks again whether the machine may go.
-            drop(self.take_back(&machine, kept, report).await);
-        }
-        let mut seen = Box::pin(self.look_again(goal, kept)).await?;
-        kept.has_had_members |= !seen.owners.is_empty();
-        for warning in seen.foreign.warnings(&seen.name) {
-            kept.warn(warning, report);
-        }
-        if goal.document.is_some() {
-            seen.check_pause()?;
-            for problem in seen.unclear() {
-                kept.warn(problem, report);
-            }
-        }
-        let given_back = Box::pin(self.given_back_by_others(&seen, kept)).await?;
-        kept.meet(goal, &seen, given_back, report)?;
-        Box::pin(Poll::new(self, goal, &seen, kept, report).renew()).await?;
-        kept.recall(&seen);
-        let asked_ms = report.now_ms();
-        self.see_workers(goal, &mut seen, kept, report).await?;
-        self.check_ready(goal, &mut seen, kept, report).await;
-        if report.now_ms() - asked_ms > LONG_CHECK_MS {
-            let checked = seen.running();
-            let (unready, workers) = (seen.unready, seen.workers);
-            seen = Box::pin(self.look_again(goal, kept)).await?;
-            (seen.unready, seen.workers) = (unready, workers);
-            if goal.document.is_some() {
-                seen.set_unchecked_aside(&checked);
-            }
-        }
-        let is_ours = |id: &str| seen.owners.contains_key(id);
-        kept.hooks.retain(is_ours);
-        kept.refusals.retain(|id, _| is_ours(id));
-        kept.unreturned.retain(|id, _| is_ours(id));
-        let spec = match kept.repairs.is_alone {
-            true => goal.spec_as_seen(&seen),
-            false => goal.spec.clone(),
-        };
-        let mut world = seen.world(self, spec, kept);
-        kept.repairs.confine(&mut world);
-        // It is written on new machines: the old ones, on which it stands, may all go.
-        let record = world.observed.clusters.get(&goal.spec.id);
-        kept.record.provisioned_ms = record.and_then(|it| it.provisioned_ms);
-        if let Some(document) = &goal.document {
-            Box::pin(self.choose_candidates(document, &seen, &mut world, kept, true)).await?;
-        }
-        let is_done = |node: &&Node| {
-            let pool = goal.spec.pool(&node.pool);
-            node.ready.is_true()
-                && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
-        };
-        kept.done = count(world.observed.nodes.iter().filter(is_done));
-        let mut decision = match kept.repairs.is_alone {
-            true => decide(&world),
-            false => kept.losses.decide(&self.limits, goal, &seen, &mut world),
-        };
-        let document = goal.document.as_ref();
-        kept.awaits_server =
-            document.is_some_and(|it| sticky::is_coming_back(it, &seen, &decision));
-        seen.hostnames().name_machines(&mut decision.explain);
-        kept.memory = decision.memory.clone();
-        self.note(&seen, kept).await?;
-        self.note_sizes(goal, &seen).await?;
-        let status = decision.status.clusters.get(&goal.spec.id);
-        let look = seen.shown(status.map(|status| status.state.to_string()));
-        for (machine, owner) in seen.ours().filter(|_| !kept.is_endless) {
-            let id = Some(machine.system_id.clone());
-            let held =
-                Resource::machine(&machine.hostname, id).with_holder(annotations::holder(owner));
-            report.update_created(|left| left.put(held.clone()));
-        }
-        let changes = look.changes(&kept.before);
-        let has_changed = !changes.is_empty();
-        // What MAAS calls it is said of the machine already.
-        let is_news = |change: &EventKind| match change {
-            EventKind::Node { state, ready, .. } => *ready || state == "Gone",
-            _ => true,
-        };
-        let news = changes.into_iter().filter(is_news);
-        news.for_each(|change| report.emit(change));
-        kept.before = look.clone();
-        let is_running = status.is_some_and(|status| status.state == State::Running);
-        let is_done = if kept.losses.is_exceeded() {
-            false
-        } else if goal.document.is_some() {
-            let mut ours = seen.ours();
-            let is_ready = ours.all(|(machine, owner)| {
-                !kept.repairs.is_about(owner.pool.as_ref())
-                    || seen.is_in_maintenance(machine)
-                    || seen.node_seen(machine, owner).ready
-            });
-            is_running
-                && is_ready
-                && !kept.hooks.is_waiting(seen.at_ms)
-                && !seen.has_left_nodes()
-                && kept.repairs.is_done()
-        } else {
-            look.machines.is_empty()
-        };
-        let is_moving = has_changed
-            || (!is_done
-                && (kept.is_waiting(seen.at_ms)
-                    || seen.ours().any(|(machine, _)| goes_on(machine.status))));
-        Ok(Polled {
-            seen,
-            world,
-            decision,
-            look,
-            is_done,
-            is_moving,
-            is_draining: false,
-        })
-    }
-
-    /// Does what was decided, and sees to the workers of a cluster.
-    pub(super) async fn carry_on(
-        &self,
-        polled: &mut Polled,
-        goal: &PoolsGoal,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let mut poll = Poll::new(self, goal, &polled.seen, kept, report);
-        if goal.document.is_some() {
-            Box::pin(poll.tend_machines()).await?;
-        }
-        let (unagreed, decision) = (&mut poll.kept.unagreed, &mut polled.decision);
-        unagreed.hold_back(&mut decision.actions, self.gate(), &polled.seen, &goal.spec);
-        if poll.kept.repairs.is_alone {
-            poll.kept.unusable_user_data = user_data::hold_back(goal, &mut decision.actions);
-        }
-        if !polled.is_done {
-            polled.is_moving |= Box::pin(poll.act_on(decision, &polled.world)).await?;
-        }
-        polled.is_draining = Box::pin(poll.tend_workers(decision)).await?;
-        polled.is_moving |= polled.is_draining;
-        Ok(())
-    }
-}
-
-impl Poll<'_> {
-    /// Carries out what was decided; whether that was more than bookkeeping.
-    async fn act_on(&mut self, decision: &Decision, world: &World) -> Result<bool, Error> {
-        let (seen, report) = (self.seen, self.report);
-        let mut acted = false;
-        for action in &decision.actions {
-            let target = seen.target_of(action);
-            let has_changed = target.is_some_and(|it| self.kept.repairs.has_changed(&it.system_id));
-            if has_changed || guard_holds(world, action).is_err() {
-                continue;
-            }
-            if let Verb::Release { system_id, .. } = &action.verb {
-                // Another program prepares it, and gives it back itself.
-                if seen.is_let_go_by_other(system_id, self.kept.program(report)) {
-                    acted = true;
-                    continue;
-                }
-                if !self.kept.may_return(system_id, report.now_ms())
-                    || !self.may_go(system_id).await
-                {
-                    continue;
-                }
-            }
-            if let Some(words) = seen.in_words(action) {
-                report.announce(words).await;
-                self.kept.unagreed.has_acted();
-                acted = true;
-            }
-            // These actions report themselves, because their own checks can still cancel them.
-            acted |= matches!(action.verb, Verb::Deploy { .. } | Verb::PowerOn { .. });
-            self.act(action).await?;
-        }
-        Ok(acted)
-    }
-}
-
 /// Whether MAAS goes on with a machine by itself. For others a program or a person has to do something.
-fn goes_on(status: NodeStatus) -> bool {
+fn is_transitional(status: NodeStatus) -> bool {
     matches!(
         status,
         NodeStatus::Commissioning
@@ -420,15 +499,12 @@ fn goes_on(status: NodeStatus) -> bool {
     )
 }
 
-/// The error of an operation that waits for what does not come by itself.
-pub(super) const STUCK: &str = "E_STUCK";
-
 /// What the engine waits for although nothing moves.
-fn stuck(name: &str, decision: &Decision, kept: &BetweenPolls) -> Error {
-    let why = kept.reasons(decision);
+fn stuck_error(name: &str, decision: &Decision, state: &ReconcileState) -> Error {
+    let why = state.waiting_reasons(decision);
     let message = format!("{name} cannot go on: {}", why.join("; "));
     let error = Error::refused(STUCK, message);
-    if kept.held_up.values().any(|it| it.is_silent) {
+    if state.drains.has_unreachable_node() {
         return error.with_hint(
             "nobody confirms that pods on a dead server have ended: `on_drain_deadline: force` of its pool has them deleted; the same call goes on then",
         );

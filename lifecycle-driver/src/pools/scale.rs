@@ -3,23 +3,22 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use futures_util::future::BoxFuture;
 use lifecycle_core::Millis;
 use lifecycle_core::spec::PoolsDocument;
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
-use super::desired::PoolsGoal;
-use super::driver::PoolDriver;
-use super::execute::may_pass;
-use super::file::{PoolsFile, SaidSizes};
-use super::memory::stays;
-use super::snapshot::Seen;
+use super::context::{Context, may_succeed_later};
+use super::desired::{DesiredState, DocumentSizes, PoolsFile};
+use super::observe::{read_snapshot, read_snapshot_and_warn};
+use super::snapshot::Snapshot;
 use super::store::annotations::SIZES;
+use super::store::ownership::is_stable_member;
+use super::store::{annotate_all, annotate_if_owned};
 
 /// How many machines a pool may have, and how many it shall have.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
-struct Scaled {
+struct SizeOverride {
     min: u32,
     max: u32,
     /// What its document says. Whoever writes another number there since means that one.
@@ -31,157 +30,158 @@ struct Scaled {
 }
 
 /// By the names of the pools.
-type Sizes = BTreeMap<String, Scaled>;
+type SizeOverrides = BTreeMap<String, SizeOverride>;
 
-fn text_of(sizes: &Sizes) -> String {
+fn format_overrides(sizes: &SizeOverrides) -> String {
     match sizes.is_empty() {
         true => String::new(),
         false => serde_json::to_string(sizes).unwrap_or_default(),
     }
 }
 
-impl Seen {
-    /// What is noted of each pool: the latest note of all machines.
-    fn sizes(&self) -> Sizes {
-        let notes = self.held_machines();
-        let notes = notes.filter_map(|machine| machine.workload_annotations.get(SIZES));
-        let notes = notes.filter_map(|text| serde_json::from_str::<Sizes>(text).ok());
-        let mut latest = Sizes::new();
-        for (pool, scaled) in notes.flatten() {
-            let known = latest.entry(pool).or_insert(scaled);
-            if scaled.at_ms > known.at_ms {
-                *known = scaled;
-            }
+/// What is noted of each pool: the latest note of all machines.
+fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
+    let notes = snapshot.member_machines();
+    let notes = notes.filter_map(|machine| machine.workload_annotations.get(SIZES));
+    let notes = notes.filter_map(|text| serde_json::from_str::<SizeOverrides>(text).ok());
+    let mut latest = SizeOverrides::new();
+    for (pool, scaled) in notes.flatten() {
+        let known = latest.entry(pool).or_insert(scaled);
+        if scaled.at_ms > known.at_ms {
+            *known = scaled;
         }
-        latest
     }
-
-    /// Fewest and most machines of a pool that can be scaled.
-    pub(super) fn bounds_of(&self, pool: &str) -> Option<(u32, u32)> {
-        let scaled = self.sizes().remove(pool)?;
-        Some((scaled.min, scaled.max))
-    }
-
-    /// Gives a document's pools the sizes that they were scaled to, within its bounds; whether that changes any. `said` is what it said first.
-    pub(super) fn scale(&self, document: &mut PoolsDocument, said: &SaidSizes) -> bool {
-        let sizes = self.sizes();
-        let mut is_scaled = false;
-        for pool in &mut document.pools {
-            let Some((least, most)) = pool.bounds() else {
-                continue;
-            };
-            let said = said.get(&pool.name).copied().unwrap_or(pool.size);
-            let scaled = sizes.get(&pool.name).filter(|it| it.said == said);
-            let wanted = scaled.and_then(|it| it.size);
-            let size = wanted.unwrap_or(said).clamp(least, most);
-            is_scaled |= size != pool.size;
-            pool.size = size;
-        }
-        is_scaled
-    }
+    latest
 }
 
-impl PoolDriver {
-    /// Gives a pool another size without its document, within `min_size` and `max_size` that this sets: the next [`PoolDriver::apply`] carries it out, and
-    /// [`PoolDriver::keep`] within a minute. The pool need not be named where only one can be scaled. Answers its name.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) if the document does not allow it, [`NotFound`](ErrorKind::NotFound) if there are no such pools; those of
-    /// the client.
-    pub fn scale<'a>(
-        &'a self,
-        name: &'a str,
-        pool: Option<&'a str>,
-        size: u32,
-    ) -> BoxFuture<'a, Result<String, Error>> {
-        Box::pin(async move {
-            self.check_name(name).await?;
-            let seen = Seen::look_and_warn(self, name).await?;
-            seen.check_owner("nothing is scaled")?;
-            let mut sizes = seen.sizes();
-            let pool = match pool {
-                Some(pool) => pool.to_owned(),
-                None => only(name, &sizes, &seen)?,
-            };
-            let now = self.now_ms();
-            match sizes.get_mut(&pool) {
-                None => return Err(unbounded(name, &pool, &seen)),
-                Some(Scaled { min, max, .. }) if !(*min..=*max).contains(&size) => {
-                    let message = format!("{pool} of {name} has {min} to {max} machines");
-                    let hint = "change `min_size` and `max_size` in its document, and apply it";
-                    return Err(Error::invalid_input(message).with_hint(hint));
-                }
-                Some(scaled) => (scaled.size, scaled.at_ms) = (Some(size), now),
-            }
-            let takers = seen.annotatable("nothing is scaled")?;
-            let marks = [(SIZES, text_of(&sizes))];
-            if self.mark_all(&takers, &marks).await? {
-                return Ok(pool);
-            }
-            let message = format!("no machine of {name} stays on which the size could be noted");
-            Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply its document first"))
-        })
-    }
+/// Fewest and most machines of a pool that can be scaled.
+pub(super) fn size_bounds(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
+    let scaled = size_overrides(snapshot).remove(pool)?;
+    Some((scaled.min, scaled.max))
+}
 
-    /// The same document, with the sizes that its pools were scaled to.
-    pub(super) async fn with_sizes<'a>(
-        &self,
-        file: Cow<'a, PoolsFile>,
-    ) -> Result<Cow<'a, PoolsFile>, Error> {
-        if file.document.pools.iter().all(|it| it.bounds().is_none()) {
-            return Ok(file);
-        }
-        let seen = Seen::look(self, &file.document.name, None).await?;
-        let mut file = file.into_owned();
-        let pools = file.document.pools.iter();
-        file.said_sizes = pools.map(|it| (it.name.clone(), it.size)).collect();
-        seen.scale(&mut file.document, &file.said_sizes);
-        Ok(Cow::Owned(file))
-    }
-
-    /// Notes on every machine that stays which sizes its pools may have, and which they were given.
-    pub(super) async fn note_sizes(&self, goal: &PoolsGoal, seen: &Seen) -> Result<(), Error> {
-        let Some(document) = &goal.document else {
-            return Ok(());
+/// Gives a document's pools the sizes that they were scaled to, within its bounds; whether that changes any. `said` is what it said first.
+pub(super) fn apply_size_overrides(
+    snapshot: &Snapshot,
+    document: &mut PoolsDocument,
+    said: &DocumentSizes,
+) -> bool {
+    let sizes = size_overrides(snapshot);
+    let mut is_scaled = false;
+    for pool in &mut document.pools {
+        let Some((least, most)) = pool.bounds() else {
+            continue;
         };
-        let known = seen.sizes();
-        let wanted = document.pools.iter().filter_map(|pool| {
-            let (min, max) = pool.bounds()?;
-            let said = goal.said_sizes.get(&pool.name).copied();
-            let said = said.unwrap_or(pool.size);
-            let known = known.get(&pool.name).copied().filter(|it| it.said == said);
-            let as_before = known.filter(|it| (it.min, it.max) == (min, max));
-            let changed = Scaled {
-                min,
-                max,
-                said,
-                size: known.and_then(|it| it.size),
-                at_ms: seen.at_ms,
-            };
-            Some((pool.name.clone(), as_before.unwrap_or(changed)))
-        });
-        let wanted = text_of(&wanted.collect());
-        let staying = seen.held_machines().filter(|machine| stays(machine));
-        for machine in staying {
-            let noted = machine.workload_annotations.get(SIZES);
-            if noted.map_or("", |text| text) != wanted {
-                let marks = vec![(SIZES, wanted.clone())];
-                match self.write(seen, machine, marks).await {
-                    Err(error) if !may_pass(&error) => return Err(error),
-                    _ => {}
-                }
+        let said = said.get(&pool.name).copied().unwrap_or(pool.size);
+        let scaled = sizes.get(&pool.name).filter(|it| it.said == said);
+        let wanted = scaled.and_then(|it| it.size);
+        let size = wanted.unwrap_or(said).clamp(least, most);
+        is_scaled |= size != pool.size;
+        pool.size = size;
+    }
+    is_scaled
+}
+
+pub(super) async fn write_size_override(
+    ctx: &Context,
+    name: &str,
+    pool: Option<&str>,
+    size: u32,
+) -> Result<String, Error> {
+    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    snapshot.check_owner("nothing is scaled")?;
+    let mut sizes = size_overrides(&snapshot);
+    let pool = match pool {
+        Some(pool) => pool.to_owned(),
+        None => only_scalable_pool(name, &sizes, &snapshot)?,
+    };
+    let now = ctx.now_ms();
+    match sizes.get_mut(&pool) {
+        None => return Err(not_scalable_error(name, &pool, &snapshot)),
+        Some(SizeOverride { min, max, .. }) if !(*min..=*max).contains(&size) => {
+            let message = format!("{pool} of {name} has {min} to {max} machines");
+            let hint = "change `min_size` and `max_size` in its document, and apply it";
+            return Err(Error::invalid_input(message).with_hint(hint));
+        }
+        Some(scaled) => (scaled.size, scaled.at_ms) = (Some(size), now),
+    }
+    let takers = snapshot.annotatable("nothing is scaled")?;
+    let marks = [(SIZES, format_overrides(&sizes))];
+    if annotate_all(ctx, &takers, &marks).await? {
+        return Ok(pool);
+    }
+    let message = format!("no machine of {name} stays on which the size could be noted");
+    Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply its document first"))
+}
+
+/// The same document, with the sizes that its pools were scaled to.
+pub(super) async fn resolve_sizes<'a>(
+    ctx: &Context,
+    file: Cow<'a, PoolsFile>,
+) -> Result<Cow<'a, PoolsFile>, Error> {
+    if file.document.pools.iter().all(|it| it.bounds().is_none()) {
+        return Ok(file);
+    }
+    let snapshot = read_snapshot(ctx, &file.document.name, None).await?;
+    let mut file = file.into_owned();
+    let pools = file.document.pools.iter();
+    file.document_sizes = pools.map(|it| (it.name.clone(), it.size)).collect();
+    apply_size_overrides(&snapshot, &mut file.document, &file.document_sizes);
+    Ok(Cow::Owned(file))
+}
+
+/// Notes on every machine that stays which sizes its pools may have, and which they were given.
+pub(super) async fn save_size_overrides(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+) -> Result<(), Error> {
+    let Some(document) = &desired.document else {
+        return Ok(());
+    };
+    let known = size_overrides(snapshot);
+    let wanted = document.pools.iter().filter_map(|pool| {
+        let (min, max) = pool.bounds()?;
+        let said = desired.document_sizes.get(&pool.name).copied();
+        let said = said.unwrap_or(pool.size);
+        let known = known.get(&pool.name).copied().filter(|it| it.said == said);
+        let as_before = known.filter(|it| (it.min, it.max) == (min, max));
+        let changed = SizeOverride {
+            min,
+            max,
+            said,
+            size: known.and_then(|it| it.size),
+            at_ms: snapshot.at_ms,
+        };
+        Some((pool.name.clone(), as_before.unwrap_or(changed)))
+    });
+    let wanted = format_overrides(&wanted.collect());
+    let staying = snapshot
+        .member_machines()
+        .filter(|machine| is_stable_member(machine));
+    for machine in staying {
+        let noted = machine.workload_annotations.get(SIZES);
+        if noted.map_or("", |text| text) != wanted {
+            let marks = vec![(SIZES, wanted.clone())];
+            match annotate_if_owned(ctx, snapshot, machine, marks).await {
+                Err(error) if !may_succeed_later(&error) => return Err(error),
+                _ => {}
             }
         }
-        Ok(())
     }
+    Ok(())
 }
 
 /// The pool that is meant where none is named.
-fn only(name: &str, sizes: &Sizes, seen: &Seen) -> Result<String, Error> {
+fn only_scalable_pool(
+    name: &str,
+    sizes: &SizeOverrides,
+    snapshot: &Snapshot,
+) -> Result<String, Error> {
     let names: Vec<&str> = sizes.keys().map(|pool| &**pool).collect();
     match &*names {
         [only] => Ok((*only).to_owned()),
-        [] => Err(unbounded(name, "no pool", seen)),
+        [] => Err(not_scalable_error(name, "no pool", snapshot)),
         several => {
             let message = format!("several pools of {name} can be scaled");
             Err(Error::invalid_input(message)
@@ -190,8 +190,11 @@ fn only(name: &str, sizes: &Sizes, seen: &Seen) -> Result<String, Error> {
     }
 }
 
-fn unbounded(name: &str, pool: &str, seen: &Seen) -> Error {
-    let pools: BTreeSet<&str> = seen.ours().filter_map(|it| it.1.pool.as_deref()).collect();
+fn not_scalable_error(name: &str, pool: &str, snapshot: &Snapshot) -> Error {
+    let pools: BTreeSet<&str> = snapshot
+        .members()
+        .filter_map(|it| it.1.pool.as_deref())
+        .collect();
     let message = match pool {
         "no pool" => format!("no pool of {name} has `min_size` and `max_size`"),
         pool if pools.contains(pool) => {

@@ -3,39 +3,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Rev, Verb};
-use maas_client::{Machine, MachineFilter, NodeStatus, PowerState};
-use sdk_transport::Error;
-use sdk_transport::warning::warn;
+use lifecycle_core::{Action, ClusterSpec, Code, Millis, Owner, PoolSpec, Rev, Verb, moment_text};
+use maas_client::Machine;
+use sdk_transport::{Error, ErrorKind};
 
 use super::addresses;
-use super::driver::PoolDriver;
-use super::nodes::Workers;
-use super::ownership::{Caller, ForeignMachines};
-use super::program::Program;
-use super::service::is_under_way;
-use super::store::annotations;
-use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, REVISION, moment};
-use super::store::ownership::{
-    is_in_use, is_set_aside, let_go_by, owner, runs_other_image, tell_apart,
+use super::codes::UNCLEAR_MACHINE;
+use super::context::Context;
+use super::nodes::workers::Workers;
+use super::service::annotation::is_under_way;
+use super::store::annotations::{
+    CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
+    parse_timestamp,
 };
-use super::unready::Unready;
-use crate::Problem;
+use super::store::ownership::{
+    Caller, ForeignMachines, check_unlocked, claimed_owner, deduplicate_node_names, has_left_pool,
+    is_in_use, is_running, runs_other_image,
+};
 use crate::cluster_manager::ManagedWorkers;
 use crate::inventory::to_engine_status;
 use crate::status::{Look, MachineSeen, NodeSeen};
-
-/// On their way back. MAAS forgets the agent name when a release begins, and the annotations when it has ended.
-pub(super) const RETURNING: [NodeStatus; 4] = [
-    NodeStatus::Releasing,
-    NodeStatus::DiskErasing,
-    NodeStatus::FailedReleasing,
-    NodeStatus::FailedDiskErasing,
-];
+use crate::{Problem, inventory};
 
 /// The machines of some pools, and those that they could take.
 #[derive(Default)]
-pub(super) struct Seen {
+pub(super) struct Snapshot {
     pub(super) name: String,
     pub(super) at_ms: Millis,
     pub(super) machines: Vec<Machine>,
@@ -46,118 +38,35 @@ pub(super) struct Seen {
     /// Their Nodes, if they are workers of a Kubernetes cluster.
     pub(super) workers: Option<Workers>,
     /// Machines in use whose pool nobody knows any more, by system id: nothing is done with them.
-    pub(super) unclear: BTreeMap<String, Machine>,
+    pub(super) unassigned: BTreeMap<String, Machine>,
     /// The system ids of machines that were mended.
-    pub(super) mended: Vec<String>,
+    pub(super) fixed: Vec<String>,
     /// What others say of the workers, if they keep the cluster.
     pub(super) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. Nothing is done with them.
     pub(super) foreign: ForeignMachines,
-    /// Whether the foreign machines are shown as members: see [`Seen::or_foreign`].
+    /// Whether the foreign machines are shown as members: see [`Snapshot::or_foreign`].
     pub(super) shows_foreign: bool,
     /// The tag of machines that somebody works on.
     maintenance_tag: String,
 }
 
-/// A machine that was marked as broken and mended has lost its agent name, and still runs what was installed.
-const MENDED: [NodeStatus; 1] = [NodeStatus::Deployed];
-
-/// Deployed and switched on.
-pub(super) fn is_running(machine: &Machine) -> bool {
-    machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
-}
-
-impl Seen {
-    /// Asks MAAS; free machines are looked for only with a specification.
-    pub(super) async fn look(
-        driver: &PoolDriver,
-        name: &str,
-        spec: Option<&ClusterSpec>,
-    ) -> Result<Self, Error> {
-        Self::look_at(driver, name, spec, None).await
-    }
-
-    /// The same when it is known which machines were mended: MAAS finds those by their system ids only.
-    pub(super) async fn look_at(
-        driver: &PoolDriver,
-        name: &str,
-        spec: Option<&ClusterSpec>,
-        mended: Option<&[String]>,
-    ) -> Result<Self, Error> {
-        let mut seen = Self::empty(driver, name);
-        let began = driver.clock.uncorrected();
-        let machines = driver.maas.machines();
-        let ours = MachineFilter::new().agent_name([annotations::agent_name(name)]);
-        // As a condition an empty text is refused: it may be a variable that is not set.
-        let without_agent = MachineFilter::new().status(MENDED).extra("agent_name", "");
-        let without_agent = match mended {
-            Some(known) => without_agent.system_id(known.to_vec()),
-            None => without_agent,
-        };
-        let returning = MachineFilter::new().status(RETURNING);
-        let pools = spec.into_iter().flat_map(ClusterSpec::pools);
-        let mut pools: Vec<String> = pools.map(|pool| pool.resource_pool.clone()).collect();
-        pools.sort();
-        pools.dedup();
-        let mut free = MachineFilter::new().status([NodeStatus::Ready]);
-        // The empty text stands for all.
-        if pools.first().is_some_and(|pool| !pool.is_empty()) {
-            free = free.pool(pools.clone());
-        }
-        // One after the other, in the order in which a machine comes back: asked side by side, one on its way could be in none of the answers.
-        let mut claimed = machines.list(&ours).await?.complete()?;
-        // The first answer of all tells how wrong this host's clock is.
-        seen.at_ms = driver.clock.put_right(began).as_millisecond();
-        let mended = match mended {
-            Some([]) => Vec::new(),
-            _ => machines.list(&without_agent).await?.complete()?,
-        };
-        let returning = machines.list(&returning).await?.complete()?;
-        let free = match &*pools {
-            [] => Vec::new(),
-            _ => machines.list(&free).await?.complete()?,
-        };
-        let is_annotated = |machine: &Machine| {
-            annotations::owner(&machine.workload_annotations)
-                .is_some_and(|owner| owner.cluster == name)
-        };
-        let mended: Vec<Machine> = mended.into_iter().filter(is_annotated).collect();
-        seen.mended = mended.iter().map(|it| it.system_id.clone()).collect();
-        claimed.extend(mended);
-        claimed.extend(returning.into_iter().filter(is_annotated));
-        let caller = driver.identity.caller(&claimed).await?;
-        seen.take_claimed(claimed, &caller);
-        tell_apart(&seen.machines, &mut seen.owners);
-        for machine in free {
-            seen.take(machine, None);
-        }
-        Ok(seen)
-    }
-
-    /// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
-    pub(super) async fn look_and_warn(driver: &PoolDriver, name: &str) -> Result<Self, Error> {
-        let seen = Self::look(driver, name, None).await?;
-        for warning in seen.foreign_warnings() {
-            warn(&format!("{}: {}", warning.message, warning.hint));
-        }
-        Ok(seen)
-    }
-
+impl Snapshot {
     /// For read-only calls: if the caller owns no member, shows the machines of other users instead.
     pub(super) fn or_foreign(mut self) -> Self {
         if self.is_foreign() {
             self.shows_foreign = true;
             for machine in self.foreign.clone().machines() {
-                self.take(machine.clone(), Some(owner(&self.name, machine)));
+                self.add_machine(machine.clone(), Some(claimed_owner(&self.name, machine)));
             }
-            tell_apart(&self.machines, &mut self.owners);
+            deduplicate_node_names(&self.machines, &mut self.owners);
         }
         self
     }
 
     /// Whether other users have machine pools of this name, and the caller has none.
     fn is_foreign(&self) -> bool {
-        let has_members = !self.owners.is_empty() || !self.unclear.is_empty();
+        let has_members = !self.owners.is_empty() || !self.unassigned.is_empty();
         self.shows_foreign || !has_members && !self.foreign.is_empty()
     }
 
@@ -167,12 +76,12 @@ impl Seen {
     /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) names the machines and their owners. `consequence` says what is not done.
     pub(super) fn check_owner(&self, consequence: &str) -> Result<(), Error> {
         match self.is_foreign() {
-            true => Err(self.foreign.refusal(consequence)),
+            true => Err(self.foreign.forbidden_error(consequence)),
             false => Ok(()),
         }
     }
 
-    /// [`Seen::check_owner`] as the blocker of a plan.
+    /// [`Snapshot::check_owner`] as the blocker of a plan.
     pub(super) fn owner_blocker(&self) -> Option<Problem> {
         let refusal = self.check_owner("nothing of these pools can be changed");
         refusal.err().as_ref().map(Problem::from_error)
@@ -187,17 +96,17 @@ impl Seen {
     }
 
     /// Pools of which no machine is known yet.
-    pub(super) fn empty(driver: &PoolDriver, name: &str) -> Self {
+    pub(super) fn empty(ctx: &Context, name: &str) -> Self {
         Self {
             name: name.to_owned(),
-            at_ms: driver.now_ms(),
-            maintenance_tag: driver.policy.maintenance_tag.clone(),
+            at_ms: ctx.now_ms(),
+            maintenance_tag: ctx.policy.maintenance_tag.clone(),
             ..Self::default()
         }
     }
 
     /// Takes machines for outdated that do not run the image of their pool, whatever is noted on them.
-    pub(super) fn compare_images(&mut self, document: &PoolsDocument) {
+    pub(super) fn mark_wrong_images_outdated(&mut self, document: &PoolsDocument) {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
             let pool = owner.and_then(|owner| owner.pool.as_ref());
@@ -210,7 +119,7 @@ impl Seen {
     }
 
     /// Takes all machines for those that their pools want.
-    pub(super) fn take_as_described(&mut self, spec: &ClusterSpec) {
+    pub(super) fn assume_up_to_date(&mut self, spec: &ClusterSpec) {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
             let pool = owner.and_then(|owner| spec.pool(owner.pool.as_ref()?));
@@ -222,7 +131,7 @@ impl Seen {
     }
 
     /// Gives machines the revision that a document has today for what theirs stands for. `revisions` are those of [`PoolsDocument::revisions`].
-    pub(super) fn read_revisions(&mut self, revisions: &BTreeMap<Rev, Rev>) {
+    pub(super) fn normalize_revisions(&mut self, revisions: &BTreeMap<Rev, Rev>) {
         let notes = self
             .machines
             .iter_mut()
@@ -235,13 +144,13 @@ impl Seen {
     }
 
     /// Sets machines aside whose pool nobody knows. What is in use is not given back for that.
-    pub(super) fn set_unclear_aside(&mut self) {
+    pub(super) fn separate_unassigned(&mut self) {
         self.machines.retain(|machine| {
             let owner = self.owners.get(&machine.system_id);
             let is_unclear = is_in_use(machine) && owner.is_some_and(|it| it.pool.is_none());
             if is_unclear {
                 self.owners.remove(&machine.system_id);
-                self.unclear
+                self.unassigned
                     .insert(machine.system_id.clone(), machine.clone());
             }
             !is_unclear
@@ -249,22 +158,22 @@ impl Seen {
     }
 
     /// Sorts machines that have the agent name or annotations of these pools into members and foreign machines.
-    pub(super) fn take_claimed(&mut self, machines: Vec<Machine>, caller: &Caller) {
+    pub(super) fn add_claimed(&mut self, machines: Vec<Machine>, caller: &Caller) {
         for machine in machines {
-            let owner = owner(&self.name, &machine);
+            let owner = claimed_owner(&self.name, &machine);
             // Deploying a machine that is already allocated overwrites its agent name.
-            if owner.cluster != self.name || is_set_aside(&machine) {
+            if owner.cluster != self.name || has_left_pool(&machine) {
                 continue;
             }
             if caller.owns(&machine) {
-                self.take(machine, Some(owner));
+                self.add_machine(machine, Some(owner));
             } else {
                 self.foreign.insert(machine);
             }
         }
     }
 
-    pub(super) fn take(&mut self, mut machine: Machine, owner: Option<Owner>) {
+    pub(super) fn add_machine(&mut self, mut machine: Machine, owner: Option<Owner>) {
         if is_under_way(&machine.workload_annotations) {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
@@ -280,36 +189,31 @@ impl Seen {
         self.machines.iter().find(|it| it.system_id == system_id)
     }
 
-    pub(super) fn is_let_go_by_other(&self, system_id: &str, own: &Program) -> bool {
-        let machine = self.machine(system_id);
-        machine.is_some_and(|it| let_go_by(it, own, self.at_ms).is_some())
-    }
-
     /// Those that are ours, with whose they are.
-    pub(super) fn ours(&self) -> impl Iterator<Item = (&Machine, &Owner)> {
+    pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {
         let machines = self.machines.iter();
         machines.filter_map(|machine| Some((machine, self.owners.get(&machine.system_id)?)))
     }
 
     /// The machines of these pools, without whose they are.
-    pub(super) fn held_machines(&self) -> impl Iterator<Item = &Machine> {
-        self.ours().map(|(machine, _)| machine)
+    pub(super) fn member_machines(&self) -> impl Iterator<Item = &Machine> {
+        self.members().map(|(machine, _)| machine)
     }
 
     /// The one of them with this system id.
-    pub(super) fn held_machine(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
+    pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
         self.machine(system_id).zip(self.owners.get(system_id))
     }
 
     /// The moments that are noted on them under this name.
-    pub(super) fn moments(&self, key: &str) -> impl Iterator<Item = Millis> {
-        self.held_machines()
-            .filter_map(move |it| moment(&it.workload_annotations, key))
+    pub(super) fn timestamps(&self, key: &str) -> impl Iterator<Item = Millis> {
+        self.member_machines()
+            .filter_map(move |it| parse_timestamp(&it.workload_annotations, key))
     }
 
     /// The machine of a node, by the engine's name for it.
-    pub(super) fn machine_of(&self, node: &str) -> Option<&Machine> {
-        let mut ours = self.ours();
+    pub(super) fn machine_for_node(&self, node: &str) -> Option<&Machine> {
+        let mut ours = self.members();
         let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
         found.map(|(machine, _)| machine)
     }
@@ -321,61 +225,35 @@ impl Seen {
             | Verb::Deploy { system_id, .. }
             | Verb::Release { system_id, .. } => self.machine(system_id),
             Verb::Drain { node, .. } | Verb::CancelDrain { node } | Verb::PowerOn { node } => {
-                self.machine_of(node)
+                self.machine_for_node(node)
             }
             _ => None,
         }
     }
 
     /// The pools that its machines name, each of size 0.
-    pub(super) fn empty_pools(&self) -> ClusterSpec {
-        let pools = self.ours().filter_map(|(_, owner)| owner.pool.as_ref());
+    pub(super) fn to_empty_spec(&self) -> ClusterSpec {
+        let pools = self.members().filter_map(|(_, owner)| owner.pool.as_ref());
         let pools: BTreeSet<&String> = pools.collect();
         let mut spec = ClusterSpec::new(&self.name);
         spec.workers = pools.iter().map(|it| PoolSpec::worker(*it, 0)).collect();
         spec
     }
 
-    /// What an action does, with the names that people know; nothing for mere bookkeeping.
-    pub(super) fn in_words(&self, action: &Action) -> Option<String> {
-        let pool = action.pool().unwrap_or("-");
-        let of_node = |node: &str| {
-            let found = self.machine_of(node);
-            found.map_or(node.to_owned(), |machine| machine.hostname.clone())
-        };
-        let of_machine = |id: &str| {
-            let found = self.machine(id);
-            found.map_or(id.to_owned(), |machine| machine.hostname.clone())
-        };
-        Some(match &action.verb {
-            Verb::Allocate { system_id, .. } => {
-                format!("taking {} for {pool}", of_machine(system_id))
-            }
-            Verb::Drain { node, .. } => format!("{} of {pool} is next to go", of_node(node)),
-            Verb::CancelDrain { node } => format!("{} of {pool} stays after all", of_node(node)),
-            Verb::Release { system_id, .. } => format!("giving {} back", of_machine(system_id)),
-            Verb::DeleteNodeObject { node } => {
-                let name = self.workers.as_ref().and_then(|it| it.name(node));
-                format!("deleting {} from Kubernetes", name?)
-            }
-            _ => return None,
-        })
-    }
-
     /// The machines for people, with the state of their pools: `Paused` or absent.
-    pub(super) fn shown_with_state(&self) -> Look {
+    pub(super) fn to_status_with_pause(&self) -> Look {
         let is_paused = self.check_pause().is_err();
-        self.shown(is_paused.then(|| "Paused".to_owned()))
+        self.to_status(is_paused.then(|| "Paused".to_owned()))
     }
 
     /// The machines for people; `state` in a word.
-    pub(super) fn shown(&self, state: Option<String>) -> Look {
+    pub(super) fn to_status(&self, state: Option<String>) -> Look {
         let mut look = Look {
             at_ms: self.at_ms,
             state,
             ..Look::default()
         };
-        for (machine, owner) in self.ours() {
+        for (machine, owner) in self.members() {
             look.machines.push(MachineSeen {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
@@ -385,7 +263,7 @@ impl Seen {
                 since_ms: self.at_ms,
                 back: false,
             });
-            look.nodes.push(self.node_seen(machine, owner));
+            look.nodes.push(self.to_node_status(machine, owner));
         }
         look
     }
@@ -396,7 +274,7 @@ impl Seen {
     }
 
     /// A machine of the pools for people and hooks.
-    pub(super) fn node_seen(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
+    pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
         let marks = &machine.workload_annotations;
         let is_ready = is_running(machine)
             && marks.contains_key(JOINED)
@@ -416,8 +294,186 @@ impl Seen {
             cordoned: marks.contains_key(LEAVING)
                 || marks.contains_key(REMOVED)
                 || self.is_in_maintenance(machine),
-            created_ms: moment(marks, CREATED),
+            created_ms: parse_timestamp(marks, CREATED),
             addresses: addresses::addresses_of(machine),
         }
+    }
+
+    /// The host names of all machines of these pools.
+    pub(super) fn require_members(&self) -> Result<Vec<String>, Error> {
+        let machines: Vec<String> = self.members().map(|(it, _)| it.hostname.clone()).collect();
+        if machines.is_empty() {
+            let message = format!("no machine belongs to {}", self.name);
+            return Err(Error::new(ErrorKind::NotFound, message)
+                .with_hint("look at the name in the document, and at whose key of MAAS this is"));
+        }
+        Ok(machines)
+    }
+
+    pub(super) fn add_annotations(&mut self, system_id: &str, found: Vec<(&'static str, String)>) {
+        let mut machines = self.machines.iter_mut();
+        let Some(machine) = machines.find(|it| it.system_id == system_id) else {
+            return;
+        };
+        let notes = &mut machine.workload_annotations;
+        notes.extend(
+            found
+                .into_iter()
+                .map(|(key, value)| (key.to_owned(), value)),
+        );
+        notes
+            .entry(CREATED.to_owned())
+            .or_insert_with(|| self.at_ms.to_string());
+        if let Some(owner) = parse_owner(notes) {
+            self.owners.insert(system_id.to_owned(), owner);
+        }
+    }
+
+    /// What to say of machines whose pool nobody knows.
+    pub(super) fn unassigned_warnings(&self) -> impl Iterator<Item = Problem> {
+        self.unassigned.values().map(|machine| {
+            let (name, hostname, id) = (&self.name, &machine.hostname, &machine.system_id);
+            let message = format!(
+                "{hostname} is in use and was taken for {name}, but nothing says for which pool: it is left as it is"
+            );
+            let hint = format!(
+                "to keep it, write its pool on it: `maas <profile> machine set-workload-annotations {id} {NODE_ANNOTATION}={name}/POOL/{hostname}`; \
+                 if nobody needs it, `maas <profile> machine release {id}`"
+            );
+            Problem::warning(UNCLEAR_MACHINE, message).hint(hint)
+        })
+    }
+
+    /// The machines that an operator has let these pools take again, and when.
+    pub(super) fn readmitted(&self) -> BTreeMap<String, Millis> {
+        let marks = self
+            .members()
+            .filter_map(|(it, _)| it.workload_annotations.get(READMITTED));
+        let entries = marks.flat_map(|text| text.split(' '));
+        let mut latest = BTreeMap::new();
+        for (id, at) in entries.filter_map(|it| it.split_once('=')) {
+            let at_ms = latest.entry(id.to_owned()).or_default();
+            *at_ms = at.parse().unwrap_or(0).max(*at_ms);
+        }
+        latest
+    }
+
+    /// The members that accept annotations. A setting for the whole document is read from any of them.
+    ///
+    /// # Errors
+    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or belong to other users. `consequence` says what is not done.
+    pub(super) fn annotatable(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
+        self.check_owner(consequence)?;
+        let unlocked: Vec<&Machine> = self.member_machines().filter(|it| !it.locked).collect();
+        if unlocked.is_empty() {
+            check_unlocked(self.member_machines(), consequence)?;
+        }
+        Ok(unlocked)
+    }
+
+    /// Whether nobody works on a machine of these pools, before all of them are given back.
+    ///
+    /// # Errors
+    /// [`Refused`](ErrorKind::Refused) with their host names.
+    pub(super) fn check_maintenance(&self) -> Result<(), Error> {
+        // Servers that are restarted or tested count as such elsewhere.
+        let is_serviced = |it: &&Machine| is_under_way(&it.workload_annotations);
+        let held = self.member_machines().filter(|it| !is_serviced(it));
+        let worked_on = held.filter(|it| self.is_in_maintenance(it));
+        let hostnames = worked_on.map(|it| &*it.hostname).collect();
+        inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
+    }
+
+    /// Whether somebody has paused these pools.
+    pub(super) fn check_pause(&self) -> Result<(), Error> {
+        let Some(since) = self.timestamps(PAUSED).next() else {
+            return Ok(());
+        };
+        let since = format!(" since {}", moment_text(since));
+        Err(paused_error(&self.name, &since))
+    }
+
+    /// The system ids of the machines that run.
+    pub(super) fn running_ids(&self) -> BTreeSet<String> {
+        let running = self.members().filter(|(machine, _)| is_running(machine));
+        running.map(|(it, _)| it.system_id.clone()).collect()
+    }
+
+    /// New machines that have begun to run while the others were checked do not count before the next poll has checked them.
+    pub(super) fn mark_unchecked_unready(&mut self, checked: &BTreeSet<String>) {
+        let has_joined = |machine: &Machine| machine.workload_annotations.contains_key(JOINED);
+        let new = self.members().filter(|(machine, _)| {
+            is_running(machine) && !has_joined(machine) && !checked.contains(&machine.system_id)
+        });
+        let new: Vec<String> = new.map(|(it, _)| it.system_id.clone()).collect();
+        for system_id in new {
+            let unready = Unready::pending("it was not checked yet".to_owned(), self.at_ms);
+            self.unready.insert(system_id, unready);
+        }
+    }
+
+    /// Whether Kubernetes still has the Node of a machine that was given back.
+    pub(super) fn has_leftover_nodes(&self) -> bool {
+        self.workers.as_ref().is_some_and(|workers| {
+            let is_left = |it: &Machine| {
+                to_engine_status(it.status).is_returning() && workers.has_node(&it.system_id)
+            };
+            !workers.left_over.is_empty() || self.member_machines().any(is_left)
+        })
+    }
+}
+
+pub(super) fn paused_error(name: &str, since: &str) -> Error {
+    let message = format!("{name} is paused{since}: nothing of it is changed");
+    Error::refused(Code::Paused.as_str(), message).with_hint("resume it")
+}
+
+/// A deployed machine that is not ready.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Unready {
+    pub(super) reason: String,
+    pub(super) since_ms: Millis,
+    /// How long that may last.
+    pub(super) within_ms: Millis,
+    /// What becomes of it then, if it was ready before.
+    pub(super) then: TimeoutAction,
+}
+
+/// What becomes of a machine in use that is not ready any more.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TimeoutAction {
+    Stays,
+    IsInstalledAnew,
+    IsExchanged,
+}
+
+impl Unready {
+    /// One that is not to blame for it, and is never given up.
+    pub(super) fn pending(why: String, since_ms: Millis) -> Self {
+        Self {
+            reason: why,
+            since_ms,
+            within_ms: Millis::MAX,
+            then: TimeoutAction::Stays,
+        }
+    }
+
+    /// Whether the machine has failed no check: see [`Unready::blameless`].
+    pub(super) fn is_pending(&self) -> bool {
+        self.within_ms == Millis::MAX
+    }
+
+    pub(super) fn is_overdue(&self, now: Millis) -> bool {
+        now.saturating_sub(self.since_ms) >= self.within_ms
+    }
+
+    /// Whether a machine that was in use is to be replaced.
+    pub(super) fn must_be_replaced(&self, now: Millis) -> bool {
+        self.then != TimeoutAction::Stays && self.is_overdue(now)
+    }
+
+    /// Whether another machine takes its place then.
+    pub(super) fn must_be_excluded(&self, now: Millis) -> bool {
+        self.then == TimeoutAction::IsExchanged && self.is_overdue(now)
     }
 }

@@ -6,15 +6,13 @@ use lifecycle_core::{Action, Code, Plan, Verb, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
-use super::desired::PoolsGoal;
-use super::driver::PoolDriver;
-use super::file::PoolsFile;
+use super::desired::{DesiredState, PoolsFile};
 use crate::Problem;
 use crate::plan::render::has_action;
 use crate::problem::problems_to_error;
 
 /// The problems in each pool's user data, which is in `texts`. Unusable data is an error if a machine may be deployed with it.
-pub(super) fn left_out(
+pub(super) fn check_user_data(
     file: &PoolsFile,
     texts: &BTreeMap<String, String>,
     plan: &Plan,
@@ -28,8 +26,8 @@ pub(super) fn left_out(
         let may_deploy = has_action(plan, "deploy", &pool.name) || is_unfinished(world, &pool.name);
         let is_fatal = may_deploy && user_data_error(text).is_some();
         problems.extend(user_data_problems(text).iter().map(|what| match is_fatal {
-            true => problem(file, index, what),
-            false => problem(file, index, what).into_warning(),
+            true => located_problem(file, index, what),
+            false => located_problem(file, index, what).into_warning(),
         }));
     }
     problems
@@ -39,14 +37,14 @@ pub(super) fn left_out(
 ///
 /// # Errors
 /// [`Refused`](sdk_transport::ErrorKind::Refused) for each pool that would deploy such data.
-pub(super) fn check_size(file: &PoolsFile) -> Result<(), Error> {
+pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
     let texts = file.user_data()?;
     let pools = file.document.pools.iter().enumerate();
     let problems = pools
         .filter(|(_, pool)| pool.size > 0)
         .filter_map(|(index, pool)| {
             let what = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
-            Some(problem(file, index, &what))
+            Some(located_problem(file, index, &what))
         });
     match &*problems.collect::<Vec<_>>() {
         [] => Ok(()),
@@ -57,9 +55,12 @@ pub(super) fn check_size(file: &PoolsFile) -> Result<(), Error> {
 /// Removes the actions that would replace a machine with one that has unusable user data, and returns the reason.
 ///
 /// This is for repairs, which make no plan first and can still restart machines.
-pub(super) fn hold_back(goal: &PoolsGoal, actions: &mut Vec<Action>) -> Option<Error> {
+pub(super) fn skip_unusable_replacements(
+    desired: &DesiredState,
+    actions: &mut Vec<Action>,
+) -> Option<Error> {
     let mut problems = Vec::new();
-    for (index, pool) in goal.document.as_ref()?.pools.iter().enumerate() {
+    for (index, pool) in desired.document.as_ref()?.pools.iter().enumerate() {
         let replaces = |action: &Action| {
             action.pool() == Some(&pool.name)
                 && matches!(
@@ -70,7 +71,7 @@ pub(super) fn hold_back(goal: &PoolsGoal, actions: &mut Vec<Action>) -> Option<E
                         | Verb::Release { .. }
                 )
         };
-        let template = goal.templates.get(&pool.name);
+        let template = desired.templates.get(&pool.name);
         let text = template.and_then(|template| template.user_data.as_deref());
         let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
         if let Some(what) = text.and_then(user_data_error) {
@@ -81,7 +82,7 @@ pub(super) fn hold_back(goal: &PoolsGoal, actions: &mut Vec<Action>) -> Option<E
     (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
-fn problem(file: &PoolsFile, index: usize, what: &str) -> Problem {
+fn located_problem(file: &PoolsFile, index: usize, what: &str) -> Problem {
     unlocated_problem(&file.document.pools[index].name, index, what).located(&file.positions)
 }
 
@@ -98,23 +99,4 @@ fn is_unfinished(world: &World, pool: &str) -> bool {
         let up_to_date = nodes.filter(|node| node.revision.as_ref() == Some(&spec.revision));
         up_to_date.count() < spec.size as usize
     })
-}
-
-impl PoolDriver {
-    /// The errors among them, for those who make no plan before they begin.
-    ///
-    /// # Errors
-    /// Those of the client.
-    pub(super) async fn unusable_user_data(&self, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
-        let texts = file.user_data()?;
-        if texts
-            .values()
-            .all(|text| user_data_problems(text).is_empty())
-        {
-            return Ok(Vec::new());
-        }
-        let mut blockers = self.preview(file).await?.blockers;
-        blockers.retain(|problem| problem.path.ends_with("/user_data"));
-        Ok(blockers)
-    }
 }

@@ -5,33 +5,39 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use lifecycle_core::spec::MachinePool;
+use maas_client::user_data_problems;
 use sdk_transport::{Clock, Error};
 
-use super::desired::PoolsGoal;
-use super::driver::PoolDriver;
-use super::file::PoolsFile;
-use super::left_alone::left_alone;
+use super::context::{Context, Mode};
+use super::desired::{DesiredState, PoolsFile};
 use super::losses::without_repairs;
-use super::observe::{FULL_POLL, changed_since};
-use super::reconciler::Polled;
-use super::repair::Repairs;
-use super::snapshot::Seen;
-use super::state::BetweenPolls;
-use super::store::lease::not_mentioned;
-use super::user_data;
+use super::nodes::check_cluster_access;
+use super::observe::FULL_POLL_INTERVAL;
+use super::preflight::{
+    check_preconditions, missing_images, resolve_document, unlisted_pools_problem,
+};
+use super::preview::{preview_apply, skipped_machine_warnings};
+use super::reconciler::{
+    TickPlan, execute_tick, persist_tick, plan_tick, prepare_tick, sleep_until_next_tick, sync_tick,
+};
+use super::repair::state::Repairs;
+use super::snapshot::Snapshot;
+use super::state::ReconcileState;
+use super::sticky::untag_released_machines;
+use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
-use crate::{Operation, Problem, WatchOptions};
+use crate::{Problem, WatchOptions};
 
 /// At rest MAAS is asked once in this time whether anything has changed.
-const REST: Duration = Duration::from_secs(30);
+const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 /// After so many of them servers are looked at that are to be repaired or scaled: MAAS has no events of a silent one, nor of notes on it or labels on nodes.
-const WITHOUT_EVENTS: u32 = 2;
+const ANNOTATION_POLL_INTERVAL: u32 = 2;
 /// The longest pause after failures.
-const LONGEST_PAUSE: Duration = Duration::from_secs(300);
+const MAX_BACKOFF: Duration = Duration::from_secs(300);
 
 /// Pools to be kept as described: a document, or a file that is read again when it has changed.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,10 +62,10 @@ impl From<PathBuf> for PoolsSource {
 }
 
 /// A document with the texts of the files that it names.
-type Read = (PoolsFile, BTreeMap<String, String>);
+type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
 
 impl PoolsSource {
-    fn read(&self) -> Result<Read, Error> {
+    fn read(&self) -> Result<LoadedDocument, Error> {
         let file = match self {
             Self::Document(file) => (**file).clone(),
             Self::File(path) => PoolsFile::read(path)?,
@@ -70,93 +76,97 @@ impl PoolsSource {
     }
 }
 
-impl PoolDriver {
-    /// Keeps pools as they are described until the operation is stopped: it replaces what fails, goes on after failures of MAAS, and takes over a file that
-    /// has changed. At rest it makes one cheap call in 30 seconds.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document is wrong at the beginning. Whatever goes wrong later is told as an event.
-    pub fn keep(&self, source: impl Into<PoolsSource>) -> Operation<()> {
-        let (driver, source) = (self.clone(), source.into());
-        Operation::start(self.clock.clone(), |report| async move {
-            driver.go_on(&source, Repairs::on(), &report).await
-        })
-    }
-
-    /// The same, with these repairs, which may be all that it does.
-    pub(super) async fn go_on(
-        &self,
-        source: &PoolsSource,
-        repairs: Repairs,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let mut keeping = Keeping {
-            driver: self,
-            source,
-            read: source.read()?,
-            kept: BetweenPolls::endless(repairs),
-            reported: BTreeSet::new(),
-            goal: None,
-            failures: 0,
-            last: None,
-        };
-        let options = without_timeout(&self.watch);
-        Box::pin(reconcile(&mut keeping, &self.clock, &options, report)).await
-    }
+/// The same, with these repairs, which may be all that it does.
+pub(super) async fn run_continuously(
+    ctx: &Context,
+    source: &PoolsSource,
+    repairs: Repairs,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let ctx = &Context {
+        mode: Mode::Continuous,
+        ..ctx.clone()
+    };
+    let mut reconciler = ContinuousReconciler {
+        ctx,
+        source,
+        read: source.read()?,
+        state: ReconcileState::with_repairs(repairs),
+        reported: BTreeSet::new(),
+        desired: None,
+        within_limit: None,
+        is_rescaled: false,
+        failures: 0,
+        last: None,
+    };
+    let options = without_timeout(&ctx.watch);
+    Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, report)).await
 }
 
 /// Pools that are kept as described. It never ends by itself: what goes wrong is reported and tried again.
-struct Keeping<'a> {
-    driver: &'a PoolDriver,
+struct ContinuousReconciler<'a> {
+    ctx: &'a Context,
     source: &'a PoolsSource,
-    read: Read,
-    kept: BetweenPolls,
+    read: LoadedDocument,
+    state: ReconcileState,
     /// What was reported: everything is said once, until all is well again.
     reported: BTreeSet<String>,
-    goal: Option<PoolsGoal>,
+    desired: Option<DesiredState>,
+    /// The fingerprint of the document whose plan has passed the check against `max_lost`.
+    within_limit: Option<String>,
+    /// Whether the last plan was discarded because a pool had been scaled.
+    is_rescaled: bool,
     failures: u32,
-    last: Option<Box<Polled>>,
+    last: Option<Box<TickPlan>>,
 }
 
-impl Keeping<'_> {
+impl ContinuousReconciler<'_> {
     /// One poll, after what has to be checked once for each document.
-    async fn poll(&mut self, report: &Reporter) -> Result<Polled, Error> {
-        if self.kept.newest.is_none() {
-            changed_since(&self.driver.maas, &mut self.kept.newest).await?;
-        }
-        loop {
-            let goal = match self.goal.take() {
-                Some(goal) => goal,
-                None => self.checked_goal().await?,
-            };
-            let polled = Box::pin(self.driver.poll(&goal, &mut self.kept, report)).await?;
-            if !polled.is_scaled_anew(&goal) {
-                self.goal = Some(goal);
-                return Ok(polled);
-            }
-        }
+    async fn begin_tick(&mut self, report: &Reporter) -> Result<(), Error> {
+        self.state
+            .observer
+            .init_event_cursor(&self.ctx.maas)
+            .await?;
+        let desired = match self.desired.take() {
+            Some(desired) => desired,
+            None => self.load_desired_state().await?,
+        };
+        prepare_tick(self.ctx, &desired, &mut self.state, report).await;
+        self.desired = Some(desired);
+        Ok(())
+    }
+
+    /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
+    fn recover<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
+        result
+            .map_err(|error| self.record_failure(&error, report))
+            .ok()
     }
 
     /// What the document wants now, if nothing stands in the way.
-    async fn checked_goal(&mut self) -> Result<PoolsGoal, Error> {
-        let driver = self.driver;
-        let file = &driver.as_in_region(&self.read.0).await?.into_owned();
-        user_data::check_size(file)?;
-        let mut seen = driver.begin(file).await?;
-        let mut problems = driver.missing_images(file).await?;
-        problems.extend(not_mentioned(file, &seen));
-        problems.extend(driver.begin_workers(file, &mut seen).await?);
-        problems.extend(seen.owner_blocker().filter(|_| !self.kept.has_had_members));
-        problems.extend(driver.unusable_user_data(file).await?);
+    async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
+        let ctx = self.ctx;
+        let file = &resolve_document(ctx, &self.read.0).await?.into_owned();
+        check_user_data_size(file)?;
+        let mut snapshot = check_preconditions(ctx, file).await?;
+        let mut problems = missing_images(ctx, file).await?;
+        problems.extend(unlisted_pools_problem(file, &snapshot));
+        problems.extend(check_cluster_access(file, &mut snapshot).await?);
+        problems.extend(
+            snapshot
+                .owner_blocker()
+                .filter(|_| !self.state.observer.has_had_members()),
+        );
+        problems.extend(user_data_blockers(ctx, file).await?);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
-        let goal = PoolsGoal::described(file)?;
-        if !self.kept.repairs.is_alone {
-            self.check_losses(file, &seen, goal.fingerprint.clone())
+        let desired = DesiredState::from_file(file)?;
+        if !self.state.repairs.is_repair_only() {
+            self.check_losses(file, &snapshot, desired.fingerprint.clone())
                 .await?;
         }
-        Ok(goal)
+        Ok(desired)
     }
 
     /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned yet, are limited by
@@ -164,36 +174,43 @@ impl Keeping<'_> {
     async fn check_losses(
         &mut self,
         file: &PoolsFile,
-        seen: &Seen,
+        snapshot: &Snapshot,
         fingerprint: String,
     ) -> Result<(), Error> {
-        let (limits, of_document) = (&self.driver.limits, file.document.max_lost);
-        let is_checked = self.kept.within_limit.as_ref() == Some(&fingerprint);
+        let (limits, of_document) = (&self.ctx.limits, file.document.max_lost);
+        let is_checked = self.within_limit.as_ref() == Some(&fingerprint);
         if is_checked || limits.loss_limit(of_document).is_none() {
             return Ok(());
         }
-        let preview = self.driver.preview(file).await?;
+        let preview = preview_apply(self.ctx, file).await?;
         if let Some(needed) = &preview.agreement {
             limits.check_saved_plan(needed)?;
-            limits.check_limit(&without_repairs(needed, seen), preview.in_use, of_document)?;
+            limits.check_limit(
+                &without_repairs(needed, snapshot),
+                preview.in_use,
+                of_document,
+            )?;
         }
-        self.kept.within_limit = Some(fingerprint);
+        self.within_limit = Some(fingerprint);
         Ok(())
     }
 
     /// Rests until something has changed, in MAAS or in the document, or it is time for a full poll.
-    async fn wait_for_change(&mut self, polled: &Polled) {
+    async fn wait_for_change(&mut self, plan: &TickPlan) {
         let is_noted = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
         let pauses = match self.read.0.document.pools.iter().any(is_noted) {
-            true => WITHOUT_EVENTS,
-            false => FULL_POLL,
+            true => ANNOTATION_POLL_INTERVAL,
+            false => FULL_POLL_INTERVAL,
         };
-        let nodes = polled.look.nodes.iter();
+        let nodes = plan.status.nodes.iter();
         let ours: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
         for _ in 0..pauses {
-            self.kept.repairs.rest(self.driver.clock.sleep(REST)).await;
-            let concerns = |node: &String| !polled.is_done || ours.contains(&**node);
-            match changed_since(&self.driver.maas, &mut self.kept.newest).await {
+            self.state
+                .repairs
+                .run_during(self.ctx.clock.sleep(IDLE_INTERVAL))
+                .await;
+            let concerns = |node: &String| !plan.is_done || ours.contains(&**node);
+            match self.state.observer.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(concerns) => {}
                 // The next poll tells why it failed.
                 _ => return,
@@ -205,16 +222,18 @@ impl Keeping<'_> {
     }
 
     /// Takes over a document that has changed.
-    fn read_again(&mut self, report: &Reporter) {
+    fn reload_document(&mut self, report: &Reporter) {
         match self.source.read() {
             Ok(now) if now != self.read => {
                 report.step(format!("{} is described anew", now.0.document.name));
                 // What is kept belongs to the pools that had this name.
                 if now.0.document.name != self.read.0.document.name {
-                    self.kept = BetweenPolls::endless(self.kept.repairs.anew());
+                    self.state = ReconcileState::with_repairs(self.state.repairs.anew());
+                    self.within_limit = None;
                 }
-                self.kept.begin_anew();
-                (self.read, self.goal, self.failures) = (now, None, 0);
+                self.state.lease.restart();
+                self.state.reported.clear();
+                (self.read, self.desired, self.failures) = (now, None, 0);
                 self.reported.clear();
             }
             Ok(_) => {}
@@ -222,10 +241,10 @@ impl Keeping<'_> {
         }
     }
 
-    fn has_failed(&mut self, error: &Error, report: &Reporter) {
+    fn record_failure(&mut self, error: &Error, report: &Reporter) {
         self.warn_once(error, "it is tried again", report);
         // The files that the document names may be mended by then.
-        self.goal = None;
+        self.desired = None;
         self.last = None;
         self.failures = (self.failures + 1).min(9);
     }
@@ -240,21 +259,21 @@ impl Keeping<'_> {
     }
 
     /// Says what is waited for, or that all is well.
-    async fn tell_rest(&mut self, polled: &Polled, report: &Reporter) {
-        if !polled.is_done {
-            for why in self.kept.reasons(&polled.decision) {
+    async fn report_idle(&mut self, plan: &TickPlan, report: &Reporter) {
+        if !plan.is_done {
+            for why in self.state.waiting_reasons(&plan.decision) {
                 if self.reported.insert(why.clone()) {
                     report.step(format!("waiting: {why}"));
                 }
             }
         } else if self.reported.insert("done".to_owned()) {
-            let machines = format_count(polled.look.nodes.len(), "machine");
+            let machines = format_count(plan.status.nodes.len(), "machine");
             report.step(format!("all is as described: {machines}"));
-            for problem in left_alone(&polled.decision) {
-                self.kept.warn(problem, report);
+            for problem in skipped_machine_warnings(&plan.decision) {
+                self.state.reported.warn(problem, report);
             }
-            if let Some(goal) = &self.goal
-                && let Err(error) = self.driver.part(goal).await
+            if let Some(desired) = &self.desired
+                && let Err(error) = untag_released_machines(self.ctx, desired).await
             {
                 self.warn_once(&error, "it is tried again", report);
                 self.reported.remove("done");
@@ -263,66 +282,129 @@ impl Keeping<'_> {
     }
 }
 
-impl Reconciler for Keeping<'_> {
-    type Observation = Option<Box<Polled>>;
-    type Step = Box<Polled>;
+impl Reconciler for ContinuousReconciler<'_> {
+    /// `None` if an earlier phase of the tick has failed.
+    type Observation = Option<Box<Snapshot>>;
+    type Step = Box<TickPlan>;
+
+    async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
+        if !std::mem::take(&mut self.is_rescaled) {
+            self.reload_document(report);
+        }
+        let result = Box::pin(self.begin_tick(report)).await;
+        self.recover(result, report);
+        Ok(())
+    }
 
     async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
-        self.read_again(report);
-        match Box::pin(self.poll(report)).await {
-            Ok(polled) => Ok(Some(Box::new(polled))),
-            Err(error) => {
-                self.has_failed(&error, report);
-                Ok(None)
-            }
-        }
+        let Some(desired) = &self.desired else {
+            return Ok(None);
+        };
+        let result = Box::pin(self.state.observer.read(self.ctx, desired)).await;
+        Ok(self.recover(result, report).map(Box::new))
     }
 
-    fn plan(&mut self, polled: Self::Observation) -> Result<Next<Self::Step>, Error> {
-        Ok(polled.map_or(Next::Wait, Next::Execute))
-    }
-
-    async fn execute(
+    async fn sync(
         &mut self,
-        mut polled: Self::Step,
+        snapshot: Self::Observation,
         report: &Reporter,
-    ) -> Result<Requeue, Error> {
-        if let Some(goal) = &self.goal {
-            let kept = &mut self.kept;
-            let carrying_on = self.driver.carry_on(&mut polled, goal, kept, report);
-            if let Err(error) = Box::pin(carrying_on).await {
-                self.has_failed(&error, report);
+    ) -> Result<Self::Observation, Error> {
+        let (Some(mut snapshot), Some(desired)) = (snapshot, &self.desired) else {
+            return Ok(None);
+        };
+        let syncing = sync_tick(self.ctx, desired, &mut snapshot, &mut self.state, report);
+        let result = Box::pin(syncing).await;
+        Ok(self.recover(result, report).map(|()| snapshot))
+    }
+
+    fn plan(&mut self, snapshot: Self::Observation) -> Result<Next<Self::Step>, Error> {
+        let (Some(snapshot), Some(desired)) = (snapshot, &self.desired) else {
+            return Ok(Next::Wait);
+        };
+        let plan = plan_tick(self.ctx, desired, *snapshot, &mut self.state);
+        Ok(Next::Execute(plan))
+    }
+
+    async fn after_plan(
+        &mut self,
+        next: Next<Self::Step>,
+        report: &Reporter,
+    ) -> Result<Next<Self::Step>, Error> {
+        let (Next::Execute(plan), Some(desired)) = (&next, &self.desired) else {
+            return Ok(next);
+        };
+        let result = Box::pin(persist_tick(
+            self.ctx,
+            desired,
+            plan,
+            &mut self.state,
+            report,
+        ))
+        .await;
+        self.is_rescaled = result.is_ok() && plan.is_rescaled(desired);
+        Ok(self.recover(result, report).map_or(Next::Wait, |()| next))
+    }
+
+    async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
+        if self.is_rescaled {
+            self.desired = None;
+            return Ok(Requeue::Now);
+        }
+        if let Some(desired) = &self.desired {
+            let executing = execute_tick(self.ctx, desired, &mut plan, &mut self.state, report);
+            if let Err(error) = Box::pin(executing).await {
+                self.record_failure(&error, report);
                 return Ok(Requeue::AfterInterval);
             }
         }
-        if let Some(refusal) = self.kept.take_refusal() {
-            self.kept.warn(Problem::from_error(&refusal), report);
+        if let Some(refusal) = plan.take_refusal(&mut self.state.losses) {
+            self.state
+                .reported
+                .warn(Problem::from_error(&refusal), report);
         }
         if self.failures > 0 {
             report.step("the cause is gone, and it goes on");
             self.failures = 0;
             self.reported.clear();
         }
-        if polled.is_moving && !polled.is_done {
+        if plan.is_progressing && !plan.is_done {
             self.reported.clear();
         } else {
-            self.tell_rest(&polled, report).await;
+            self.report_idle(&plan, report).await;
         }
-        self.last = Some(polled);
+        self.last = Some(plan);
         Ok(Requeue::AfterInterval)
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
-        let Some(polled) = self.last.take() else {
+        let Some(plan) = self.last.take() else {
             let pause = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
-            return clock.sleep(pause.min(LONGEST_PAUSE)).await;
+            return clock.sleep(pause.min(MAX_BACKOFF)).await;
         };
-        let kept = &mut self.kept;
-        if polled.is_moving && !polled.is_done {
-            let resting = self.driver.pause_between(polled.is_quiet(), kept, report);
+        let state = &mut self.state;
+        if plan.is_progressing && !plan.is_done {
+            let resting =
+                sleep_until_next_tick(self.ctx, plan.is_waiting_for_maas(), state, report);
             Box::pin(resting).await;
         } else {
-            Box::pin(self.wait_for_change(&polled)).await;
+            Box::pin(self.wait_for_change(&plan)).await;
         }
     }
+}
+
+/// The errors among them, for those who make no plan before they begin.
+///
+/// # Errors
+/// Those of the client.
+async fn user_data_blockers(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+    let texts = file.user_data()?;
+    if texts
+        .values()
+        .all(|text| user_data_problems(text).is_empty())
+    {
+        return Ok(Vec::new());
+    }
+    let mut blockers = preview_apply(ctx, file).await?.blockers;
+    blockers.retain(|problem| problem.path.ends_with("/user_data"));
+    Ok(blockers)
 }

@@ -1,76 +1,197 @@
-//! The engine's actions, carried out on MAAS.
+//! Executes the engine's actions on MAAS.
 
 pub(super) mod release;
 pub(super) mod testing;
 
-use std::borrow::Cow;
-
-use lifecycle_core::spec::MachinePool;
-use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
+use lifecycle_core::{Action, Decision, Erase, Millis, RecordField, Verb, World, guard_holds};
 use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
+use self::release::{begin_drain, cancel_drain, release_machine};
+use self::testing::{describe_test_failure, ensure_tested, failed_initial_tests};
 use super::addresses;
-use super::driver::PoolDriver;
-use super::file::PoolsFile;
-use super::poll::Poll;
-use super::refusals::is_refused_machine;
-use super::snapshot::Seen;
-use super::store::annotations;
+use super::candidates::is_deploy_rejected;
+use super::codes::TESTS_FAILED;
+use super::context::{Context, may_succeed_later};
+use super::desired::Template;
+use super::guard::Guard;
+use super::hooks::Hook;
+use super::observe::Tick;
+use super::readiness::run_hook;
+use super::repair::remediation::Remediator;
+use super::snapshot::Snapshot;
+use super::state::ReconcileState;
+use super::sticky::disks::{check_disks_hidden, hide_preserved_disks, restore_hidden_disks};
+use super::sticky::{add_to_pool_tag, check_redeployable};
 use super::store::annotations::{
-    AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT, OURS, REVISION,
-    STARTED, TESTED, WORKER,
+    AGREED, COMPLETE, CREATED, DeploymentRecord, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
+    REVISION, STARTED, TESTED, WORKER, agent_name,
 };
-use super::store::ownership::{Origin, is_same_node, node_name};
-use super::template::Template;
-use crate::inventory::list_images;
-use crate::problem::if_found;
-use crate::{IN_MAINTENANCE, Problem};
+use super::store::lease::is_leased_by_other;
+use super::store::ownership::node_name;
+use super::store::{annotate_if_owned, reload_if_owned, remove_annotations};
+use crate::Problem;
 
-/// Somebody else was faster, or MAAS cannot do it now: the next poll shows what is to do then.
-pub(super) fn may_pass(error: &Error) -> bool {
-    error.is_retryable()
-        || error.code() == IN_MAINTENANCE
-        || matches!(
-            error.kind(),
-            ErrorKind::NoMatchingMachine
-                | ErrorKind::StateConflict
-                | ErrorKind::NotFound
-                | ErrorKind::OutcomeUnknown
-                | ErrorKind::ServerError
-                | ErrorKind::Unavailable
-        )
+/// Executes the actions of one tick.
+pub(super) struct Executor<'a> {
+    tick: Tick<'a>,
+    state: &'a mut ReconcileState,
 }
 
-impl Poll<'_> {
-    /// Carries one action out under its guard, which was looked at before. What another machine or a later look may cure is told, not returned.
-    pub(super) async fn act(&mut self, action: &Action) -> Result<(), Error> {
-        // Boxed, since an operation would else hold all of them at once, also on the stack of builds that are not optimised.
-        let done = Box::pin(self.try_to(action)).await;
-        match done {
-            Err(error) if may_pass(&error) || is_refused_machine(&action.verb, &error) => {
-                if let Verb::Release { system_id, .. } = &action.verb
-                    && let Some(machine) = self.seen.machine(system_id)
+impl<'a> Executor<'a> {
+    pub(super) fn new(tick: Tick<'a>, state: &'a mut ReconcileState) -> Self {
+        Self { tick, state }
+    }
+
+    /// At each poll.
+    pub(super) async fn maintain_members(&mut self) -> Result<(), Error> {
+        self.retire_failed_machines().await?;
+        Box::pin(self.reserve_released_addresses()).await?;
+        let (repairs, reported) = (&mut self.state.repairs, &mut self.state.reported);
+        Box::pin(Remediator::new(self.tick, repairs, reported).repair_unhealthy()).await
+    }
+
+    /// Reserves the addresses that members have lost in a failed test, which may have been started in MAAS itself.
+    async fn reserve_released_addresses(&mut self) -> Result<(), Error> {
+        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let at_risk = snapshot.member_machines().filter(|machine| {
+            matches!(
+                machine.status,
+                NodeStatus::Deployed | NodeStatus::FailedTesting
+            ) && !machine.locked
+                && !addresses::unprotected(machine).is_empty()
+        });
+        for machine in at_risk {
+            if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
+                && let Err(error) = addresses::reserve_released(ctx, &now, self.tick.report).await
+            {
+                self.state
+                    .reported
+                    .warn(Problem::from_error(&error), self.tick.report);
+            }
+        }
+        Ok(())
+    }
+
+    /// Marks machines as broken that have failed before they were installed: nobody deploys them until somebody has marked them as fixed.
+    pub(super) async fn retire_failed_machines(&mut self) -> Result<(), Error> {
+        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        for machine in snapshot
+            .member_machines()
+            .filter(|it| failed_initial_tests(it))
+        {
+            let Some(now) = reload_if_owned(ctx, snapshot, machine)
+                .await?
+                .filter(failed_initial_tests)
+            else {
+                continue;
+            };
+            let why = describe_test_failure(ctx, &now).await?;
+            Guard::new(ctx).mark_broken(&now, &why).await?;
+            self.state.releases.mark_released(&now.system_id);
+            remove_annotations(ctx, &now).await?;
+            let message = format!(
+                "{} is marked as broken, and another machine is taken: {why}",
+                now.hostname
+            );
+            let error = Error::refused(TESTS_FAILED, message)
+                .with_hint("`palette-maas maas machine mark-fixed` has it taken again");
+            self.tick.report.warn(Problem::from_error(&error));
+        }
+        Ok(())
+    }
+
+    /// Carries out what was decided; whether that was more than bookkeeping.
+    pub(super) async fn execute_actions(
+        &mut self,
+        decision: &Decision,
+        world: &World,
+    ) -> Result<bool, Error> {
+        let (snapshot, report) = (self.tick.snapshot, self.tick.report);
+        let mut acted = false;
+        for action in &decision.actions {
+            let target = snapshot.target_of(action);
+            let has_changed =
+                target.is_some_and(|it| self.state.repairs.has_changed(&it.system_id));
+            if has_changed || guard_holds(world, action).is_err() {
+                continue;
+            }
+            if let Verb::Release { system_id, .. } = &action.verb {
+                // Another program prepares it, and gives it back itself.
+                if is_leased_by_other(snapshot, system_id, self.state.lease.controller_id(report)) {
+                    acted = true;
+                    continue;
+                }
+                if !self
+                    .state
+                    .releases
+                    .is_due(system_id, self.tick.ctx, report.now_ms())
+                    || !self.run_before_release(system_id).await
                 {
-                    self.kept.was_given_back(machine, Some(&error), self.report);
+                    continue;
+                }
+            }
+            if let Some(words) = describe_action(snapshot, action) {
+                report.announce(words).await;
+                self.state.overrun.record_action();
+                acted = true;
+            }
+            // These actions report themselves, because their own checks can still cancel them.
+            acted |= matches!(action.verb, Verb::Deploy { .. } | Verb::PowerOn { .. });
+            self.execute_action(action).await?;
+        }
+        Ok(acted)
+    }
+
+    /// Whether a machine may be given back: nobody has to be asked, or all has been prepared.
+    pub(super) async fn run_before_release(&mut self, system_id: &str) -> bool {
+        let snapshot = self.tick.snapshot;
+        // The hook is only for machines that have been in use.
+        let has_joined = |it: &Machine| it.workload_annotations.contains_key(JOINED);
+        if !snapshot.machine(system_id).is_some_and(has_joined) {
+            return true;
+        }
+        let hooks = &mut self.state.hooks;
+        run_hook(self.tick, hooks, Hook::BeforeRelease, system_id).await
+    }
+
+    /// Carries one action out under its guard, which was looked at before. What another machine or a later look may cure is told, not returned.
+    pub(super) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
+        // Boxed, since an operation would else hold all of them at once, also on the stack of builds that are not optimised.
+        let done = Box::pin(self.dispatch(action)).await;
+        match done {
+            Err(error) if may_succeed_later(&error) || is_deploy_rejected(&action.verb, &error) => {
+                if let Verb::Release { system_id, .. } = &action.verb
+                    && let Some(machine) = self.tick.snapshot.machine(system_id)
+                {
+                    let (releases, now) = (&mut self.state.releases, self.tick.report.now_ms());
+                    releases.record_attempt(machine, Some(&error), now);
+                    let mut problem = Problem::from_error(&error);
+                    let (name, cause) = (&machine.hostname, &problem.message);
+                    problem.message = format!("{name} is not given back yet: {cause}");
+                    self.state.reported.warn(problem, self.tick.report);
                     return Ok(());
                 }
                 if let Verb::Deploy { system_id, .. } = &action.verb {
-                    self.kept.refused(system_id, &error);
+                    self.state.candidates.record_refusal(system_id, &error);
                 }
-                self.kept.warn(Problem::from_error(&error), self.report);
+                self.state
+                    .reported
+                    .warn(Problem::from_error(&error), self.tick.report);
                 Ok(())
             }
             done => done,
         }
     }
 
-    async fn try_to(&mut self, action: &Action) -> Result<(), Error> {
-        let (driver, seen) = (self.driver, self.seen);
-        let template = action.pool().and_then(|pool| self.goal.templates.get(pool));
-        match (&action.verb, seen.target_of(action)) {
+    async fn dispatch(&mut self, action: &Action) -> Result<(), Error> {
+        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let template = action
+            .pool()
+            .and_then(|pool| self.tick.desired.templates.get(pool));
+        match (&action.verb, snapshot.target_of(action)) {
             (Verb::Allocate { .. }, Some(machine)) => {
-                Box::pin(self.take(action, machine, template)).await
+                Box::pin(self.allocate(action, machine, template)).await
             }
             (Verb::Deploy { .. }, Some(machine)) => match template {
                 Some(template) => Box::pin(self.deploy(machine, template)).await,
@@ -81,19 +202,37 @@ impl Poll<'_> {
                     field, node, value, ..
                 },
                 _,
-            ) => self.record(field, node.as_deref(), *value).await,
+            ) => self.record_timestamp(field, node.as_deref(), *value).await,
             (Verb::Drain { .. }, Some(machine)) => {
-                driver.check_return(machine, template).await?;
-                self.let_go(machine).await.map(drop)
+                check_redeployable(ctx, machine, template).await?;
+                begin_drain(self.tick, &mut self.state.lease, machine)
+                    .await
+                    .map(drop)
             }
-            (Verb::CancelDrain { .. }, Some(machine)) => self.keep_after_all(machine).await,
+            (Verb::CancelDrain { .. }, Some(machine)) => {
+                cancel_drain(
+                    self.tick,
+                    &mut self.state.lease,
+                    &mut self.state.hooks,
+                    machine,
+                )
+                .await
+            }
             (Verb::Release { erase, .. }, Some(machine)) => {
                 let given = template.map(|template| (template, *erase));
-                Box::pin(self.give_away(machine, given)).await
+                Box::pin(release_machine(
+                    self.tick,
+                    &mut self.state.lease,
+                    &mut self.state.releases,
+                    &mut self.state.repairs,
+                    machine,
+                    given,
+                ))
+                .await
             }
             (Verb::PowerOn { .. }, Some(machine)) => Box::pin(self.power_on(machine)).await,
-            (Verb::DeleteNodeObject { node }, _) => match &seen.workers {
-                Some(workers) => workers.delete(node).await,
+            (Verb::DeleteNodeObject { node }, _) => match &snapshot.workers {
+                Some(workers) => workers.delete_node(node).await,
                 None => Ok(()),
             },
             // Workers have nothing of the other actions, and a machine that is gone needs nothing.
@@ -103,23 +242,23 @@ impl Poll<'_> {
 
     /// Powers on a member that MAAS shows as off, unless its BMC reports otherwise.
     async fn power_on(&mut self, machine: &Machine) -> Result<(), Error> {
-        let driver = self.driver;
-        let Some(now) = driver.still_ours(self.seen, machine).await? else {
+        let ctx = self.tick.ctx;
+        let Some(now) = reload_if_owned(ctx, self.tick.snapshot, machine).await? else {
             return Ok(());
         };
-        let handle = driver.maas.machine(&now.system_id);
+        let handle = ctx.maas.machine(&now.system_id);
         if handle.query_power_state().await? != PowerState::Off {
             return Ok(());
         }
-        addresses::secure(driver, &now, self.report).await?;
+        addresses::reserve_released(ctx, &now, self.tick.report).await?;
         let step = format!("switching {} on", now.hostname);
-        self.report.announce(step).await;
-        self.kept.unagreed.has_acted();
-        driver.gate().power_on_if_off(&now).await.map(drop)
+        self.tick.report.announce(step).await;
+        self.state.overrun.record_action();
+        Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
 
     /// Notes a moment that the engine wants to know later.
-    async fn record(
+    async fn record_timestamp(
         &mut self,
         field: &RecordField,
         node: Option<&str>,
@@ -127,39 +266,42 @@ impl Poll<'_> {
     ) -> Result<(), Error> {
         match field {
             RecordField::JoinedMs => {
-                if let Some(machine) = node.and_then(|node| self.seen.machine_of(node)) {
+                if let Some(machine) =
+                    node.and_then(|node| self.tick.snapshot.machine_for_node(node))
+                {
                     let mut marks = vec![(JOINED, at_ms.to_string())];
-                    marks.extend(addresses::annotation(machine));
+                    marks.extend(addresses::initial_annotation(machine));
                     marks.extend(
-                        self.goal
+                        self.tick
+                            .desired
                             .kubernetes
                             .as_ref()
                             .map(|_| (WORKER, "yes".to_owned())),
                     );
-                    self.driver.write(self.seen, machine, marks).await?;
+                    annotate_if_owned(self.tick.ctx, self.tick.snapshot, machine, marks).await?;
                 }
             }
             RecordField::ProvisionedMs => {
-                self.kept.record.provisioned_ms = Some(at_ms);
-                for machine in self.seen.held_machines() {
+                self.state.memory.set_provisioned(at_ms);
+                for machine in self.tick.snapshot.member_machines() {
                     let marks = vec![(COMPLETE, at_ms.to_string())];
-                    self.driver.write(self.seen, machine, marks).await?;
+                    annotate_if_owned(self.tick.ctx, self.tick.snapshot, machine, marks).await?;
                 }
             }
-            RecordField::UpdateStartedMs => self.kept.record.update_started_ms = Some(at_ms),
+            RecordField::UpdateStartedMs => self.state.memory.set_update_started(at_ms),
             _ => {}
         }
         Ok(())
     }
 
     /// Allocates a free machine, which is the lock, and writes on it whose it is.
-    async fn take(
+    async fn allocate(
         &mut self,
         action: &Action,
         machine: &Machine,
         template: Option<&Template>,
     ) -> Result<(), Error> {
-        let (driver, report) = (self.driver, self.report);
+        let (ctx, report) = (self.tick.ctx, self.tick.report);
         let (cluster, pool) = (action.cluster(), action.pool());
         let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
         let system_id = &machine.system_id;
@@ -170,8 +312,8 @@ impl Poll<'_> {
             // Of an earlier time.
             (TESTED, String::new()),
         ];
-        marks.extend(self.kept.signature(report));
-        let agreed = driver.limits.agreement.as_ref();
+        marks.extend(self.state.lease.annotations(report));
+        let agreed = ctx.limits.agreement.as_ref();
         marks.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
         match template.map(|template| template.erase) {
             Some(Erase::Quick) => marks.push((ERASE, "quick".to_owned())),
@@ -179,199 +321,136 @@ impl Poll<'_> {
             Some(Erase::None) | None => {}
         }
         // MAAS forgets disks only while the machine is Ready. Whoever allocates it then is the one who installs it.
-        let forgotten = match template.and_then(Template::keeps) {
-            Some(keeps) => Some(driver.forget_kept_disks(system_id, keeps).await?),
+        let forgotten = match template.and_then(Template::preserved_disks) {
+            Some(keeps) => Some(hide_preserved_disks(ctx, system_id, keeps).await?),
             None => None,
         };
-        let agent_name = annotations::agent_name(cluster);
+        let agent_name = agent_name(cluster);
         let options = AllocateOptions::new()
             .system_id([system_id.clone()])
             .agent_name(&*agent_name);
-        let allocated = driver.gate().allocate(&options).await;
+        let allocated = Guard::new(ctx).allocate(&options).await;
         if let Err(error) = allocated
-            && !driver
-                .is_taken(system_id, agent_name.clone(), &error)
-                .await?
+            && !was_allocated(ctx, system_id, agent_name.clone(), &error).await?
         {
             return Err(match &forgotten {
-                Some(disks) => driver.give_disks_back(disks, &agent_name, error).await,
+                Some(disks) => restore_hidden_disks(ctx, disks, &agent_name, error).await,
                 None => error,
             });
         }
-        let tag = template.and_then(|template| template.member.as_ref());
+        let tag = template.and_then(|template| template.sticky_tag.as_ref());
         if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
             marks.push((NEW, "yes".to_owned()));
         }
         if tag.is_some() && forgotten.is_none() {
             marks.push((NOTHING_KEPT, "yes".to_owned()));
         }
-        let complete = self.kept.record.provisioned_ms;
+        let complete = self.state.memory.provisioned_ms();
         marks.extend(complete.map(|at| (COMPLETE, at.to_string())));
-        driver.mark(system_id, marks).await
+        ctx.annotate(system_id, marks).await
     }
 
     /// Deploys an allocated machine, and notes what it is made from once MAAS has agreed: another program may install it from another document.
     async fn deploy(&mut self, machine: &Machine, template: &Template) -> Result<(), Error> {
-        let (driver, seen) = (self.driver, self.seen);
+        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         // If it is not allocated any more, another program has begun.
         let is_allocated = |now: &Machine| now.status == NodeStatus::Allocated;
-        let now = driver.still_ours(seen, machine).await?.filter(is_allocated);
+        let now = reload_if_owned(ctx, snapshot, machine)
+            .await?
+            .filter(is_allocated);
         let Some(now) = now else { return Ok(()) };
-        if !self.may_install(&now, template).await? {
+        if !ensure_tested(self.tick, &now, template).await? {
             return Ok(());
         }
-        self.report
+        self.tick
+            .report
             .announce(format!("deploying {}", now.hostname))
             .await;
         // Whoever hears that may take long, and somebody else the machine.
-        let now = driver.still_ours(seen, machine).await?.filter(is_allocated);
+        let now = reload_if_owned(ctx, snapshot, machine)
+            .await?
+            .filter(is_allocated);
         let Some(now) = now else { return Ok(()) };
-        self.prepare(&now, template).await?;
+        prepare_deployment(self.tick, &now, template).await?;
         let node = now.workload_annotations.get(NODE_ANNOTATION);
-        let origin = Origin {
+        let origin = DeploymentRecord {
             node: node.cloned().unwrap_or_default(),
             revision: template.revision.clone(),
         };
         // Should it be given back at this very moment, MAAS takes it anew: then for these pools, and they find it.
         let options = template
-            .deployment()
-            .agent_name(annotations::agent_name(&seen.name))
-            .comment(origin.comment());
-        driver.gate().deploy(&now, &options).await?;
-        let started = driver.now_ms().to_string();
+            .deploy_options()
+            .agent_name(agent_name(&snapshot.name))
+            .comment(origin.to_comment());
+        Guard::new(ctx).deploy(&now, &options).await?;
+        let started = ctx.now_ms().to_string();
         let marks = vec![(REVISION, origin.revision), (STARTED, started)];
-        driver.mark(&machine.system_id, marks).await
+        ctx.annotate(&machine.system_id, marks).await
     }
 }
 
-impl PoolDriver {
-    /// Images that MAAS does not have: nothing begins then.
-    pub(super) async fn missing_images(&self, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
-        let known = list_images(&self.maas).await?;
-        let pools = file.document.pools.iter().enumerate();
-        let missing =
-            pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
-        let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
-        names.dedup();
-        let problems = missing.map(|(index, pool)| {
-            let path = format!("/pools/{index}/image");
-            let message = format!("MAAS has no image {}", pool.image);
-            let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
-            let problem = problem.hint(format!("there is: {}", names.join(", ")));
-            problem.located(&file.positions)
-        });
-        Ok(problems.collect())
+/// Whether a machine was allocated although the answer was lost. Somebody else may have been faster, also a program with the same pools.
+async fn was_allocated(
+    ctx: &Context,
+    system_id: &str,
+    agent_name: String,
+    error: &Error,
+) -> Result<bool, Error> {
+    if error.kind() != ErrorKind::OutcomeUnknown {
+        return Ok(false);
     }
+    let filter = MachineFilter::new()
+        .system_id([system_id.to_owned()])
+        .agent_name([agent_name]);
+    let found = ctx.list_machines(&filter).await?;
+    let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE_ANNOTATION);
+    let caller = ctx.identity.caller(&found).await?;
+    Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
+}
 
-    /// The same document, as it is to be carried out on this region now.
-    pub(super) async fn as_in_region<'a>(
-        &self,
-        file: &'a PoolsFile,
-    ) -> Result<Cow<'a, PoolsFile>, Error> {
-        self.with_sizes(self.with_releases(file).await?).await
+/// Right before its installation: nothing is written to its disks yet.
+async fn prepare_deployment(
+    tick: Tick<'_>,
+    machine: &Machine,
+    template: &Template,
+) -> Result<(), Error> {
+    // It has to come back to this pool.
+    if let Some(tag) = &template.sticky_tag
+        && !machine.tag_names.contains(tag)
+    {
+        add_to_pool_tag(tick.ctx, tag, &machine.system_id).await?;
     }
+    match template.preserved_disks() {
+        Some(keeps) => check_disks_hidden(tick.ctx, machine, keeps).await,
+        None => Ok(()),
+    }
+}
 
-    /// The same document, with the names of releases in place of numbers: `22.04` is what MAAS calls `jammy` on the machines.
-    async fn with_releases<'a>(&self, file: &'a PoolsFile) -> Result<Cow<'a, PoolsFile>, Error> {
-        let is_number = |pool: &MachinePool| {
-            let release = pool.image.rsplit('/').next().unwrap_or_default();
-            release.starts_with(|first: char| first.is_ascii_digit())
-        };
-        if !file.document.pools.iter().any(is_number) {
-            return Ok(Cow::Borrowed(file));
+/// What an action does, with the names that people know; nothing for mere bookkeeping.
+fn describe_action(snapshot: &Snapshot, action: &Action) -> Option<String> {
+    let pool = action.pool().unwrap_or("-");
+    let of_node = |node: &str| {
+        let found = snapshot.machine_for_node(node);
+        found.map_or(node.to_owned(), |machine| machine.hostname.clone())
+    };
+    let of_machine = |id: &str| {
+        let found = snapshot.machine(id);
+        found.map_or(id.to_owned(), |machine| machine.hostname.clone())
+    };
+    Some(match &action.verb {
+        Verb::Allocate { system_id, .. } => {
+            format!("taking {} for {pool}", of_machine(system_id))
         }
-        let known = list_images(&self.maas).await?;
-        let mut file = file.clone();
-        for pool in file
-            .document
-            .pools
-            .iter_mut()
-            .filter(|pool| is_number(pool))
-        {
-            if let Some(image) = known.iter().find(|image| image.has_name(&pool.image)) {
-                pool.image.clone_from(&image.name);
-            }
+        Verb::Drain { node, .. } => format!("{} of {pool} is next to go", of_node(node)),
+        Verb::CancelDrain { node } => format!("{} of {pool} stays after all", of_node(node)),
+        Verb::Release { system_id, .. } => format!("giving {} back", of_machine(system_id)),
+        Verb::DeleteNodeObject { node } => {
+            let name = snapshot
+                .workers
+                .as_ref()
+                .and_then(|it| it.node_name_for(node));
+            format!("deleting {} from Kubernetes", name?)
         }
-        Ok(Cow::Owned(file))
-    }
-
-    /// Whether a machine was allocated although the answer was lost. Somebody else may have been faster, also a program with the same pools.
-    async fn is_taken(
-        &self,
-        system_id: &str,
-        agent_name: String,
-        error: &Error,
-    ) -> Result<bool, Error> {
-        if error.kind() != ErrorKind::OutcomeUnknown {
-            return Ok(false);
-        }
-        let filter = MachineFilter::new()
-            .system_id([system_id.to_owned()])
-            .agent_name([agent_name]);
-        let found = self.machines(&filter).await?;
-        let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE_ANNOTATION);
-        let caller = self.identity.caller(&found).await?;
-        Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
-    }
-
-    /// The machine as it is now, if it is still held for the same node as when it was seen: others use the same key of MAAS.
-    pub(super) async fn still_ours(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-    ) -> Result<Option<Machine>, Error> {
-        let system_id = &machine.system_id;
-        let now = if_found(self.maas.machine(system_id).get().await)?;
-        let Some(now) = now.filter(|now| is_same_node(machine, now)) else {
-            return Ok(None);
-        };
-        if !self.identity.owns(&now).await? {
-            return Ok(None);
-        }
-        if now.workload_annotations.contains_key(NODE_ANNOTATION) {
-            return Ok(Some(now));
-        }
-        // Nothing is written on it: only its agent name tells, which MAAS never shows.
-        let filter = MachineFilter::new()
-            .system_id([system_id.clone()])
-            .agent_name([annotations::agent_name(&seen.name)]);
-        let mut found = self.machines(&filter).await?.into_iter();
-        Ok(found.find(|it| it.owner == now.owner))
-    }
-
-    /// Writes on a machine unless it has changed hands since it was seen. A locked one takes no notes, and is left as it is.
-    pub(super) async fn write(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        marks: Vec<(&str, String)>,
-    ) -> Result<(), Error> {
-        match self.still_ours(seen, machine).await? {
-            Some(now) if !now.locked => self.mark(&machine.system_id, marks).await,
-            _ => Ok(()),
-        }
-    }
-
-    pub(super) async fn mark(
-        &self,
-        system_id: &str,
-        marks: Vec<(&str, String)>,
-    ) -> Result<(), Error> {
-        let marks = marks
-            .into_iter()
-            .map(|(key, value)| (key.to_owned(), value));
-        let machine = self.maas.machine(system_id);
-        machine
-            .set_workload_annotations(&marks.collect())
-            .await
-            .map(drop)
-    }
-
-    /// Takes all notes of pools off a machine that leaves them without a release.
-    pub(super) async fn remove_notes(&self, machine: &Machine) -> Result<(), Error> {
-        let keys = machine.workload_annotations.keys();
-        let ours = keys.filter(|key| key.starts_with(OURS));
-        let emptied = ours.map(|key| (&**key, String::new())).collect();
-        self.mark(&machine.system_id, emptied).await
-    }
+        _ => return None,
+    })
 }

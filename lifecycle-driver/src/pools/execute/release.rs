@@ -1,213 +1,382 @@
 //! Machines leave their pools: what is written on them, what is asked right before MAAS gets them back, and what becomes of those that it does not take.
 
-use lifecycle_core::Erase;
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{Erase, Millis};
 use maas_client::{Machine, NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::inventory;
 use crate::inventory::to_engine_status;
 use crate::pools::addresses;
-use crate::pools::disk_notes::notes_in;
-use crate::pools::driver::PoolDriver;
-use crate::pools::hooks::Hook;
-use crate::pools::poll::Poll;
-use crate::pools::preflight::erases_kept_disks;
-use crate::pools::repair::remembered;
-use crate::pools::state::BetweenPolls;
-use crate::pools::store::annotations;
+use crate::pools::context::Context;
+use crate::pools::desired::{DesiredState, Template};
+use crate::pools::guard::Guard;
+use crate::pools::hooks::{Hook, HookRuns};
+use crate::pools::observe::{Tick, read_snapshot};
+use crate::pools::preflight::{erases_preserved_disks_error, region_erases_disks};
+use crate::pools::repair::policy::remembered;
+use crate::pools::repair::remediation::mark_broken_if_replaced;
+use crate::pools::repair::state::Repairs;
+use crate::pools::sticky::disks::parse_records;
 use crate::pools::store::annotations::{
-    BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, moment,
+    BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, annotated_pool, format_comment,
+    parse_timestamp, pool_tag,
 };
-use crate::pools::store::ownership::{RENEWED_AFTER_MS, comment, let_go_by};
-use crate::pools::template::Template;
+use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
+use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
 use crate::reconcile::operation::Reporter;
+use crate::status::count;
 
-impl Poll<'_> {
-    /// Writes on a machine that this program lets it go, so that no other one gives it back meanwhile. Whether it does.
-    ///
-    /// # Errors
-    /// [`Refused`](ErrorKind::Refused) if somebody works on the machine.
-    pub(in crate::pools) async fn let_go(&mut self, machine: &Machine) -> Result<bool, Error> {
-        let (driver, report) = (self.driver, self.report);
-        let Some(now) = driver.still_ours(self.seen, machine).await? else {
-            return Ok(false);
-        };
-        let own = self.kept.program(report).clone();
-        let now_ms = report.now_ms();
-        if is_on_its_way(&now) || let_go_by(&now, &own, now_ms).is_some() {
-            return Ok(false);
-        }
-        if now.tag_names.contains(&driver.policy.maintenance_tag) {
-            inventory::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
-        }
-        let since = moment(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
-        let is_renewed = moment(&now.workload_annotations, RENEWED)
-            .unwrap_or(since)
-            .saturating_add(RENEWED_AFTER_MS)
-            > now_ms;
-        let signature = self.kept.signature(report);
-        let is_signed = signature
-            .iter()
-            .all(|(key, value)| now.workload_annotations.get(*key) == Some(value));
-        if is_signed && is_renewed && now.workload_annotations.contains_key(LEAVING) {
-            return Ok(true);
-        }
-        let mut marks = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
-        marks.extend(signature);
-        driver.mark(&machine.system_id, marks).await?;
-        Ok(true)
+/// The releases that this operation has requested.
+#[derive(Default)]
+pub(crate) struct Releases {
+    /// System IDs of the machines that this operation has released or marked broken.
+    released: BTreeSet<String>,
+    /// Machines that are still members after a release request, by system ID.
+    pending: BTreeMap<String, PendingRelease>,
+}
+
+impl Releases {
+    pub(super) fn mark_released(&mut self, system_id: &str) {
+        self.released.insert(system_id.to_owned());
     }
 
-    /// Renews what this program has written on machines that it lets go.
-    pub(in crate::pools) async fn renew(&mut self) -> Result<(), Error> {
-        let own = self.kept.program(self.report).clone();
-        for machine in self.seen.held_machines() {
-            let notes = &machine.workload_annotations;
-            let is_own = notes.get(BY) == Some(&own.to_string());
-            let is_leaving =
-                notes.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
-            if is_own && is_leaving && !self.seen.is_in_maintenance(machine) {
-                self.let_go(machine).await?;
-            }
-        }
-        Ok(())
+    /// Forgets a departed machine, and returns whether this operation released it.
+    pub(crate) fn take_released(&mut self, system_id: &str) -> bool {
+        self.released.remove(system_id)
     }
 
-    pub(in crate::pools) async fn keep_after_all(
+    pub(crate) fn released_count(&self) -> u32 {
+        count(self.released.iter())
+    }
+
+    /// Forgets the pending releases of machines that are no longer members.
+    pub(crate) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
+        self.pending.retain(|id, _| is_member(id));
+    }
+
+    /// Whether a machine is to be given back now, or again.
+    pub(crate) fn is_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
+        let tried = self.pending.get(system_id);
+        tried.is_none_or(|it| it.is_due(ctx.is_continuous(), now))
+    }
+
+    /// Whether one that MAAS has refused is tried again soon.
+    pub(crate) fn has_pending_retry(&self, now: Millis) -> bool {
+        self.pending.values().any(|it| it.will_retry(now))
+    }
+
+    /// Notes that a machine was given back, or why MAAS has not taken it. The latter is reported once.
+    pub(crate) fn record_attempt(
         &mut self,
         machine: &Machine,
-    ) -> Result<(), Error> {
-        let own = self.kept.program(self.report).clone();
-        let now = self.driver.still_ours(self.seen, machine).await?;
-        if now.is_none_or(|now| let_go_by(&now, &own, self.report.now_ms()).is_some()) {
-            return Ok(());
-        }
-        let mut marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-        // It may have been prepared to go already: it comes again, as far as hooks know.
-        self.kept.hooks.begin_anew(&machine.system_id);
-        if self.driver.hooks.has(Hook::AfterDeploy) {
-            marks.push((JOINED, String::new()));
-        }
-        self.driver.mark(&machine.system_id, marks).await
+        refusal: Option<&Error>,
+        now: Millis,
+    ) {
+        let tried = self.pending.entry(machine.system_id.clone());
+        let tried = tried.or_insert_with(|| PendingRelease::new(machine, now));
+        tried.record_attempt(machine, refusal, now);
     }
 
-    /// Gives a machine back. Nothing describes pools any more that are deleted, or gone from the document.
-    pub(in crate::pools) async fn give_away(
-        &mut self,
-        machine: &Machine,
-        described: Option<(&Template, Erase)>,
-    ) -> Result<(), Error> {
-        let (driver, report) = (self.driver, self.report);
-        let notes = &machine.workload_annotations;
-        // A program that has allocated a machine writes on it right afterwards whose it is.
-        if !notes.contains_key(NODE_ANNOTATION)
-            && self.kept.is_just_taken(&machine.system_id, report.now_ms())
-        {
-            return Ok(());
-        }
-        match self.let_go(machine).await {
-            Ok(true) => {}
-            Ok(false) => return Ok(()),
-            // MAAS rejects annotations on a machine that has just been released, or has changed its owner.
-            Err(error) if error.kind() == ErrorKind::StateConflict => {
-                if driver.still_ours(self.seen, machine).await?.is_none() {
-                    return Ok(());
-                }
-            }
-            Err(error) => return Err(error),
-        }
-        let is_new = notes.contains_key(NEW) && !notes.contains_key(JOINED);
-        let template = described.map(|(template, _)| template);
-        let promised = match notes.get(ERASE).map(|it| &**it) {
-            Some("quick") => Erase::Quick,
-            Some("secure") => Erase::Secure,
-            _ => Erase::None,
-        };
-        let erase = described.map_or(promised, |(_, erase)| erase);
-        if self.is_marked_broken(machine, erase).await? {
-            self.kept.given_back.insert(machine.system_id.clone());
-            addresses::release_reserved(driver, machine, report).await;
-            return Ok(());
-        }
-        let keeps_disks =
-            !is_new && erase == Erase::None && self.keeps_disks(machine, template).await?;
-        let pool = annotations::pool_of(machine);
-        // An administrator can have switched that on since the pools were looked at.
-        if keeps_disks && driver.erases_disks().await? {
-            return Err(erases_kept_disks(&pool));
-        }
-        let tag = template.and_then(|template| template.member.as_ref());
-        if let Some(tag) = tag.filter(|_| is_new) {
-            driver.leave(tag, vec![machine.system_id.clone()]).await?;
-        }
-        let options = match erase {
-            Erase::None => ReleaseOptions::new(),
-            Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
-            Erase::Secure => ReleaseOptions::new()
-                .erase(true)
-                .secure_erase(true)
-                // Before MAAS 3.5 a setting decides about what a request leaves open.
-                .quick_erase(false),
-        };
-        // The notes end with the release, its comment stays.
-        let mut notes = self.kept.signature(report).to_vec();
-        notes.extend(remembered(machine, report.now_ms()));
-        let options = options.comment(comment(&notes));
-        let released = driver.gate().release(machine, &options).await?;
-        if keeps_disks && released.status == NodeStatus::DiskErasing {
-            // It was switched on at this very moment. The server starts first, which takes minutes.
-            let handle = driver.maas.machine(&machine.system_id);
-            handle.abort(None).await?;
-            return Err(erases_kept_disks(&pool));
-        }
-        self.kept.given_back.insert(machine.system_id.clone());
-        self.kept.was_given_back(machine, None, report);
-        addresses::release_reserved(driver, machine, report).await;
-        Ok(())
-    }
-
-    /// Whether the content of disks is to survive that this machine is given back: its pool says so, or, once nothing describes that any more, what was
-    /// noted when they were first kept.
-    async fn keeps_disks(
-        &mut self,
-        machine: &Machine,
-        template: Option<&Template>,
-    ) -> Result<bool, Error> {
-        if let Some(template) = template {
-            return Ok(template.keeps().is_some());
-        }
-        let tag = annotations::pool_tag(&self.seen.name, &annotations::pool_of(machine));
-        if !machine.tag_names.contains(&tag) {
-            return Ok(false);
-        }
-        let comment = self.driver.comment_of(&tag).await?.unwrap_or_default();
-        let mut notes = notes_in(&comment).into_iter();
-        Ok(notes.any(|note| note.machine == machine.system_id && !note.keeps.is_empty()))
+    /// What MAAS says of machines that it does not take back.
+    pub(crate) fn refusals(&self) -> impl Iterator<Item = String> {
+        self.pending.values().filter_map(PendingRelease::refusal)
     }
 }
 
-impl PoolDriver {
-    /// Lets a machine stay that this program was about to let go.
-    pub(in crate::pools) async fn take_back(
-        &self,
-        system_id: &str,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let own = kept.program(report).to_string();
-        let now = self.maas.machine(system_id).get().await?;
-        if now.workload_annotations.get(BY) != Some(&own) {
-            return Ok(());
+/// The pause after the first failure; doubled for each further one.
+const INITIAL_BACKOFF_MS: Millis = 30_000;
+const MAX_BACKOFF_MS: Millis = 300_000;
+/// An operation gives a machine up after this time, if it has tried that often: a power controller that restarts answers again by then.
+const GIVE_UP_AFTER_MS: Millis = 600_000;
+const MIN_ATTEMPTS: u32 = 3;
+
+/// A machine that was given back and is still there.
+pub(crate) struct PendingRelease {
+    hostname: String,
+    /// When it was first given back.
+    since_ms: Millis,
+    tries: u32,
+    next_ms: Millis,
+    /// Why MAAS has refused it the last time.
+    refusal: Option<String>,
+}
+
+impl PendingRelease {
+    pub(crate) fn new(machine: &Machine, now: Millis) -> Self {
+        Self {
+            hostname: machine.hostname.clone(),
+            since_ms: now,
+            tries: 0,
+            next_ms: now,
+            refusal: None,
         }
-        let marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-        self.mark(system_id, marks).await
     }
+
+    /// Notes that it was given back once more, or why MAAS has not taken it.
+    pub(crate) fn record_attempt(
+        &mut self,
+        machine: &Machine,
+        refusal: Option<&Error>,
+        now: Millis,
+    ) {
+        self.tries += 1;
+        self.refusal = match refusal {
+            Some(error) => Some(error.message().to_owned()),
+            // MAAS has agreed to it before, and the server did not switch off.
+            None if self.tries > 1 => Some(format!("it is {} again", machine.status_name)),
+            None => None,
+        };
+        if refusal.is_some() {
+            let doublings = (self.tries - 1).min(10);
+            self.next_ms = now + (INITIAL_BACKOFF_MS << doublings).min(MAX_BACKOFF_MS);
+        }
+    }
+
+    /// Whether it is to be given back now; without an end it is never given up.
+    pub(crate) const fn is_due(&self, is_endless: bool, now: Millis) -> bool {
+        now >= self.next_ms && (is_endless || !self.is_given_up(now))
+    }
+
+    /// Whether MAAS has refused it, and it is tried again soon.
+    pub(crate) const fn will_retry(&self, now: Millis) -> bool {
+        self.refusal.is_some() && !self.is_given_up(now)
+    }
+
+    /// What MAAS says of it, if it does not take it back.
+    pub(crate) fn refusal(&self) -> Option<String> {
+        let refusal = self.refusal.as_ref()?;
+        Some(format!(
+            "MAAS does not take {} back: {refusal}",
+            self.hostname
+        ))
+    }
+
+    const fn is_given_up(&self, now: Millis) -> bool {
+        self.tries >= MIN_ATTEMPTS && now - self.since_ms >= GIVE_UP_AFTER_MS
+    }
+}
+
+/// Writes on a machine that this program lets it go, so that no other one gives it back meanwhile. Whether it does.
+///
+/// # Errors
+/// [`Refused`](ErrorKind::Refused) if somebody works on the machine.
+pub(super) async fn begin_drain(
+    tick: Tick<'_>,
+    lease: &mut Lease,
+    machine: &Machine,
+) -> Result<bool, Error> {
+    let (ctx, report) = (tick.ctx, tick.report);
+    let Some(now) = reload_if_owned(ctx, tick.snapshot, machine).await? else {
+        return Ok(false);
+    };
+    let own = lease.controller_id(report).clone();
+    let now_ms = report.now_ms();
+    if is_releasing(&now) || other_lease_holder(&now, &own, now_ms).is_some() {
+        return Ok(false);
+    }
+    if now.tag_names.contains(&ctx.policy.maintenance_tag) {
+        inventory::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
+    }
+    let since = parse_timestamp(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
+    let is_renewed = parse_timestamp(&now.workload_annotations, RENEWED)
+        .unwrap_or(since)
+        .saturating_add(RENEW_INTERVAL_MS)
+        > now_ms;
+    let signature = lease.annotations(report);
+    let is_signed = signature
+        .iter()
+        .all(|(key, value)| now.workload_annotations.get(*key) == Some(value));
+    if is_signed && is_renewed && now.workload_annotations.contains_key(LEAVING) {
+        return Ok(true);
+    }
+    let mut marks = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
+    marks.extend(signature);
+    ctx.annotate(&machine.system_id, marks).await?;
+    Ok(true)
+}
+
+/// Renews what this program has written on machines that it lets go.
+pub(crate) async fn renew_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<(), Error> {
+    let own = lease.controller_id(tick.report).clone();
+    for machine in tick.snapshot.member_machines() {
+        let notes = &machine.workload_annotations;
+        let is_own = notes.get(BY) == Some(&own.to_string());
+        let is_leaving =
+            notes.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
+        if is_own && is_leaving && !tick.snapshot.is_in_maintenance(machine) {
+            begin_drain(tick, lease, machine).await?;
+        }
+    }
+    Ok(())
+}
+
+pub(super) async fn cancel_drain(
+    tick: Tick<'_>,
+    lease: &mut Lease,
+    hooks: &mut HookRuns,
+    machine: &Machine,
+) -> Result<(), Error> {
+    let own = lease.controller_id(tick.report).clone();
+    let now = reload_if_owned(tick.ctx, tick.snapshot, machine).await?;
+    if now.is_none_or(|now| other_lease_holder(&now, &own, tick.report.now_ms()).is_some()) {
+        return Ok(());
+    }
+    let mut marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
+    // It may have been prepared to go already: it comes again, as far as hooks know.
+    hooks.reset_machine(&machine.system_id);
+    if tick.ctx.hooks.has(Hook::AfterDeploy) {
+        marks.push((JOINED, String::new()));
+    }
+    tick.ctx.annotate(&machine.system_id, marks).await
+}
+
+/// Gives a machine back. Nothing describes pools any more that are deleted, or gone from the document.
+pub(super) async fn release_machine(
+    tick: Tick<'_>,
+    lease: &mut Lease,
+    releases: &mut Releases,
+    repairs: &mut Repairs,
+    machine: &Machine,
+    described: Option<(&Template, Erase)>,
+) -> Result<(), Error> {
+    let (ctx, report) = (tick.ctx, tick.report);
+    let notes = &machine.workload_annotations;
+    // A program that has allocated a machine writes on it right afterwards whose it is.
+    if !notes.contains_key(NODE_ANNOTATION)
+        && lease.is_just_allocated(&machine.system_id, report.now_ms())
+    {
+        return Ok(());
+    }
+    match begin_drain(tick, lease, machine).await {
+        Ok(true) => {}
+        Ok(false) => return Ok(()),
+        // MAAS rejects annotations on a machine that has just been released, or has changed its owner.
+        Err(error) if error.kind() == ErrorKind::StateConflict => {
+            if reload_if_owned(ctx, tick.snapshot, machine)
+                .await?
+                .is_none()
+            {
+                return Ok(());
+            }
+        }
+        Err(error) => return Err(error),
+    }
+    let is_new = notes.contains_key(NEW) && !notes.contains_key(JOINED);
+    let template = described.map(|(template, _)| template);
+    let promised = match notes.get(ERASE).map(|it| &**it) {
+        Some("quick") => Erase::Quick,
+        Some("secure") => Erase::Secure,
+        _ => Erase::None,
+    };
+    let erase = described.map_or(promised, |(_, erase)| erase);
+    if mark_broken_if_replaced(tick, repairs, machine, erase).await? {
+        releases.mark_released(&machine.system_id);
+        addresses::release_reserved(ctx, machine, report).await;
+        return Ok(());
+    }
+    let keeps_disks =
+        !is_new && erase == Erase::None && preserves_disks(tick, machine, template).await?;
+    let pool = annotated_pool(machine);
+    // An administrator can have switched that on since the pools were looked at.
+    if keeps_disks && region_erases_disks(ctx).await? {
+        return Err(erases_preserved_disks_error(&pool));
+    }
+    let tag = template.and_then(|template| template.sticky_tag.as_ref());
+    if let Some(tag) = tag.filter(|_| is_new) {
+        remove_from_tag(ctx, tag, vec![machine.system_id.clone()]).await?;
+    }
+    let options = match erase {
+        Erase::None => ReleaseOptions::new(),
+        Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
+        Erase::Secure => ReleaseOptions::new()
+            .erase(true)
+            .secure_erase(true)
+            // Before MAAS 3.5 a setting decides about what a request leaves open.
+            .quick_erase(false),
+    };
+    // The notes end with the release, its comment stays.
+    let mut notes = lease.annotations(report).to_vec();
+    notes.extend(remembered(machine, report.now_ms()));
+    let options = options.comment(format_comment(&notes));
+    let released = Guard::new(ctx).release(machine, &options).await?;
+    if keeps_disks && released.status == NodeStatus::DiskErasing {
+        // It was switched on at this very moment. The server starts first, which takes minutes.
+        let handle = ctx.maas.machine(&machine.system_id);
+        handle.abort(None).await?;
+        return Err(erases_preserved_disks_error(&pool));
+    }
+    releases.mark_released(&machine.system_id);
+    releases.record_attempt(machine, None, report.now_ms());
+    addresses::release_reserved(ctx, machine, report).await;
+    Ok(())
+}
+
+/// Whether the content of disks is to survive that this machine is given back: its pool says so, or, once nothing describes that any more, what was
+/// noted when they were first kept.
+async fn preserves_disks(
+    tick: Tick<'_>,
+    machine: &Machine,
+    template: Option<&Template>,
+) -> Result<bool, Error> {
+    if let Some(template) = template {
+        return Ok(template.preserved_disks().is_some());
+    }
+    let tag = pool_tag(&tick.snapshot.name, &annotated_pool(machine));
+    if !machine.tag_names.contains(&tag) {
+        return Ok(false);
+    }
+    let comment = read_tag_comment(tick.ctx, &tag).await?.unwrap_or_default();
+    let mut notes = parse_records(&comment).into_iter();
+    Ok(notes.any(|note| note.machine == machine.system_id && !note.keeps.is_empty()))
+}
+
+/// Lets a machine stay that this program was about to let go.
+pub(crate) async fn drop_lease(
+    ctx: &Context,
+    system_id: &str,
+    lease: &mut Lease,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let own = lease.controller_id(report).to_string();
+    let now = ctx.maas.machine(system_id).get().await?;
+    if now.workload_annotations.get(BY) != Some(&own) {
+        return Ok(());
+    }
+    let marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
+    ctx.annotate(system_id, marks).await
 }
 
 /// Whether MAAS is at work to have it back. After a failure it has to be asked again.
-fn is_on_its_way(machine: &Machine) -> bool {
+fn is_releasing(machine: &Machine) -> bool {
     matches!(
         machine.status,
         NodeStatus::Releasing | NodeStatus::DiskErasing
     )
+}
+
+/// Gives back what this operation has taken after another program had given all machines back: that one has ended, and nobody else looks for them.
+pub(crate) async fn release_own_allocations(
+    ctx: &Context,
+    desired: &DesiredState,
+    lease: &mut Lease,
+    releases: &mut Releases,
+    repairs: &mut Repairs,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let snapshot = read_snapshot(ctx, &desired.spec.id, None).await?;
+    let own = lease.controller_id(report).to_string();
+    let tick = Tick::new(ctx, desired, &snapshot, report);
+    for (machine, _) in snapshot.members() {
+        let is_new = matches!(
+            machine.status,
+            NodeStatus::Allocated | NodeStatus::Deploying
+        );
+        let by = machine.workload_annotations.get(BY);
+        if is_new && by == Some(&own) {
+            release_machine(tick, lease, releases, repairs, machine, None).await?;
+        }
+    }
+    Ok(())
 }

@@ -3,41 +3,35 @@
 //! Kubernetes remembers what belongs together: a Node is annotated with the machine's place in its pool, and with the moment at which it was cordoned here.
 //! Each poll compares that with what MAAS says, so that whatever an interrupted program left is put right.
 
-mod autoscaler;
-mod matching;
-mod requests;
-mod service;
-mod unmanaged;
-mod unread;
-mod workers;
+pub(super) mod drain;
+pub(super) mod workers;
 
-pub(super) use self::workers::{HeldUp, Workers};
+use std::collections::BTreeMap;
+use std::net::IpAddr;
 
 use futures_util::future::try_join_all;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Decision, Node, OnDrainDeadline, Owner, Tri, ms_of};
+use lifecycle_core::{OnDrainDeadline, Owner, Tri, ms_of};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
-use self::matching::Matched;
-use self::workers::Worker;
-use super::desired::{PoolsGoal, api_server_of};
-use super::driver::PoolDriver;
-use super::file::PoolsFile;
-use super::poll::Poll;
-use super::snapshot::Seen;
-use super::state::BetweenPolls;
-use super::store::annotations;
-use super::store::annotations::{LEAVING, moment};
+use self::workers::{Worker, Workers};
+use super::addresses::addresses_of;
+use super::codes::OTHER_CLUSTER;
+use super::desired::{PoolsFile, load_api_server};
+use super::snapshot::Snapshot;
+use super::store::annotations::{
+    JOINED, LEAVING, NODE_ANNOTATION, REMOVED, parse_owner, parse_timestamp,
+};
+use super::store::ownership::is_running;
 use crate::Problem;
 use crate::inventory::to_engine_status;
 use crate::kubernetes::ApiServer;
-use crate::kubernetes::core_v1::Pod;
-use crate::kubernetes::drain::{self, PodRules};
-use crate::reconcile::operation::Reporter;
+use crate::kubernetes::core_v1::{Node, Pod};
+use crate::kubernetes::drain::{PodRules, count_volumes_to_detach};
 
 /// What is done to workers. Deleting pods is for `on_drain_deadline: force` only.
-const RIGHTS: [(&str, &str); 6] = [
+const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("list", "nodes"),
     ("patch", "nodes"),
     ("delete", "nodes"),
@@ -47,255 +41,289 @@ const RIGHTS: [(&str, &str); 6] = [
 ];
 
 /// What helps where some of them are missing.
-const GRANT: &str =
+pub(super) const GRANT_HINT: &str =
     "bind a ClusterRole with these rights to it; `kubectl auth can-i` asks for each";
 
 /// Labels of nodes that run a control plane.
-const CONTROL_PLANE: [&str; 2] = [
+const CONTROL_PLANE_LABELS: [&str; 2] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
 ];
 
 /// The pool of a node as the document has it.
-fn of_owner<'d>(document: Option<&'d PoolsDocument>, owner: &Owner) -> Option<&'d MachinePool> {
+fn document_pool<'d>(
+    document: Option<&'d PoolsDocument>,
+    owner: &Owner,
+) -> Option<&'d MachinePool> {
     let mut pools = document.into_iter().flat_map(|it| &it.pools);
     pools.find(|pool| Some(&pool.name) == owner.pool.as_ref())
 }
 
 /// Whether the pods of this node are deleted when their time to leave is over.
-fn forces(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
-    of_owner(document, owner).is_some_and(|pool| pool.on_drain_deadline == OnDrainDeadline::Force)
+pub(super) fn forces_drain(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
+    document_pool(document, owner)
+        .is_some_and(|pool| pool.on_drain_deadline == OnDrainDeadline::Force)
 }
 
-impl Workers {
-    pub(super) async fn see(
-        api: &ApiServer,
-        seen: &Seen,
-        document: Option<&PoolsDocument>,
-    ) -> Result<Self, Error> {
-        let matched = Matched::new(&seen.machines, api.list_nodes().await?);
-        matched.check_cluster(seen, &api.file)?;
-        let Matched {
-            by_machine: mut found,
-            others,
-        } = matched;
-        let mut of_ours = Vec::new();
-        for (machine, owner) in seen.ours() {
-            let Some(node) = found.remove(&machine.system_id) else {
-                continue;
-            };
-            let labels = &node.metadata.labels;
-            if CONTROL_PLANE
-                .iter()
-                .any(|label| labels.contains_key(*label))
-            {
-                let message = format!(
-                    "{} runs a control plane of Kubernetes, and machine pools are for workers",
-                    machine.hostname
-                );
-                let hint = "leave control planes to Palette or Cluster API, which keep etcd's majority; let `user_data` join workers";
-                return Err(Error::refused("E_UNSUPPORTED", message).with_hint(hint));
-            }
-            of_ours.push((machine, owner, node));
-        }
-        let workers = of_ours
-            .into_iter()
-            .map(|(machine, owner, node)| async move {
-                let since = moment(&machine.workload_annotations, LEAVING);
-                let is_leaving =
-                    since.is_some() && !to_engine_status(machine.status).is_returning();
-                let pods = if is_leaving {
-                    api.list_pods_on(&node).await?
-                } else {
-                    Vec::new()
-                };
-                // Where the kubelet is silent nobody will confirm that a pod has ended.
-                let is_patient = node.is_ready() != Tri::Unknown && !forces(document, owner);
-                let rules = PodRules::default();
-                let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
-                    .into_iter()
-                    .partition(|pod| rules.blocks_drain(pod, is_patient, seen.at_ms));
-                let pool = of_owner(document, owner);
-                let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
-                let is_over = since.is_none_or(|since| seen.at_ms - since >= deadline_ms);
-                let worker = Worker {
-                    id: owner.node.clone().unwrap_or_default(),
-                    volumes: if is_over {
-                        0
-                    } else {
-                        drain::count_volumes_to_detach(api, &node, &staying).await?
-                    },
-                    node,
-                    is_leaving,
-                    pods,
-                    rules,
-                };
-                Ok::<_, Error>((machine.system_id.clone(), worker))
-            });
-        let by_machine = try_join_all(workers).await?.into_iter().collect();
-        let free = found.into_iter().map(|(id, node)| (Some(id), node));
-        let others = others.into_iter().map(|node| (None, node));
-        let left_over = free.chain(others).filter_map(|(system_id, node)| {
-            let owner = annotations::owner(&node.metadata.annotations)?;
-            let annotation = node.metadata.annotations.get(annotations::NODE_ANNOTATION);
-            let mut foreign = seen.foreign.machines();
-            let is_ours = owner.cluster == seen.name
-                && !foreign.any(|it| {
-                    it.workload_annotations.get(annotations::NODE_ANNOTATION) == annotation
-                });
-            // One that reports runs on a machine that somebody else has by now.
-            let is_over = system_id.is_some() || !node.is_ready().is_true();
-            let mut shown = Node::new(&owner.cluster, owner.pool?, owner.node?);
-            shown.system_id = system_id;
-            shown.ready = node.is_ready();
-            (is_ours && is_over).then_some((shown, node))
-        });
-        Ok(Self {
-            api: api.clone(),
-            by_machine,
-            left_over: left_over.collect(),
-        })
-    }
-}
-
-impl Seen {
-    /// Whether Kubernetes still has the Node of a machine that was given back.
-    pub(super) fn has_left_nodes(&self) -> bool {
-        self.workers.as_ref().is_some_and(|workers| {
-            let is_left = |it: &Machine| {
-                to_engine_status(it.status).is_returning() && workers.has(&it.system_id)
-            };
-            !workers.left_over.is_empty() || self.held_machines().any(is_left)
-        })
-    }
-}
-
-impl PoolDriver {
-    /// Looks at the Nodes of the machines, if the document names a cluster. Says what this user may not do there; then nothing begins.
-    pub(super) async fn begin_workers(
-        &self,
-        file: &PoolsFile,
-        seen: &mut Seen,
-    ) -> Result<Option<Problem>, Error> {
-        let Some(api) = api_server_of(file)? else {
-            return Ok(None);
+pub(super) async fn read_workers(
+    api: &ApiServer,
+    snapshot: &Snapshot,
+    document: Option<&PoolsDocument>,
+) -> Result<Workers, Error> {
+    let matched = NodeMatches::new(&snapshot.machines, api.list_nodes().await?);
+    matched.check_cluster(snapshot, &api.file)?;
+    let NodeMatches {
+        by_machine: mut found,
+        others,
+    } = matched;
+    let mut of_ours = Vec::new();
+    for (machine, owner) in snapshot.members() {
+        let Some(node) = found.remove(&machine.system_id) else {
+            continue;
         };
-        let document = &file.document;
-        let mut pools = document.pools.iter();
-        let deletes = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
-        let rights = &RIGHTS[..RIGHTS.len() - usize::from(!deletes)];
-        let answers = rights
+        let labels = &node.metadata.labels;
+        if CONTROL_PLANE_LABELS
             .iter()
-            .map(|(verb, resource)| api.is_allowed(verb, resource));
-        let answers = try_join_all(answers).await?;
-        let missing = rights.iter().zip(answers).filter(|(_, can)| !can);
-        let missing: Vec<String> = missing
-            .map(|((verb, resource), _)| format!("{verb} {resource}"))
-            .collect();
-        let error = if missing.is_empty() {
-            match Workers::see(&api, seen, Some(document)).await {
-                Err(error) if error.kind() == ErrorKind::Refused => error,
-                workers => {
-                    seen.workers = Some(workers?);
-                    return Ok(None);
-                }
-            }
-        } else {
-            let message = format!("the user of {} may not {}", api.file, missing.join(", "));
-            Error::new(ErrorKind::Forbidden, message).with_hint(GRANT)
-        };
-        let problem = Problem::from_error(&error).at("/kubernetes/kubeconfig");
-        Ok(Some(problem.located(&file.positions)))
-    }
-
-    pub(super) async fn see_workers(
-        &self,
-        goal: &PoolsGoal,
-        seen: &mut Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let Some(api) = &goal.kubernetes else {
-            return Ok(());
-        };
-        let mut workers = Workers::see(api, seen, goal.document.as_ref()).await?;
-        for (machine, _) in seen.ours() {
-            let (name, is_cordoned) = (&machine.hostname, workers.is_cordoned(&machine.system_id));
-            if is_cordoned && kept.warned.insert(format!("{name} is cordoned")) {
-                report.step(format!(
-                    "{name} is left alone: somebody has cordoned it; `kubectl uncordon` ends that"
-                ));
-            }
+            .any(|label| labels.contains_key(*label))
+        {
+            let message = format!(
+                "{} runs a control plane of Kubernetes, and machine pools are for workers",
+                machine.hostname
+            );
+            let hint = "leave control planes to Palette or Cluster API, which keep etcd's majority; let `user_data` join workers";
+            return Err(Error::refused("E_UNSUPPORTED", message).with_hint(hint));
         }
-        kept.held_up.retain(|id, _| workers.has(id));
-        kept.draining.retain(|id, _| workers.has(id));
-        workers.forget_newcomers(&mut kept.draining);
-        seen.workers = Some(workers);
-        Ok(())
+        of_ours.push((machine, owner, node));
     }
+    let workers = of_ours
+        .into_iter()
+        .map(|(machine, owner, node)| async move {
+            let since = parse_timestamp(&machine.workload_annotations, LEAVING);
+            let is_leaving = since.is_some() && !to_engine_status(machine.status).is_returning();
+            let pods = if is_leaving {
+                api.list_pods_on(&node).await?
+            } else {
+                Vec::new()
+            };
+            // Where the kubelet is silent nobody will confirm that a pod has ended.
+            let is_patient = node.is_ready() != Tri::Unknown && !forces_drain(document, owner);
+            let rules = PodRules::default();
+            let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
+                .into_iter()
+                .partition(|pod| rules.blocks_drain(pod, is_patient, snapshot.at_ms));
+            let pool = document_pool(document, owner);
+            let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
+            let is_over = since.is_none_or(|since| snapshot.at_ms - since >= deadline_ms);
+            let worker = Worker {
+                id: owner.node.clone().unwrap_or_default(),
+                volumes: if is_over {
+                    0
+                } else {
+                    count_volumes_to_detach(api, &node, &staying).await?
+                },
+                node,
+                is_leaving,
+                pods,
+                rules,
+            };
+            Ok::<_, Error>((machine.system_id.clone(), worker))
+        });
+    let by_machine = try_join_all(workers).await?.into_iter().collect();
+    let free = found.into_iter().map(|(id, node)| (Some(id), node));
+    let others = others.into_iter().map(|node| (None, node));
+    let left_over = free.chain(others).filter_map(|(system_id, node)| {
+        let owner = parse_owner(&node.metadata.annotations)?;
+        let annotation = node.metadata.annotations.get(NODE_ANNOTATION);
+        let mut foreign = snapshot.foreign.machines();
+        let is_ours = owner.cluster == snapshot.name
+            && !foreign.any(|it| it.workload_annotations.get(NODE_ANNOTATION) == annotation);
+        // One that reports runs on a machine that somebody else has by now.
+        let is_over = system_id.is_some() || !node.is_ready().is_true();
+        let mut shown = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
+        shown.system_id = system_id;
+        shown.ready = node.is_ready();
+        (is_ours && is_over).then_some((shown, node))
+    });
+    Ok(Workers {
+        api: api.clone(),
+        by_machine,
+        left_over: left_over.collect(),
+    })
 }
 
-impl Poll<'_> {
-    /// Cordons and drains the nodes that are to go, and uncordons those that stay after all. Says whether it is worth waiting for a drain.
-    pub(super) async fn tend_workers(&mut self, decision: &Decision) -> Result<bool, Error> {
-        let (goal, seen, report) = (self.goal, self.seen, self.report);
-        let Some((workers, document)) = seen.workers.as_ref().zip(goal.document.as_ref()) else {
-            return Ok(false);
-        };
-        let mut goes_on = false;
-        for (machine, owner) in seen.ours() {
-            let (id, name) = (&machine.system_id, &machine.hostname);
-            let (Some(worker), Some(pool), Some(node)) =
-                (workers.by_machine.get(id), &owner.pool, &owner.node)
-            else {
-                continue;
-            };
-            let decided = |verb: &str| {
-                let mut actions = decision.actions.iter();
-                actions.any(|it| it.node() == Some(node) && it.verb.name() == verb)
-            };
-            if to_engine_status(machine.status).is_returning() || decided("release") {
-                continue;
-            }
-            let since = moment(&machine.workload_annotations, LEAVING);
-            let leaves = (since.is_some() || decided("drain")) && !decided("cancel_drain");
-            let whose = format!("{}/{pool}/{node}", owner.cluster);
-            if let Some(change) = worker.node.change(&whose, leaves, seen.at_ms) {
-                if leaves {
-                    report
-                        .announce(format!("cordoning and draining {name}"))
-                        .await;
-                } else if worker.node.is_cordoned_here() {
-                    report.announce(format!("uncordoning {name}")).await;
-                }
-                workers.api.patch_node(&worker.node, &change).await?;
-            }
-            if !leaves {
-                self.kept.held_up.remove(id);
-                continue;
-            }
-            let spec = goal.spec.pool(pool);
-            let deadline_ms = spec.map_or(0, |spec| ms_of(spec.drain_deadline_s));
-            let is_late = since.is_some_and(|since| seen.at_ms - since >= deadline_ms);
-            let is_forced = is_late && forces(Some(document), owner);
-            goes_on |= !is_late || is_forced || self.kept.is_endless;
-            if worker.pods.is_empty() && worker.volumes > 0 {
-                let waits = drain::describe_attached_volumes(worker.volumes);
-                if self.kept.warned.insert(format!("{name}: {waits}")) {
-                    report.step(format!("{name} is drained, and {waits}"));
-                }
-            }
-            match workers.empty(worker, is_forced).await? {
-                None => drop(self.kept.held_up.remove(id)),
-                Some(held_up) => {
-                    let blocker = &held_up.blocker;
-                    if self.kept.warned.insert(format!("{name}: {blocker}")) {
-                        report.step(format!("{name} is not drained yet: {}", held_up.in_words()));
-                    }
-                    self.kept.held_up.insert(id.clone(), held_up);
-                }
+/// Looks at the Nodes of the machines, if the document names a cluster. Says what this user may not do there; then nothing begins.
+pub(super) async fn check_cluster_access(
+    file: &PoolsFile,
+    snapshot: &mut Snapshot,
+) -> Result<Option<Problem>, Error> {
+    let Some(api) = load_api_server(file)? else {
+        return Ok(None);
+    };
+    let document = &file.document;
+    let mut pools = document.pools.iter();
+    let deletes = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
+    let rights = &REQUIRED_PERMISSIONS[..REQUIRED_PERMISSIONS.len() - usize::from(!deletes)];
+    let answers = rights
+        .iter()
+        .map(|(verb, resource)| api.is_allowed(verb, resource));
+    let answers = try_join_all(answers).await?;
+    let missing = rights.iter().zip(answers).filter(|(_, can)| !can);
+    let missing: Vec<String> = missing
+        .map(|((verb, resource), _)| format!("{verb} {resource}"))
+        .collect();
+    let error = if missing.is_empty() {
+        match read_workers(&api, snapshot, Some(document)).await {
+            Err(error) if error.kind() == ErrorKind::Refused => error,
+            workers => {
+                snapshot.workers = Some(workers?);
+                return Ok(None);
             }
         }
-        Ok(goes_on)
+    } else {
+        let message = format!("the user of {} may not {}", api.file, missing.join(", "));
+        Error::new(ErrorKind::Forbidden, message).with_hint(GRANT_HINT)
+    };
+    let problem = Problem::from_error(&error).at("/kubernetes/kubeconfig");
+    Ok(Some(problem.located(&file.positions)))
+}
+
+/// How the provider id begins that MAAS's provider gives a Node: `maas:///default/p77gwg`.
+const PROVIDER_ID_PREFIX: &str = "maas://";
+
+/// The machine's system id. What other providers say has nothing to do with machines in MAAS.
+fn provider_system_id(node: &Node) -> Option<&str> {
+    let id = node
+        .spec
+        .provider_id
+        .strip_prefix(PROVIDER_ID_PREFIX)?
+        .rsplit('/');
+    id.into_iter().next().filter(|id| !id.is_empty())
+}
+
+fn node_addresses(node: &Node) -> Vec<IpAddr> {
+    let addresses = node.status.addresses.iter();
+    addresses.filter_map(|it| it.address.parse().ok()).collect()
+}
+
+fn has_machine_name(node: &Node, machine: &Machine) -> bool {
+    [&machine.hostname, &machine.fqdn].contains(&&node.metadata.name)
+}
+
+/// What tells it from a machine of its name.
+fn describe_node_identity(node: &Node) -> String {
+    let provider_id = &node.spec.provider_id;
+    if provider_id.starts_with(PROVIDER_ID_PREFIX) {
+        return format!("its provider id is {provider_id}");
+    }
+    let addresses: Vec<String> = node_addresses(node).iter().map(IpAddr::to_string).collect();
+    format!("its addresses are {}", addresses.join(", "))
+}
+
+fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
+    let addresses = addresses_of(machine).into_iter();
+    addresses.filter_map(|it| it.parse().ok()).collect()
+}
+
+/// The Nodes of a cluster, as far as machines are known on which they run.
+pub(super) struct NodeMatches {
+    /// By system id.
+    pub(super) by_machine: BTreeMap<String, Node>,
+    pub(super) others: Vec<Node>,
+}
+
+impl NodeMatches {
+    /// A provider id of MAAS decides. Without one an address does that both have, and without addresses the name.
+    pub(super) fn new(machines: &[Machine], nodes: Vec<Node>) -> Self {
+        let mut matched = Self {
+            by_machine: BTreeMap::new(),
+            others: Vec::new(),
+        };
+        let mut nameless = Vec::new();
+        for node in nodes {
+            let Some(id) = provider_system_id(&node).map(str::to_owned) else {
+                nameless.push(node);
+                continue;
+            };
+            let earlier = matched.by_machine.get(&id);
+            let is_known = machines.iter().any(|it| it.system_id == id);
+            // A machine that was renamed can have two.
+            if is_known && earlier.is_none_or(|it| !it.is_ready().is_true()) {
+                let earlier = matched.by_machine.insert(id, node);
+                matched.others.extend(earlier);
+            } else {
+                matched.others.push(node);
+            }
+        }
+        matched.match_by(machines, &mut nameless, |machine, node| {
+            let known = machine_addresses(machine);
+            node_addresses(node).iter().any(|it| known.contains(it))
+        });
+        matched.match_by(machines, &mut nameless, |machine, node| {
+            let has_none = node_addresses(node).is_empty() || machine_addresses(machine).is_empty();
+            has_none && has_machine_name(node, machine)
+        });
+        matched.others.append(&mut nameless);
+        matched
+    }
+
+    fn match_by(
+        &mut self,
+        machines: &[Machine],
+        nodes: &mut Vec<Node>,
+        is_on: impl Fn(&Machine, &Node) -> bool,
+    ) {
+        for machine in machines {
+            if !self.by_machine.contains_key(&machine.system_id)
+                && let Some(place) = nodes.iter().position(|node| is_on(machine, node))
+            {
+                let node = nodes.swap_remove(place);
+                self.by_machine.insert(machine.system_id.clone(), node);
+            }
+        }
+    }
+
+    /// Whether this is the cluster that the machines have joined.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) if it has a Node of the same name on another machine, or none for any of them.
+    pub(super) fn check_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
+        let has_joined = |it: &&Machine| {
+            let notes = &it.workload_annotations;
+            let leaves = notes.contains_key(LEAVING) || notes.contains_key(REMOVED);
+            is_running(it) && notes.contains_key(JOINED) && !leaves
+        };
+        let joined: Vec<&Machine> = snapshot.member_machines().filter(has_joined).collect();
+        let lacks_node = |it: &&&Machine| !self.by_machine.contains_key(&it.system_id);
+        let lacking: Vec<&&Machine> = joined.iter().filter(lacks_node).collect();
+        let mistaken = lacking.iter().find_map(|machine| {
+            let node = self
+                .others
+                .iter()
+                .find(|node| has_machine_name(node, machine))?;
+            Some(format!(
+                "the node {} of {kubeconfig} runs on another machine than {} ({}) of {}: {}",
+                node.metadata.name,
+                machine.hostname,
+                machine.system_id,
+                snapshot.name,
+                describe_node_identity(node)
+            ))
+        });
+        let names = || {
+            let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
+            names.join(", ")
+        };
+        let message = match mistaken {
+            Some(message) => message,
+            None if !joined.is_empty() && lacking.len() == joined.len() => format!(
+                "the cluster of {kubeconfig} has no node for any machine of {}: {}",
+                snapshot.name,
+                names()
+            ),
+            None => return Ok(()),
+        };
+        Err(Error::refused(OTHER_CLUSTER, message).with_hint(
+            "it is probably another cluster: look at the current context of the kubeconfig, or name it as `context` in the document; a kubelet's `--provider-id=maas:///ZONE/SYSTEM_ID` says for certain which machine it is",
+        ))
     }
 }

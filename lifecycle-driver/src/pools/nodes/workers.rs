@@ -3,32 +3,35 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::join_all;
+use http::Method;
+use jiff::Timestamp;
 use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
-use crate::kubernetes::core_v1::Pod;
+use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
 use crate::pools::store::annotations::{LEAVING, NODE_ANNOTATION};
+use crate::problem::tolerate;
 
 /// What keeps a node from being drained, and which pods that concerns.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::pools) struct HeldUp {
+pub(crate) struct DrainBlocker {
     /// `pdb namespace/name`, or what went wrong.
     pub(super) blocker: String,
     pub(super) pods: Vec<String>,
     /// The kubelet does not answer: nobody confirms that a pod has ended.
-    pub(in crate::pools) is_silent: bool,
+    pub(crate) is_unreachable: bool,
 }
 
 /// The Nodes of some pools' machines.
-pub(in crate::pools) struct Workers {
+pub(crate) struct Workers {
     pub(super) api: ApiServer,
     /// By system id.
     pub(super) by_machine: BTreeMap<String, Worker>,
     /// Nodes whose machines have been given back, as the engine sees them.
-    pub(super) left_over: Vec<(Node, core_v1::Node)>,
+    pub(crate) left_over: Vec<(Node, core_v1::Node)>,
 }
 
 pub(super) struct Worker {
@@ -44,9 +47,9 @@ pub(super) struct Worker {
     pub(super) volumes: usize,
 }
 
-impl HeldUp {
+impl DrainBlocker {
     /// `the disruption budget shop/web keeps shop/web-0`.
-    pub(super) fn in_words(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         let pods = self.pods.join(", ");
         match self.blocker.strip_prefix("pdb ") {
             Some(budget) => format!("the disruption budget {budget} keeps {pods}"),
@@ -55,44 +58,47 @@ impl HeldUp {
     }
 }
 
-impl core_v1::Node {
-    /// Cordoned by this program or another of its kind, not by a person.
-    pub(super) fn is_cordoned_here(&self) -> bool {
-        self.spec.unschedulable && self.metadata.annotations.contains_key(LEAVING)
-    }
+/// Cordoned by this program or another of its kind, not by a person.
+pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
+    node.spec.unschedulable && node.metadata.annotations.contains_key(LEAVING)
+}
 
-    /// Whose it is, and whether it takes pods, as far as that has to change.
-    pub(super) fn change(&self, owner: &str, leaves: bool, now: Millis) -> Option<Value> {
-        let (mut annotations, mut spec) = (Map::new(), Map::new());
-        if self
-            .metadata
-            .annotations
-            .get(NODE_ANNOTATION)
-            .map(|it| &**it)
-            != Some(owner)
-        {
-            annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
-        }
-        if leaves && !self.spec.unschedulable {
-            annotations.insert(LEAVING.to_owned(), now.to_string().into());
-            spec.insert("unschedulable".to_owned(), true.into());
-        } else if !leaves && self.is_cordoned_here() {
-            annotations.insert(LEAVING.to_owned(), Value::Null);
-            spec.insert("unschedulable".to_owned(), Value::Null);
-        }
-        if annotations.is_empty() {
-            return None;
-        }
-        Some(json!({"metadata": {"annotations": annotations}, "spec": spec}))
+/// Whose it is, and whether it takes pods, as far as that has to change.
+pub(super) fn cordon_patch(
+    node: &core_v1::Node,
+    owner: &str,
+    leaves: bool,
+    now: Millis,
+) -> Option<Value> {
+    let (mut annotations, mut spec) = (Map::new(), Map::new());
+    if node
+        .metadata
+        .annotations
+        .get(NODE_ANNOTATION)
+        .map(|it| &**it)
+        != Some(owner)
+    {
+        annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
     }
+    if leaves && !node.spec.unschedulable {
+        annotations.insert(LEAVING.to_owned(), now.to_string().into());
+        spec.insert("unschedulable".to_owned(), true.into());
+    } else if !leaves && is_cordoned_by_driver(node) {
+        annotations.insert(LEAVING.to_owned(), Value::Null);
+        spec.insert("unschedulable".to_owned(), Value::Null);
+    }
+    if annotations.is_empty() {
+        return None;
+    }
+    Some(json!({"metadata": {"annotations": annotations}, "spec": spec}))
 }
 
 impl Workers {
     /// Leaves out pods that have come to a node after it was cordoned: those tolerate that, and would come again and again. `draining` has the uids of the
     /// pods that each node had first.
-    pub(super) fn forget_newcomers(&mut self, draining: &mut BTreeMap<String, BTreeSet<String>>) {
+    pub(super) fn ignore_new_pods(&mut self, draining: &mut BTreeMap<String, BTreeSet<String>>) {
         for (system_id, worker) in &mut self.by_machine {
-            if !(worker.node.is_cordoned_here() && worker.is_leaving) {
+            if !(is_cordoned_by_driver(&worker.node) && worker.is_leaving) {
                 draining.remove(system_id);
                 continue;
             }
@@ -105,7 +111,7 @@ impl Workers {
     }
 
     /// Why Kubernetes does not count on a deployed machine yet, or any more.
-    pub(in crate::pools) fn why_not_ready(&self, system_id: &str) -> Option<String> {
+    pub(crate) fn not_ready_reason(&self, system_id: &str) -> Option<String> {
         let Some(worker) = self.by_machine.get(system_id) else {
             return Some("Kubernetes has no node for it".to_owned());
         };
@@ -121,22 +127,22 @@ impl Workers {
         })
     }
 
-    pub(in crate::pools) fn has(&self, system_id: &str) -> bool {
+    pub(crate) fn has_node(&self, system_id: &str) -> bool {
         self.by_machine.contains_key(system_id)
     }
 
     /// Whether a person took the node out of service.
-    pub(in crate::pools) fn is_cordoned(&self, system_id: &str) -> bool {
+    pub(crate) fn is_cordoned(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
-        worker.is_some_and(|it| it.node.spec.unschedulable && !it.node.is_cordoned_here())
+        worker.is_some_and(|it| it.node.spec.unschedulable && !is_cordoned_by_driver(&it.node))
     }
 
     /// How far a machine is drained that is to go since then.
-    pub(in crate::pools) fn drain(
+    pub(crate) fn drain_status(
         &self,
         system_id: &str,
         since: Millis,
-        held_up: Option<&HeldUp>,
+        held_up: Option<&DrainBlocker>,
     ) -> Drain {
         let worker = self.by_machine.get(system_id);
         let pods = worker.map_or(0, |it| it.pods.len());
@@ -165,7 +171,7 @@ impl Workers {
     }
 
     /// Nodes without a machine of these pools, which the engine has deleted once nothing can run there.
-    pub(in crate::pools) fn left_over(&self) -> impl Iterator<Item = Node> {
+    pub(crate) fn leftover_nodes(&self) -> impl Iterator<Item = Node> {
         self.left_over.iter().map(|(shown, _)| shown.clone())
     }
 
@@ -177,12 +183,12 @@ impl Workers {
     }
 
     /// What Kubernetes calls a node of the engine.
-    pub(in crate::pools) fn name(&self, id: &str) -> Option<&str> {
+    pub(crate) fn node_name_for(&self, id: &str) -> Option<&str> {
         self.find(id).map(|node| &*node.metadata.name)
     }
 
     /// Deletes the Node of a machine that was given back.
-    pub(in crate::pools) async fn delete(&self, id: &str) -> Result<(), Error> {
+    pub(crate) async fn delete_node(&self, id: &str) -> Result<(), Error> {
         match self.find(id) {
             Some(node) => self.api.delete_node(node).await,
             None => Ok(()),
@@ -190,11 +196,11 @@ impl Workers {
     }
 
     /// Evicts what has to leave a node, or deletes it; what keeps some of it there.
-    pub(super) async fn empty(
+    pub(super) async fn evict_pods(
         &self,
         worker: &Worker,
         is_forced: bool,
-    ) -> Result<Option<HeldUp>, Error> {
+    ) -> Result<Option<DrainBlocker>, Error> {
         let next = worker.rules.next_batch(&worker.pods).into_iter();
         let outcomes = next.map(|(pod, fate)| async move {
             let outcome = match fate {
@@ -207,7 +213,7 @@ impl Workers {
             };
             (pod, outcome)
         });
-        let mut held_up: Option<HeldUp> = None;
+        let mut held_up: Option<DrainBlocker> = None;
         for (pod, outcome) in join_all(outcomes).await {
             let Err(error) = outcome else { continue };
             if error.kind() == ErrorKind::Unauthorized {
@@ -217,10 +223,10 @@ impl Workers {
                 Some(name) => format!("pdb {}/{name}", pod.metadata.namespace),
                 None => error.message().to_owned(),
             };
-            let first = held_up.get_or_insert_with(|| HeldUp {
+            let first = held_up.get_or_insert_with(|| DrainBlocker {
                 blocker: blocker.clone(),
                 pods: Vec::new(),
-                is_silent: worker.node.is_ready() == Tri::Unknown,
+                is_unreachable: worker.node.is_ready() == Tri::Unknown,
             });
             if first.blocker == blocker {
                 first.pods.push(pod.metadata.full_name());
@@ -228,4 +234,145 @@ impl Workers {
         }
         Ok(held_up)
     }
+
+    /// The disruption budgets that let no pod go now.
+    pub(crate) async fn blocking_budgets(&self) -> Result<Vec<String>, Error> {
+        self.api.list_blocking_budgets().await
+    }
+
+    /// What Kubernetes knows the last start of a machine by.
+    pub(crate) fn boot_id(&self, system_id: &str) -> Option<String> {
+        let worker = self.by_machine.get(system_id)?;
+        let boot_id = &worker.node.status.node_info.boot_id;
+        Some(boot_id.clone()).filter(|it| !it.is_empty())
+    }
+
+    /// Cordons a node and notes that under `key`, or ends that. One that a person has cordoned stays so.
+    pub(crate) async fn set_service_cordon(
+        &self,
+        system_id: &str,
+        key: &str,
+        is_out: bool,
+    ) -> Result<(), Error> {
+        let Some(Worker { node, .. }) = self.by_machine.get(system_id) else {
+            return Ok(());
+        };
+        let is_noted = node.metadata.annotations.contains_key(key);
+        let is_as_asked = if is_out {
+            node.spec.unschedulable
+        } else {
+            !is_noted
+        };
+        if is_as_asked {
+            return Ok(());
+        }
+        let value = |value: Value| if is_out { value } else { Value::Null };
+        let annotations = Map::from_iter([(key.to_owned(), value("".into()))]);
+        let change = json!({
+            "metadata": {"annotations": annotations},
+            "spec": {"unschedulable": value(true.into())},
+        });
+        self.api.patch_node(node, &change).await
+    }
+
+    /// Has the autoscaler leave the server's Node alone while it is away, and go on with it afterwards as before.
+    pub(crate) async fn set_scale_down_disabled(
+        &self,
+        system_id: &str,
+        is_away: bool,
+    ) -> Result<(), Error> {
+        let Some(worker) = self.by_machine.get(system_id) else {
+            return Ok(());
+        };
+        let (path, name) = ("/api/v1/nodes", &worker.node.metadata.name);
+        let filter = format!("&fieldSelector=metadata.name%3D{name}");
+        let nodes: Vec<core_v1::Node> = self.api.list("kubernetes.nodes", path, &filter).await?;
+        let node = nodes.iter().find(|node| node.metadata.name == *name);
+        let Some(annotations) =
+            node.and_then(|node| autoscaler_annotations(&node.metadata, is_away))
+        else {
+            return Ok(());
+        };
+        let path = format!("{path}/{name}");
+        let change = json!({"metadata": {"annotations": annotations}});
+        self.api.patch("kubernetes.annotate", &path, &change).await
+    }
+
+    /// The value of a label on the node of a machine.
+    pub(crate) fn label(&self, system_id: &str, key: &str) -> Option<&str> {
+        let worker = self.by_machine.get(system_id)?;
+        worker.node.metadata.labels.get(key).map(|value| &**value)
+    }
+
+    pub(crate) async fn remove_label(&self, system_id: &str, key: &str) -> Result<(), Error> {
+        let Some(Worker { node, .. }) = self.by_machine.get(system_id) else {
+            return Ok(());
+        };
+        let labels = Map::from_iter([(key.to_owned(), Value::Null)]);
+        let change = json!({"metadata": {"labels": labels}});
+        self.api.patch_node(node, &change).await
+    }
+
+    /// Writes an event of the node of a machine, if this user may: `kubectl describe node` shows it.
+    pub(crate) async fn create_event(
+        &self,
+        system_id: &str,
+        reason: &str,
+        message: &str,
+        now_ms: Millis,
+    ) -> Result<(), Error> {
+        let Some(Worker { node, .. }) = self.by_machine.get(system_id) else {
+            return Ok(());
+        };
+        let name = &node.metadata.name;
+        let now = Timestamp::from_millisecond(now_ms).unwrap_or_default();
+        let now = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
+        let event = json!({
+            "apiVersion": "v1",
+            "kind": "Event",
+            "metadata": {"generateName": format!("{name}."), "namespace": "default"},
+            "involvedObject": {"apiVersion": "v1", "kind": "Node", "name": name, "uid": node.metadata.uid},
+            "type": "Warning",
+            "reason": reason,
+            "message": message,
+            "source": {"component": "palette-maas"},
+            "firstTimestamp": now,
+            "lastTimestamp": now,
+            "count": 1,
+        });
+        let call = self.api.build_call(
+            "kubernetes.create_event",
+            Method::POST,
+            EVENTS_PATH,
+            Some(&event),
+        )?;
+        tolerate(&[ErrorKind::Forbidden], self.api.execute(&call).await).map(drop)
+    }
 }
+
+/// With the value `true`, it leaves a Node alone.
+const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+/// What the Node had there before, which may be nothing. Without it, a person has set the other one.
+const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
+
+/// The annotations that have to change.
+fn autoscaler_annotations(metadata: &Metadata, is_away: bool) -> Option<Value> {
+    let now = metadata
+        .annotations
+        .get(SCALE_DOWN_DISABLED)
+        .map(|it| &**it);
+    let before = metadata.annotations.get(PREVIOUS_SCALE_DOWN);
+    match before {
+        None if is_away && now != Some("true") => {
+            Some(json!({SCALE_DOWN_DISABLED: "true", PREVIOUS_SCALE_DOWN: now.unwrap_or_default()}))
+        }
+        Some(before) if !is_away => {
+            let before = Some(before).filter(|it| !it.is_empty());
+            Some(json!({SCALE_DOWN_DISABLED: before, PREVIOUS_SCALE_DOWN: null}))
+        }
+        _ => None,
+    }
+}
+
+/// Events of nodes, which belong to no namespace, stand in this one.
+const EVENTS_PATH: &str = "/api/v1/namespaces/default/events";

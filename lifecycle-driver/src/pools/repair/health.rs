@@ -2,17 +2,19 @@
 
 use lifecycle_core::Millis;
 use maas_client::{Machine, NodeStatus};
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 
-use super::note::{REPAIR, RepairNote};
-use super::policy::Care;
+use super::policy::{RepairNote, RepairPolicy};
+use super::state::Repairs;
 use crate::Problem;
-use crate::pools::poll::Poll;
-use crate::pools::service::{is_under_way, repair_left};
-use crate::pools::snapshot::{RETURNING, is_running};
-use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED};
-use crate::pools::store::ownership::commented;
-use crate::pools::store::recovery::RELEASE;
+use crate::pools::observe::Tick;
+use crate::pools::readiness::unready_reason_for;
+use crate::pools::service::annotation::is_under_way;
+use crate::pools::service::repair::repair_left;
+use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_comment};
+use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
+use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_own_event};
+use crate::problem::tolerate;
 use crate::status::count;
 
 /// A server that does not answer.
@@ -56,131 +58,147 @@ impl Unhealthy<'_> {
     }
 
     /// Why none of them is touched.
-    pub(super) fn too_many(&self, care: &Care) -> Option<Problem> {
+    pub(super) fn too_many(&self, care: &RepairPolicy) -> Option<Problem> {
         let silent = self.silent.iter().filter(|it| it.is_silent);
         let names: Vec<&str> = silent.map(|it| &*it.machine.hostname).collect();
         care.too_many(&names, self.total)
     }
 }
 
-impl<'s> Poll<'s> {
-    /// Looks for the servers of a pool that do not answer, and notes since when.
-    pub(super) async fn unhealthy(&mut self, care: &Care) -> Result<Unhealthy<'s>, Error> {
-        let (goal, seen, report) = (self.goal, self.seen, self.report);
-        let mut found = Unhealthy::default();
-        for (machine, owner) in seen.ours() {
-            let (id, notes) = (&machine.system_id, &machine.workload_annotations);
-            let is_in_use = notes.contains_key(JOINED) && !RETURNING.contains(&machine.status);
-            if owner.pool.as_ref() != Some(&care.pool) {
-                continue;
-            }
-            if !is_in_use {
-                let why = format!("it is {}", machine.status_name);
-                self.kept.repairs.give_up(&machine.hostname, &why);
-                self.kept.repairs.installed_anew.remove(id);
-                if let Some(why) = self.why_in_vain(care, machine).await? {
-                    found.in_vain.push((machine, why));
-                }
-                continue;
-            }
-            found.total += 1;
-            let is_left =
-                !self.kept.repairs.is_at(id) && repair_left(machine, seen.at_ms).is_some();
-            let is_moving = notes.contains_key(LEAVING)
-                || notes.contains_key(REMOVED)
-                || self.kept.repairs.is_at(id)
-                || self.kept.repairs.to_be_marked.contains_key(id)
-                || is_under_way(notes);
-            if is_moving && !is_left {
-                found.moving += 1;
-                continue;
-            }
-            if machine.locked || !is_left && seen.is_in_maintenance(machine) {
-                found.resting += 1;
-                let why = "it is locked, or somebody works on it";
-                self.kept.repairs.give_up(&machine.hostname, why);
-                continue;
-            }
-            let why = match seen.unready.get(id) {
-                Some(unready) => Some(unready.why.clone()),
-                None if !is_running(machine) || goal.document.is_none() => {
-                    self.driver.why_unready(goal, seen, machine, owner).await
-                }
-                None => None,
-            };
-            let is_named = self.kept.repairs.named.contains(&machine.hostname);
-            if care.only_named && !is_named {
-                continue;
-            }
-            let mut note = RepairNote::of(machine).fresh(seen.at_ms);
-            let is_silent = why.is_some();
-            let why = why
-                .or_else(|| is_left.then(|| "it was being repaired".to_owned()))
-                .or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
-            let Some(why) = why else {
-                self.kept.repairs.given_up.remove(&machine.hostname);
-                if note.since_ms.take().is_some() {
-                    report.step(format!("{} answers again", machine.hostname));
-                    // A step has helped after all, later than it was waited for.
-                    if note.tried.values().max() >= self.kept.repairs.began_ms.as_ref() {
-                        self.kept.repairs.back.insert(machine.hostname.clone());
-                    }
-                    self.remember(machine, &note).await?;
-                }
-                continue;
-            };
-            let since_ms = match note.since_ms {
-                Some(since_ms) => since_ms,
-                None => {
-                    note = self.tried_before(machine).await?.unwrap_or(note);
-                    note.since_ms = Some(seen.at_ms);
-                    self.remember(machine, &note).await?;
-                    seen.at_ms
-                }
-            };
-            found.silent.push(Silent {
-                machine,
-                why,
-                since_ms,
-                is_named,
-                is_silent,
-                note,
-            });
+/// Looks for the servers of a pool that do not answer, and notes since when.
+pub(super) async fn find_unhealthy<'s>(
+    tick: Tick<'s>,
+    repairs: &mut Repairs,
+    care: &RepairPolicy,
+) -> Result<Unhealthy<'s>, Error> {
+    let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
+    let mut found = Unhealthy::default();
+    for (machine, owner) in snapshot.members() {
+        let (id, notes) = (&machine.system_id, &machine.workload_annotations);
+        let is_in_use = notes.contains_key(JOINED) && !RELEASE_STATUSES.contains(&machine.status);
+        if owner.pool.as_ref() != Some(&care.pool) {
+            continue;
         }
-        found.silent.sort_by_key(|it| it.since_ms);
-        Ok(found)
-    }
-
-    /// Why a server is of no use that was installed anew because it was silent.
-    async fn why_in_vain(
-        &mut self,
-        care: &Care,
-        machine: &Machine,
-    ) -> Result<Option<String>, Error> {
-        let unready = self.seen.unready.get(&machine.system_id);
-        let why = match unready.filter(|it| it.is_late(self.seen.at_ms)) {
-            Some(unready) => unready.why.clone(),
-            None if machine.status == NodeStatus::FailedDeployment => {
-                "its installation has failed".to_owned()
+        if !is_in_use {
+            let why = format!("it is {}", machine.status_name);
+            repairs.give_up(&machine.hostname, &why);
+            repairs.installed_anew.remove(id);
+            if let Some(why) = failed_redeployment_reason(tick, care, machine).await? {
+                found.in_vain.push((machine, why));
             }
-            None => return Ok(None),
+            continue;
+        }
+        found.total += 1;
+        let is_left = !repairs.is_at(id) && repair_left(machine, snapshot.at_ms).is_some();
+        let is_moving = notes.contains_key(LEAVING)
+            || notes.contains_key(REMOVED)
+            || repairs.is_at(id)
+            || repairs.to_be_marked.contains_key(id)
+            || is_under_way(notes);
+        if is_moving && !is_left {
+            found.moving += 1;
+            continue;
+        }
+        if machine.locked || !is_left && snapshot.is_in_maintenance(machine) {
+            found.resting += 1;
+            let why = "it is locked, or somebody works on it";
+            repairs.give_up(&machine.hostname, why);
+            continue;
+        }
+        let why = match snapshot.unready.get(id) {
+            Some(unready) => Some(unready.reason.clone()),
+            None if !is_running(machine) || desired.document.is_none() => {
+                unready_reason_for(tick.ctx, desired, snapshot, machine, owner).await
+            }
+            None => None,
         };
-        let is_set_aside = machine.workload_annotations.contains_key(REMOVED);
-        if !care.stays_same || care.replace_after_s.is_none() || is_set_aside {
-            return Ok(None);
+        let is_named = repairs.named.contains(&machine.hostname);
+        if care.only_named && !is_named {
+            continue;
         }
-        let tried = self.tried_before(machine).await?;
-        Ok(tried.and_then(|note| note.installed_ms).map(|_| why))
+        let mut note = RepairNote::of(machine).fresh(snapshot.at_ms);
+        let is_silent = why.is_some();
+        let why = why
+            .or_else(|| is_left.then(|| "it was being repaired".to_owned()))
+            .or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
+        let Some(why) = why else {
+            repairs.given_up.remove(&machine.hostname);
+            if note.since_ms.take().is_some() {
+                report.step(format!("{} answers again", machine.hostname));
+                // A step has helped after all, later than it was waited for.
+                if note.tried.values().max() >= repairs.began_ms.as_ref() {
+                    repairs.back.insert(machine.hostname.clone());
+                }
+                save_repair_annotation(tick, machine, &note).await?;
+            }
+            continue;
+        };
+        let since_ms = match note.since_ms {
+            Some(since_ms) => since_ms,
+            None => {
+                note = previous_attempts(tick, machine).await?.unwrap_or(note);
+                note.since_ms = Some(snapshot.at_ms);
+                save_repair_annotation(tick, machine, &note).await?;
+                snapshot.at_ms
+            }
+        };
+        found.silent.push(Silent {
+            machine,
+            why,
+            since_ms,
+            is_named,
+            is_silent,
+            note,
+        });
     }
+    found.silent.sort_by_key(|it| it.since_ms);
+    Ok(found)
+}
 
-    /// What was tried with a machine before it was given back last.
-    async fn tried_before(&mut self, machine: &Machine) -> Result<Option<RepairNote>, Error> {
-        if machine.workload_annotations.contains_key(REPAIR) {
-            return Ok(None);
+/// Why a server is of no use that was installed anew because it was silent.
+async fn failed_redeployment_reason(
+    tick: Tick<'_>,
+    care: &RepairPolicy,
+    machine: &Machine,
+) -> Result<Option<String>, Error> {
+    let unready = tick.snapshot.unready.get(&machine.system_id);
+    let why = match unready.filter(|it| it.is_overdue(tick.snapshot.at_ms)) {
+        Some(unready) => unready.reason.clone(),
+        None if machine.status == NodeStatus::FailedDeployment => {
+            "its installation has failed".to_owned()
         }
-        let event = self.driver.last_event(&machine.system_id, RELEASE).await?;
-        let text = event.and_then(|event| commented(&event.description, REPAIR));
-        let note: Option<RepairNote> = text.and_then(|text| serde_json::from_str(&text).ok());
-        Ok(note.map(|note| note.fresh(self.seen.at_ms)))
+        None => return Ok(None),
+    };
+    let is_set_aside = machine.workload_annotations.contains_key(REMOVED);
+    if !care.stays_same || care.replace_after_s.is_none() || is_set_aside {
+        return Ok(None);
     }
+    let tried = previous_attempts(tick, machine).await?;
+    Ok(tried.and_then(|note| note.installed_ms).map(|_| why))
+}
+
+/// What was tried with a machine before it was given back last.
+async fn previous_attempts(tick: Tick<'_>, machine: &Machine) -> Result<Option<RepairNote>, Error> {
+    if machine.workload_annotations.contains_key(REPAIR) {
+        return Ok(None);
+    }
+    let event = last_own_event(tick.ctx, &machine.system_id, RELEASE_EVENT).await?;
+    let text = event.and_then(|event| parse_comment(&event.description, REPAIR));
+    let note: Option<RepairNote> = text.and_then(|text| serde_json::from_str(&text).ok());
+    Ok(note.map(|note| note.fresh(tick.snapshot.at_ms)))
+}
+
+/// Writes on a server what was tried with it. A cluster's has no notes that say whose it is.
+pub(super) async fn save_repair_annotation(
+    tick: Tick<'_>,
+    machine: &Machine,
+    note: &RepairNote,
+) -> Result<(), Error> {
+    let marks = vec![note.written()];
+    if tick.desired.manager.is_none() {
+        return annotate_if_owned(tick.ctx, tick.snapshot, machine, marks).await;
+    }
+    let marked = tick.ctx.annotate(&machine.system_id, marks).await;
+    // Its cluster may have given it back since.
+    tolerate(&[ErrorKind::StateConflict], marked).map(drop)
 }

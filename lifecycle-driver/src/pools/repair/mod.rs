@@ -1,21 +1,323 @@
-//! Servers in use that do not answer are brought back, as their pools allow it: restarted, switched off and on, tested, and replaced at last.
+//! Repairs unhealthy machines as far as their pool allows: restart, power cycle, test and finally replace.
 //!
-//! Which step is next says `Repair::next` in `lifecycle-core`. Each one is a turn of `service`, during which the engine leaves the server alone. The last step is
-//! the engine's: it replaces a machine that is noted to go.
+//! `Repair::next` in `lifecycle-core` selects the next step. Each step runs as a `service` job, during which the engine
+//! skips the machine. The engine performs the last step: it replaces a machine that is annotated for removal.
 
-mod call;
-mod ended;
 mod health;
 mod managed;
-mod note;
-mod options;
-mod policy;
-mod remediation;
-mod requests;
-mod state;
-mod workers;
+pub(super) mod options;
+pub(super) mod policy;
+pub(super) mod remediation;
+pub(super) mod state;
 
-pub(super) use self::note::{BROKEN, REPAIR, remembered};
-pub(super) use self::state::Repairs;
+use std::collections::BTreeMap;
+use std::convert::Infallible;
 
-pub use self::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
+use lifecycle_core::duration_text;
+use maas_client::Machine;
+use sdk_transport::{Clock, Error, ErrorKind};
+
+use self::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
+use self::policy::{RepairNote, RepairPolicy};
+use self::remediation::Remediator;
+use self::state::Repairs;
+use super::codes::REPLACED;
+use super::context::{Context, ReportOnce};
+use super::desired::{DesiredState, PoolsFile};
+use super::observe::{Tick, read_snapshot_with_nodes};
+use super::preflight::check_region;
+use super::readiness::unready_reason_for;
+use super::reconciler::PoolsReconciler;
+use super::service::preflight::{skip_reason, skipped_warning};
+use super::snapshot::Snapshot;
+use super::state::ReconcileState;
+use super::store::annotations::{JOINED, WORKER};
+use super::store::ownership::RELEASE_STATUSES;
+use super::watch::run_continuously;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::{is_transient, without_timeout};
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::status::count;
+use crate::{Problem, WatchOptions};
+
+/// Repairs once, or continuously with [`RepairOptions::watch`]. `file` is absent if no document describes the machines.
+pub(super) async fn run_repair(
+    ctx: &Context,
+    desired: &DesiredState,
+    file: Option<&PoolsFile>,
+    options: &RepairOptions,
+    report: &Reporter,
+) -> Result<RepairedServers, Error> {
+    let Some(file) = file.filter(|_| options.watch) else {
+        return Box::pin(repair_once(ctx, desired, options, report)).await;
+    };
+    report.set_resume_hint(left_out_of_service(desired));
+    run_continuously(ctx, &file.clone().into(), Repairs::of(options), report).await?;
+    Ok(repair_result(desired, &Repairs::default(), report))
+}
+
+async fn repair_once(
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &RepairOptions,
+    report: &Reporter,
+) -> Result<RepairedServers, Error> {
+    let name = &desired.spec.id;
+    report.step(format!("looking at the servers of {name}"));
+    let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+    snapshot.check_owner("nothing is repaired")?;
+    let preview = preview_repairs(ctx, desired, &snapshot, options).await?;
+    let mut reported = ReportOnce::default();
+    for warning in preview.warnings {
+        reported.is_new(warning.message.clone());
+        report.warn(warning);
+    }
+    let allows = |it: &SilentServer| it.next.is_some();
+    let (to_do, others): (Vec<_>, Vec<_>) = preview.machines.into_iter().partition(allows);
+    others.iter().for_each(|it| report.step(it.to_string()));
+    let mut repairs = Repairs::of(options);
+    // Labels may ask for something where all answer.
+    if !to_do.is_empty() || desired.kubernetes.is_some() {
+        report.set_resume_hint(left_out_of_service(desired));
+        repairs = match desired.document {
+            Some(_) => {
+                let mut state = ReconcileState::with_repairs(repairs);
+                state.reported = reported;
+                let rollout = PoolsReconciler::new(ctx, desired, state);
+                Box::pin(rollout.repair(report)).await?
+            }
+            None => {
+                Box::pin(repair_managed_workers(
+                    ctx, desired, repairs, options, report,
+                ))
+                .await?
+            }
+        };
+    }
+    match repairs.given_up.first_key_value() {
+        Some((hostname, why)) => {
+            let message = format!("{hostname} could not be brought back: {why}");
+            let hint = match desired.manager {
+                Some(_) => {
+                    "look at its console; its cluster replaces it once its `Machine` is deleted"
+                }
+                None => {
+                    "look at its console; `palette-maas pools remove` has another one take its place"
+                }
+            };
+            Err(Error::new(ErrorKind::FailedState, message).with_hint(hint))
+        }
+        None => Ok(RepairedServers {
+            silent: others.into_iter().map(|server| server.name).collect(),
+            ..repair_result(desired, &repairs, report)
+        }),
+    }
+}
+
+/// The servers that do not answer, or that somebody has named, and what comes next for each.
+pub(super) async fn preview_repairs(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    options: &RepairOptions,
+) -> Result<RepairPreview, Error> {
+    let name = &desired.spec.id;
+    snapshot.require_members()?;
+    snapshot.check_pause()?;
+    if let Some(document) = &desired.document {
+        check_region(ctx, document).await?;
+    }
+    let known: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
+    if let Some(unknown) = options.machines.iter().find(|it| !known.contains(&&***it)) {
+        let message = format!("{name} has no server {unknown}");
+        return Err(Error::new(ErrorKind::NotFound, message)
+            .with_hint(format!("it has {}", known.join(", "))));
+    }
+    let named = options.machines.iter().cloned().collect();
+    let cares = RepairPolicy::of_pools(desired, options.allowed.as_ref(), &named);
+    let (mut machines, mut warnings) = (Vec::new(), snapshot.foreign_warnings());
+    warnings.extend(snapshot.owner_blocker());
+    let mut silent: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for (machine, owner) in snapshot.members() {
+        let is_meant = |care: &&RepairPolicy| {
+            owner.pool.as_ref() == Some(&care.pool)
+                && (!care.only_named || named.contains(&machine.hostname))
+        };
+        if cares.iter().any(|care| is_meant(&care))
+            && let Some(why) = skip_reason(snapshot, machine)
+        {
+            warnings.push(skipped_warning(machine, &why));
+        }
+        let is_named = named.contains(&machine.hostname);
+        let is_in_use = machine.workload_annotations.contains_key(JOINED);
+        if !is_in_use || RELEASE_STATUSES.contains(&machine.status) {
+            continue;
+        }
+        let why = unready_reason_for(ctx, desired, snapshot, machine, owner).await;
+        let pool = owner.pool.clone().unwrap_or_default();
+        if why.is_some() {
+            silent
+                .entry(pool.clone())
+                .or_default()
+                .push(&machine.hostname);
+        }
+        let why = why.or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
+        let Some(why) = why else { continue };
+        if is_named && desired.kubernetes.is_none() {
+            check_no_worker(machine)?;
+        }
+        let note = RepairNote::of(machine).fresh(snapshot.at_ms);
+        let care = cares.iter().find(|it| it.pool == pool);
+        let care = care.filter(|it| is_named || !it.only_named);
+        let since_ms = note.since_ms.unwrap_or(snapshot.at_ms);
+        let next = care.and_then(|it| {
+            it.next(
+                since_ms,
+                is_named.then_some(snapshot.at_ms),
+                &note,
+                snapshot.at_ms,
+            )
+        });
+        machines.push(SilentServer {
+            name: machine.hostname.clone(),
+            pool,
+            why,
+            since_ms: note.since_ms,
+            next: next.map(|(next, _)| next.to_string()),
+            next_ms: next.map(|(_, at_ms)| at_ms.max(snapshot.at_ms)),
+        });
+    }
+    for care in &cares {
+        let of_pool = snapshot
+            .members()
+            .filter(|(_, owner)| owner.pool.as_ref() == Some(&care.pool));
+        let silent = silent.remove(&care.pool).unwrap_or_default();
+        warnings.extend(care.too_many(&silent, count(of_pool)));
+    }
+    // It looks after the servers until then, too.
+    let first_s = cares.iter().filter_map(|care| care.repair.first_s()).min();
+    if let (Some(given_up_s), Some(first_s)) = (snapshot.cluster.remediation_timeout_s, first_s)
+        && given_up_s <= first_s
+    {
+        let (given_up, first) = (duration_text(given_up_s), duration_text(first_s));
+        let message = format!(
+            "the health check of {name} replaces a silent server after {given_up}, before anything is tried with it after {first}"
+        );
+        warnings.push(Problem::warning(REPLACED, message));
+    }
+    Ok(RepairPreview {
+        name: name.clone(),
+        machines,
+        warnings,
+    })
+}
+
+/// What a repair leaves that is stopped.
+fn left_out_of_service(desired: &DesiredState) -> String {
+    let name = &desired.spec.id;
+    format!("a server of {name} may be out of service: the same call goes on")
+}
+
+/// Refuses a worker of a Kubernetes cluster whose kubeconfig nobody has named: its pods could not leave first.
+fn check_no_worker(machine: &Machine) -> Result<(), Error> {
+    if !machine.workload_annotations.contains_key(WORKER) {
+        return Ok(());
+    }
+    let name = &machine.hostname;
+    let message = format!(
+        "{name} is a worker of a Kubernetes cluster, and nothing says how its pods can leave"
+    );
+    let hint =
+        format!("name its document with `kubernetes`: `palette-maas repair FILE --machine {name}`");
+    Err(Error::invalid_input(message).with_hint(hint))
+}
+
+fn repair_result(desired: &DesiredState, repairs: &Repairs, report: &Reporter) -> RepairedServers {
+    RepairedServers {
+        name: desired.spec.id.clone(),
+        machines: repairs.back.iter().cloned().collect(),
+        replaced: repairs.replaced.iter().cloned().collect(),
+        silent: Vec::new(),
+        duration_s: report.duration_s(),
+    }
+}
+
+struct RepairReconciler<'a> {
+    ctx: &'a Context,
+    desired: &'a DesiredState,
+    repairs: Repairs,
+    reported: ReportOnce,
+    is_endless: bool,
+}
+
+async fn repair_managed_workers(
+    ctx: &Context,
+    desired: &DesiredState,
+    repairs: Repairs,
+    options: &RepairOptions,
+    report: &Reporter,
+) -> Result<Repairs, Error> {
+    let mut reconciler = RepairReconciler {
+        ctx: ctx,
+        desired,
+        repairs,
+        reported: ReportOnce::default(),
+        is_endless: options.watch,
+    };
+    let watch = match options.watch {
+        true => without_timeout(&ctx.watch),
+        false => ctx.watch.clone(),
+    };
+    Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await?;
+    Ok(reconciler.repairs)
+}
+
+impl Reconciler for RepairReconciler<'_> {
+    type Observation = Box<Snapshot>;
+    type Step = Infallible;
+
+    async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
+        Box::pin(read_snapshot_with_nodes(self.ctx, self.desired))
+            .await
+            .map(Box::new)
+    }
+
+    /// Repairs run here, because their errors are retried until the timeout and do not count as failed steps.
+    async fn sync(
+        &mut self,
+        snapshot: Box<Snapshot>,
+        report: &Reporter,
+    ) -> Result<Box<Snapshot>, Error> {
+        let tick = Tick::new(self.ctx, self.desired, &snapshot, report);
+        let mut remediator = Remediator::new(tick, &mut self.repairs, &mut self.reported);
+        Box::pin(remediator.repair_unhealthy()).await?;
+        Ok(snapshot)
+    }
+
+    fn plan(&mut self, _: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
+        Ok(match self.repairs.is_done() && !self.is_endless {
+            true => Next::Done,
+            false => Next::Wait,
+        })
+    }
+
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
+        match step {}
+    }
+
+    /// Whoever looks after servers at night goes on after every failure.
+    fn is_transient(&self, error: &Error) -> bool {
+        self.is_endless || is_transient(error)
+    }
+
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+        self.repairs
+            .run_during(clock.sleep(options.poll_interval()))
+            .await;
+    }
+
+    fn timeout_error(&self) -> Error {
+        let message = format!("not all servers of {} answer yet", self.desired.spec.id);
+        Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
+    }
+}

@@ -54,7 +54,7 @@ pub struct SilentServer {
     pub next_ms: Option<Millis>,
 }
 
-/// What [`Servers::repair`](crate::pools::Servers::repair) would do.
+/// What [`ServiceTargets::repair`](crate::pools::Servers::repair) would do.
 #[plain]
 pub struct RepairPreview {
     /// Whose the servers are.

@@ -1,40 +1,42 @@
 //! What may be done with the servers of one pool.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use lifecycle_core::spec::{Repair, RepairStep};
+use lifecycle_core::spec::{Repair, RepairStep, TRIED_AGAIN_AFTER_MS};
 use lifecycle_core::{Millis, ms_of};
+use maas_client::Machine;
+use serde::{Deserialize, Serialize};
 
-use super::note::RepairNote;
 use super::options::RepairOptions;
 use crate::Problem;
 use crate::pools::codes::LEFT_ALONE;
-use crate::pools::desired::PoolsGoal;
+use crate::pools::desired::DesiredState;
+use crate::pools::store::annotations::REPAIR;
 
 /// What may be done with the servers of one pool.
-pub(in crate::pools) struct Care {
-    pub(in crate::pools) pool: String,
-    pub(in crate::pools) repair: Repair,
+pub(crate) struct RepairPolicy {
+    pub(crate) pool: String,
+    pub(crate) repair: Repair,
     /// So many servers may be away at a time.
-    pub(in crate::pools) max_parallel: u32,
+    pub(crate) max_parallel: u32,
     /// Seconds of silence after which another one takes its place.
-    pub(in crate::pools) replace_after_s: Option<u32>,
+    pub(crate) replace_after_s: Option<u32>,
     /// Whether the server itself is installed anew first.
-    pub(in crate::pools) stays_same: bool,
+    pub(crate) stays_same: bool,
     /// Nothing is allowed but what somebody wants done with servers that he has named.
-    pub(in crate::pools) only_named: bool,
+    pub(crate) only_named: bool,
 }
 
 /// What comes next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Next {
+pub(super) enum RepairAction {
     Step(RepairStep),
     Replace,
 }
 
 /// As options and events call it.
-impl fmt::Display for Next {
+impl fmt::Display for RepairAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Step(RepairStep::Restart) => "restart",
@@ -45,15 +47,15 @@ impl fmt::Display for Next {
     }
 }
 
-impl Care {
+impl RepairPolicy {
     /// For each pool of which anything is allowed. The document counts before what is allowed for all of them.
     pub(super) fn of_pools(
-        goal: &PoolsGoal,
+        desired: &DesiredState,
         allowed: Option<&Repair>,
         named: &BTreeSet<String>,
     ) -> Vec<Self> {
-        let pools = goal.spec.pools().filter_map(|pool| {
-            let template = goal.templates.get(&pool.id);
+        let pools = desired.spec.pools().filter_map(|pool| {
+            let template = desired.templates.get(&pool.id);
             let of_document = template.and_then(|it| it.repair.as_ref());
             let repair = of_document.or(allowed).cloned();
             if repair.is_none() && named.is_empty() {
@@ -67,7 +69,7 @@ impl Care {
                     .and_then(|it| it.ready.replace_after_s),
                 repair: repair.unwrap_or_else(RepairOptions::for_named),
                 max_parallel: pool.max_parallel.max(1),
-                stays_same: template.is_some_and(|it| it.member.is_some()),
+                stays_same: template.is_some_and(|it| it.sticky_tag.is_some()),
             })
         });
         pools.collect()
@@ -84,9 +86,9 @@ impl Care {
         (count > most as usize).then(|| Problem::warning(LEFT_ALONE, message).hint(hint))
     }
 
-    pub(super) fn tests_of(&self, next: Next) -> Vec<String> {
+    pub(super) fn tests_of(&self, next: RepairAction) -> Vec<String> {
         match next {
-            Next::Step(RepairStep::Test) => self.repair.tests.clone(),
+            RepairAction::Step(RepairStep::Test) => self.repair.tests.clone(),
             _ => Vec::new(),
         }
     }
@@ -99,8 +101,8 @@ impl Care {
         named_ms: Option<Millis>,
         note: &RepairNote,
         now_ms: Millis,
-    ) -> Option<(Next, Millis)> {
-        let as_step = |(step, at_ms)| (Next::Step(step), at_ms);
+    ) -> Option<(RepairAction, Millis)> {
+        let as_step = |(step, at_ms)| (RepairAction::Step(step), at_ms);
         if let Some(named_ms) = named_ms {
             let tried = note.tried.iter().filter(|(_, at_ms)| **at_ms >= named_ms);
             let tried = tried.map(|(step, at_ms)| (*step, *at_ms)).collect();
@@ -108,11 +110,71 @@ impl Care {
             return step.map(as_step);
         }
         let last = self.replace_after_s;
-        let last = last.map(|after_s| (Next::Replace, since_ms.saturating_add(ms_of(after_s))));
+        let last = last.map(|after_s| {
+            (
+                RepairAction::Replace,
+                since_ms.saturating_add(ms_of(after_s)),
+            )
+        });
         let step = self.repair.next(since_ms, &note.tried, now_ms);
         match (step.map(as_step), last) {
             (Some(_), Some((_, at_ms))) if at_ms <= now_ms => last,
             (step, last) => step.or(last),
         }
     }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct RepairNote {
+    /// Since when it is silent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) since_ms: Option<Millis>,
+    /// When each step was taken last.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) tried: BTreeMap<RepairStep, Millis>,
+    /// When it was installed anew for that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) installed_ms: Option<Millis>,
+    /// The start of the node that somebody wanted to be its last but one, and when that was tried.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) asked: Option<(Millis, String)>,
+}
+
+impl RepairNote {
+    /// What stands on a machine; nothing if it is not understood.
+    pub(super) fn of(machine: &Machine) -> Self {
+        let note = machine.workload_annotations.get(REPAIR);
+        let note = note.and_then(|text| serde_json::from_str(text).ok());
+        note.unwrap_or_default()
+    }
+
+    /// As it is written: without anything to say it goes.
+    pub(super) fn written(&self) -> (&'static str, String) {
+        let text = match *self == Self::default() {
+            true => String::new(),
+            false => serde_json::to_string(self).unwrap_or_default(),
+        };
+        (REPAIR, text)
+    }
+
+    /// Without what was tried so long ago that it may be tried again.
+    pub(super) fn fresh(mut self, now_ms: Millis) -> Self {
+        let is_fresh = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
+        self.tried.retain(|_, at_ms| is_fresh(at_ms));
+        self.installed_ms = self.installed_ms.filter(is_fresh);
+        self
+    }
+}
+
+/// What the comment of a release keeps: what was tried, and that the machine is installed anew for it.
+pub(crate) fn remembered(machine: &Machine, now_ms: Millis) -> Option<(&'static str, String)> {
+    let note = RepairNote::of(machine);
+    note.since_ms?;
+    let note = RepairNote {
+        since_ms: None,
+        installed_ms: Some(now_ms),
+        ..note
+    };
+    Some(note.written())
 }

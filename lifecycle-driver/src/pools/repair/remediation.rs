@@ -1,51 +1,93 @@
 //! The next step with each server that does not answer.
 
-use lifecycle_core::Erase;
+use lifecycle_core::spec::{RepairStep, label_of};
+use lifecycle_core::{Erase, Millis};
 use maas_client::{Client, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::health::Silent;
-use super::note::{BROKEN, RepairNote};
-use super::policy::{Care, Next};
-use super::state::Repairs;
-use crate::pools::poll::Poll;
-use crate::pools::service::{ToRepair, repair_left};
-use crate::pools::store::annotations::REMOVED;
+use super::health::{Silent, Unhealthy, find_unhealthy, save_repair_annotation};
+use super::managed::{find_quarantined, mark_released_broken, replace_managed_worker};
+use super::policy::{RepairAction, RepairNote, RepairPolicy};
+use super::state::{Ended, Repaired, Repairs};
+use crate::Problem;
+use crate::pools::context::ReportOnce;
+use crate::pools::execute::testing::describe_test_failure;
+use crate::pools::guard::Guard;
+use crate::pools::observe::Tick;
+use crate::pools::service::preflight::{repair_blocker, replacement_blocker};
+use crate::pools::service::repair::{ToRepair, repair_left, run_repair_step};
+use crate::pools::sticky::remove_from_pool_tag;
+use crate::pools::store::annotations::{BROKEN, REMOVED};
+use crate::pools::store::{annotate_if_owned, remove_annotations};
 use crate::problem::tolerate;
 
-impl Poll<'_> {
+/// Starts and finishes the repair steps of one tick.
+pub(crate) struct Remediator<'a> {
+    tick: Tick<'a>,
+    repairs: &'a mut Repairs,
+    reported: &'a mut ReportOnce,
+}
+
+impl<'a> Remediator<'a> {
+    pub(crate) fn new(
+        tick: Tick<'a>,
+        repairs: &'a mut Repairs,
+        reported: &'a mut ReportOnce,
+    ) -> Self {
+        Self {
+            tick,
+            repairs,
+            reported,
+        }
+    }
+
+    /// Starts a step, which runs while the operation sleeps and is cancelled with it.
+    fn start_step(&mut self, target: ToRepair, label: Option<String>) {
+        let tick = self.tick;
+        let (ctx, desired, report) = (tick.ctx.clone(), tick.desired.clone(), tick.report.clone());
+        let (system_id, hostname) = (target.system_id.clone(), target.hostname.clone());
+        self.repairs.begin(system_id.clone(), async move {
+            let outcome = Box::pin(run_repair_step(&ctx, &desired, target, &report)).await;
+            Ended {
+                system_id,
+                hostname,
+                label,
+                outcome,
+            }
+        });
+    }
+
     /// Looks after the servers of pools that allow it.
-    pub(in crate::pools) async fn tend_silent(&mut self) -> Result<(), Error> {
-        if !self.kept.repairs.is_on {
+    pub(crate) async fn repair_unhealthy(&mut self) -> Result<(), Error> {
+        if !self.repairs.is_on {
             return Ok(());
         }
-        if self.goal.manager.is_some() && !self.kept.repairs.has_looked {
-            self.driver.find_set_aside(self.kept).await?;
+        if self.tick.desired.manager.is_some() && !self.repairs.has_looked {
+            find_quarantined(self.tick.ctx, self.repairs).await?;
         }
         self.end_repairs().await?;
-        self.kept.repairs.began_ms.get_or_insert(self.seen.at_ms);
-        let Repairs { allowed, named, .. } = &self.kept.repairs;
-        for care in Care::of_pools(self.goal, allowed.as_ref(), named) {
+        self.repairs
+            .began_ms
+            .get_or_insert(self.tick.snapshot.at_ms);
+        let Repairs { allowed, named, .. } = &self.repairs;
+        for care in RepairPolicy::of_pools(self.tick.desired, allowed.as_ref(), named) {
             Box::pin(self.look_after(&care)).await?;
         }
-        self.kept.repairs.has_looked = true;
+        self.repairs.has_looked = true;
         Ok(())
     }
 
     /// Takes the steps that are due in one pool.
-    async fn look_after(&mut self, care: &Care) -> Result<(), Error> {
-        let mut found = self.unhealthy(care).await?;
+    async fn look_after(&mut self, care: &RepairPolicy) -> Result<(), Error> {
+        let mut found = find_unhealthy(self.tick, self.repairs, care).await?;
         self.answer_requests(care, &mut found).await?;
         if let Some(problem) = found.too_many(care) {
-            self.kept.warn(problem, self.report);
+            self.reported.warn(problem, self.tick.report);
             found.silent.retain(|it| it.is_named);
         }
         for (machine, why) in &found.in_vain {
             self.set_aside(machine, why).await?;
-            self.kept
-                .repairs
-                .just_ended
-                .insert(machine.system_id.clone());
+            self.repairs.just_ended.insert(machine.system_id.clone());
         }
         for server in found.silent.clone() {
             let hostname = &server.machine.hostname;
@@ -58,10 +100,10 @@ impl Poll<'_> {
                 if server.is_named {
                     let pool = &care.pool;
                     let words = format!("{hostname} waits: {others} others of {pool} are away");
-                    self.kept.tell_once(words, self.report);
+                    self.reported.step(words, self.tick.report);
                 }
                 // The next poll looks again.
-                self.kept.repairs.is_due_at(self.seen.at_ms);
+                self.repairs.is_due_at(self.tick.snapshot.at_ms);
                 continue;
             }
             if self.mend(care, server).await? {
@@ -72,8 +114,8 @@ impl Poll<'_> {
     }
 
     /// Takes the next step with a silent server if it is due. Whether one has begun.
-    async fn mend(&mut self, care: &Care, server: Silent<'_>) -> Result<bool, Error> {
-        let (driver, seen, report) = (self.driver, self.seen, self.report);
+    async fn mend(&mut self, care: &RepairPolicy, server: Silent<'_>) -> Result<bool, Error> {
+        let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
         let Silent {
             machine,
             mut why,
@@ -84,29 +126,29 @@ impl Poll<'_> {
         } = server;
         let hostname = &machine.hostname;
         let has_failed = machine.status == NodeStatus::FailedTesting;
-        let named_ms = self.kept.repairs.began_ms.filter(|_| is_named);
-        let next = if let Some((step, tests)) = repair_left(machine, seen.at_ms) {
-            Some((Next::Step(step), seen.at_ms, tests))
+        let named_ms = self.repairs.began_ms.filter(|_| is_named);
+        let next = if let Some((step, tests)) = repair_left(machine, snapshot.at_ms) {
+            Some((RepairAction::Step(step), snapshot.at_ms, tests))
         } else if has_failed {
-            why = driver.why_failed(machine).await?;
+            why = describe_test_failure(ctx, machine).await?;
             let last = care.replace_after_s;
-            last.map(|_| (Next::Replace, seen.at_ms, Vec::new()))
+            last.map(|_| (RepairAction::Replace, snapshot.at_ms, Vec::new()))
         } else {
-            let next = care.next(since_ms, named_ms, &note, seen.at_ms);
+            let next = care.next(since_ms, named_ms, &note, snapshot.at_ms);
             next.map(|(next, at_ms)| (next, at_ms, care.tests_of(next)))
         };
         let (step, tests) = match next {
-            Some((_, at_ms, _)) if at_ms > seen.at_ms => {
-                self.kept.repairs.is_due_at(at_ms);
+            Some((_, at_ms, _)) if at_ms > snapshot.at_ms => {
+                self.repairs.is_due_at(at_ms);
                 return Ok(false);
             }
-            Some(_) if !is_named && is_wrongly_shown_off(&driver.maas, machine).await => {
-                self.kept.repairs.is_due_at(seen.at_ms);
+            Some(_) if !is_named && is_wrongly_shown_off(&ctx.maas, machine).await => {
+                self.repairs.is_due_at(snapshot.at_ms);
                 return Ok(false);
             }
-            Some((Next::Step(step), _, tests)) => (step, tests),
-            Some((Next::Replace, ..)) => {
-                if let Some(why) = driver.why_not_replaced(machine).await? {
+            Some((RepairAction::Step(step), _, tests)) => (step, tests),
+            Some((RepairAction::Replace, ..)) => {
+                if let Some(why) = replacement_blocker(ctx, machine).await? {
                     self.leave_alone(machine, &why);
                     return Ok(false);
                 }
@@ -114,29 +156,29 @@ impl Poll<'_> {
                     care.stays_same && note.installed_ms.is_none() && !has_failed && !is_named;
                 if is_installed {
                     let id = machine.system_id.clone();
-                    self.kept.repairs.installed_anew.insert(id);
+                    self.repairs.installed_anew.insert(id);
                 } else {
                     self.set_aside(machine, &why).await?;
                 }
                 return Ok(true);
             }
             None => {
-                self.kept.repairs.named.remove(hostname);
+                self.repairs.named.remove(hostname);
                 let words =
                     format!("{hostname} stays as it is, and nothing more may be done: {why}");
-                self.kept.tell_once(words, report);
-                self.kept.repairs.given_up.insert(hostname.clone(), why);
+                self.reported.step(words, report);
+                self.repairs.given_up.insert(hostname.clone(), why);
                 return Ok(false);
             }
         };
-        if let Some(why) = driver.why_not_repaired(seen, machine).await? {
+        if let Some(why) = repair_blocker(ctx, snapshot, machine).await? {
             self.leave_alone(machine, &why);
-            self.kept.repairs.give_up(hostname, &why);
+            self.repairs.give_up(hostname, &why);
             return Ok(false);
         }
         report.step(format!("{hostname} of {}: {why}", care.pool));
-        note.tried.insert(step, seen.at_ms);
-        self.remember(machine, &note).await?;
+        note.tried.insert(step, snapshot.at_ms);
+        save_repair_annotation(self.tick, machine, &note).await?;
         let server = ToRepair {
             system_id: machine.system_id.clone(),
             hostname: hostname.clone(),
@@ -145,84 +187,254 @@ impl Poll<'_> {
             is_silent,
             may_cut_power: true,
         };
-        self.kept
-            .repairs
-            .begin(driver, self.goal, server, None, report);
+        self.start_step(server, None);
         Ok(true)
     }
 
     /// Says once why nothing is done with a server.
     fn leave_alone(&mut self, machine: &Machine, why: &str) {
         let words = format!("{} is left alone: {why}", machine.hostname);
-        self.kept.tell_once(words, self.report);
-    }
-
-    /// Writes on a server what was tried with it. A cluster's has no notes that say whose it is.
-    pub(super) async fn remember(
-        &mut self,
-        machine: &Machine,
-        note: &RepairNote,
-    ) -> Result<(), Error> {
-        let marks = vec![note.written()];
-        if self.goal.manager.is_none() {
-            return self.driver.write(self.seen, machine, marks).await;
-        }
-        let marked = self.driver.mark(&machine.system_id, marks).await;
-        // Its cluster may have given it back since.
-        tolerate(&[ErrorKind::StateConflict], marked).map(drop)
+        self.reported.step(words, self.tick.report);
     }
 
     /// Has another machine take the place of this one, which is marked as broken once it has left.
-    pub(in crate::pools) async fn set_aside(
-        &mut self,
-        machine: &Machine,
-        why: &str,
-    ) -> Result<(), Error> {
-        let (driver, seen) = (self.driver, self.seen);
-        self.report
+    pub(crate) async fn set_aside(&mut self, machine: &Machine, why: &str) -> Result<(), Error> {
+        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        self.tick
+            .report
             .announce(format!("replacing {}: {why}", machine.hostname))
             .await;
-        self.kept.repairs.replaced.insert(machine.hostname.clone());
-        if let Some(manager) = &self.goal.manager {
-            let taking = driver.take_from_cluster(&**manager, &seen.name, machine);
+        self.repairs.replaced.insert(machine.hostname.clone());
+        if let Some(manager) = &self.tick.desired.manager {
+            let taking = replace_managed_worker(ctx, &**manager, &snapshot.name, machine);
             taking.await?;
             let broken = (machine.system_id.clone(), why.to_owned());
-            self.kept.repairs.to_be_marked.extend([broken]);
+            self.repairs.to_be_marked.extend([broken]);
             return Ok(());
         }
         let marks = vec![
-            (REMOVED, seen.at_ms.to_string()),
+            (REMOVED, snapshot.at_ms.to_string()),
             (BROKEN, why.chars().take(MOST_CHARACTERS).collect()),
         ];
-        driver.write(seen, machine, marks).await?;
+        annotate_if_owned(ctx, snapshot, machine, marks).await?;
         if machine.status == NodeStatus::FailedTesting {
             // The engine leaves a server alone that is tested.
-            driver.gate().override_failed_testing(machine).await?;
+            Guard::new(ctx).override_failed_testing(machine).await?;
         }
-        driver.leave_pool(&seen.name, machine).await
+        remove_from_pool_tag(ctx, &snapshot.name, machine).await
     }
 
-    /// Marks a machine as broken that its pool lets go because of it, if nothing has to be erased before. Whether it has.
-    pub(in crate::pools) async fn is_marked_broken(
-        &mut self,
-        machine: &Machine,
-        erase: Erase,
-    ) -> Result<bool, Error> {
-        let notes = &machine.workload_annotations;
-        let Some(why) = notes.get(BROKEN) else {
-            return Ok(false);
-        };
-        if erase != Erase::None {
-            let broken = (machine.system_id.clone(), why.clone());
-            self.kept.repairs.to_be_marked.extend([broken]);
-            return Ok(false);
+    /// Tells what has become of steps that are over.
+    pub(super) async fn end_repairs(&mut self) -> Result<(), Error> {
+        self.repairs.next_ms = None;
+        self.repairs.just_ended.clear();
+        for ended in std::mem::take(&mut self.repairs.ended) {
+            let (system_id, hostname) = (ended.system_id, ended.hostname);
+            self.repairs.at.remove(&system_id);
+            self.repairs.just_ended.insert(system_id.clone());
+            let failure = match ended.outcome {
+                Repaired::IsBack => {
+                    self.repairs.named.remove(&hostname);
+                    self.repairs.back.insert(hostname.clone());
+                    None
+                }
+                Repaired::ByOther => {
+                    self.tick
+                        .report
+                        .step(format!("another program looks after {hostname}"));
+                    continue;
+                }
+                Repaired::Not(error) => Some(error),
+            };
+            if let Some(label) = ended.label {
+                self.answer(&label, &system_id, failure.as_ref()).await?;
+            }
+            if let Some(error) = failure {
+                // What it advises is for those who service a server themselves.
+                self.tick
+                    .report
+                    .warn(Problem::from_error(&error).into_warning().hint(""));
+            }
         }
-        self.driver.gate().mark_broken(machine, why).await?;
-        // MAAS may have taken it from its owner already, and the notes with it.
-        let removed = self.driver.remove_notes(machine).await;
-        tolerate(&[ErrorKind::StateConflict], removed)?;
-        Ok(true)
+        mark_released_broken(self.tick.ctx, self.repairs).await
     }
+
+    /// Does what is asked for by labels on the nodes of a pool, if there is room for it.
+    pub(super) async fn answer_requests(
+        &mut self,
+        care: &RepairPolicy,
+        found: &mut Unhealthy<'_>,
+    ) -> Result<(), Error> {
+        let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
+        let Some(workers) = &snapshot.workers else {
+            return Ok(());
+        };
+        for (machine, owner) in snapshot.members() {
+            let id = &machine.system_id;
+            if owner.pool.as_ref() != Some(&care.pool) || self.repairs.is_at(id) {
+                continue;
+            }
+            let asks = |label: &str| {
+                let (key, value) = label_of(label)?;
+                (workers.label(id, key) == Some(value)).then(|| key.to_owned())
+            };
+            if let Some(key) = asks(&care.repair.replace_label) {
+                if machine.workload_annotations.contains_key(REMOVED) {
+                    continue;
+                }
+                let why = match self.why_refused(care, machine, found, true) {
+                    Some(why) => Some(why),
+                    None => replacement_blocker(ctx, machine).await?,
+                };
+                match why {
+                    None => {
+                        let why = format!("the label {key} asks for another server");
+                        self.set_aside(machine, &why).await?;
+                        found.leaves(id);
+                    }
+                    Some(why) => {
+                        self.refuse(machine, "NotReplaced", &why).await?;
+                    }
+                }
+                continue;
+            }
+            let Some(key) = asks(&care.repair.restart_label) else {
+                continue;
+            };
+            // Whoever asks decides what comes after that.
+            found.silent.retain(|it| it.machine.system_id != *id);
+            let mut note = RepairNote::of(machine);
+            let boot_id = workers.boot_id(id).unwrap_or_default();
+            if let Some((at_ms, before)) = &note.asked {
+                if *before != boot_id && workers.not_ready_reason(id).is_none() {
+                    // It has started since, and a program has ended before it could say so.
+                    self.answer(&key, id, None).await?;
+                    continue;
+                }
+                if snapshot.at_ms.saturating_sub(*at_ms) < AGAIN_AFTER_MS {
+                    self.repairs.is_due_at(at_ms + AGAIN_AFTER_MS);
+                    continue;
+                }
+            }
+            let why = match self.why_refused(care, machine, found, false) {
+                Some(why) => Some(why),
+                None => repair_blocker(ctx, snapshot, machine).await?,
+            };
+            if let Some(why) = why {
+                self.refuse(machine, "NotRestarted", &why).await?;
+                continue;
+            }
+            report.step(format!(
+                "the label {key} asks for a restart of {}",
+                machine.hostname
+            ));
+            note.asked = Some((snapshot.at_ms, boot_id));
+            save_repair_annotation(self.tick, machine, &note).await?;
+            let server = ToRepair {
+                system_id: id.clone(),
+                hostname: machine.hostname.clone(),
+                step: RepairStep::Restart,
+                tests: Vec::new(),
+                is_silent: workers.not_ready_reason(id).is_some(),
+                may_cut_power: care.repair.power_cycle_after_s.is_some(),
+            };
+            found.leaves(id);
+            self.start_step(server, Some(key));
+        }
+        Ok(())
+    }
+
+    /// Why nothing is done now that was asked for.
+    fn why_refused(
+        &self,
+        care: &RepairPolicy,
+        machine: &Machine,
+        found: &Unhealthy<'_>,
+        is_replaced: bool,
+    ) -> Option<String> {
+        let others = found.others(&machine.system_id);
+        if machine.locked {
+            Some("it is locked".to_owned())
+        } else if self.tick.snapshot.is_in_maintenance(machine) {
+            Some("somebody works on it".to_owned())
+        } else if others >= care.max_parallel {
+            let most = care.max_parallel;
+            Some(format!(
+                "{others} others of {} are away, and {most} may be",
+                care.pool
+            ))
+        } else if is_replaced {
+            self.tick.snapshot.cluster.tests_unsupported_reason.clone()
+        } else {
+            None
+        }
+    }
+
+    /// Says on the node, and here, why nothing is done. The label stays.
+    async fn refuse(&mut self, machine: &Machine, reason: &str, why: &str) -> Result<(), Error> {
+        let words = format!(
+            "{} is asked for by a label and stays as it is: {why}",
+            machine.hostname
+        );
+        if self.reported.step(words, self.tick.report)
+            && let Some(workers) = &self.tick.snapshot.workers
+        {
+            workers
+                .create_event(&machine.system_id, reason, why, self.tick.snapshot.at_ms)
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Takes the label away after a restart, or says on the node why there was none.
+    pub(super) async fn answer(
+        &mut self,
+        label: &str,
+        system_id: &str,
+        failure: Option<&Error>,
+    ) -> Result<(), Error> {
+        let (Some(workers), Some(machine)) = (
+            &self.tick.snapshot.workers,
+            self.tick.snapshot.machine(system_id),
+        ) else {
+            return Ok(());
+        };
+        if let Some(error) = failure {
+            let why = error.message();
+            return workers
+                .create_event(system_id, "NotRestarted", why, self.tick.snapshot.at_ms)
+                .await;
+        }
+        workers.remove_label(system_id, label).await?;
+        let note = RepairNote {
+            asked: None,
+            ..RepairNote::of(machine)
+        };
+        save_repair_annotation(self.tick, machine, &note).await
+    }
+}
+
+/// Marks a machine as broken that its pool lets go because of it, if nothing has to be erased before. Whether it has.
+pub(crate) async fn mark_broken_if_replaced(
+    tick: Tick<'_>,
+    repairs: &mut Repairs,
+    machine: &Machine,
+    erase: Erase,
+) -> Result<bool, Error> {
+    let notes = &machine.workload_annotations;
+    let Some(why) = notes.get(BROKEN) else {
+        return Ok(false);
+    };
+    if erase != Erase::None {
+        let broken = (machine.system_id.clone(), why.clone());
+        repairs.to_be_marked.extend([broken]);
+        return Ok(false);
+    }
+    Guard::new(tick.ctx).mark_broken(machine, why).await?;
+    // MAAS may have taken it from its owner already, and the notes with it.
+    let removed = remove_annotations(tick.ctx, machine).await;
+    tolerate(&[ErrorKind::StateConflict], removed)?;
+    Ok(true)
 }
 
 /// Whether MAAS shows a deployed machine as off although its BMC reports that it is on. The query corrects the stored state.
@@ -235,3 +447,5 @@ async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
 
 /// A reason has to fit into what MAAS keeps of it.
 const MOST_CHARACTERS: usize = 200;
+/// A restart that was asked for and not possible is tried again after this time.
+const AGAIN_AFTER_MS: Millis = 3_600_000;

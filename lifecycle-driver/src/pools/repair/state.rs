@@ -7,13 +7,20 @@ use futures_util::future::{BoxFuture, Either, select};
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Owner, World};
+use sdk_transport::Error;
 
 use super::options::RepairOptions;
-use super::policy::Care;
-use crate::pools::desired::PoolsGoal;
-use crate::pools::driver::PoolDriver;
-use crate::pools::service::{Repaired, ToRepair};
-use crate::reconcile::operation::Reporter;
+use super::policy::RepairPolicy;
+use crate::pools::desired::DesiredState;
+
+/// What has become of it.
+pub(crate) enum Repaired {
+    IsBack,
+    /// Another program is at it.
+    ByOther,
+    /// It does not answer yet, has not left its pods, or its tests say why it does not answer.
+    Not(Error),
+}
 
 /// A step that is over.
 pub(super) struct Ended {
@@ -26,11 +33,11 @@ pub(super) struct Ended {
 
 /// What an operation does with servers that do not answer.
 #[derive(Default)]
-pub(in crate::pools) struct Repairs {
+pub(crate) struct Repairs {
     /// Whether it does anything at all.
-    pub(in crate::pools) is_on: bool,
+    pub(super) is_on: bool,
     /// Whether the operation does nothing else.
-    pub(in crate::pools) is_alone: bool,
+    is_alone: bool,
     /// When it looked first.
     pub(super) began_ms: Option<Millis>,
     /// Whether it has looked for something to do.
@@ -48,13 +55,13 @@ pub(in crate::pools) struct Repairs {
     /// When the next step is due.
     pub(super) next_ms: Option<Millis>,
     /// Servers that the engine installs anew, by system id.
-    pub(in crate::pools) installed_anew: BTreeSet<String>,
+    pub(super) installed_anew: BTreeSet<String>,
     /// Servers that are marked as broken once their disks are erased, by system id, with the reason.
     pub(super) to_be_marked: BTreeMap<String, String>,
     /// Those with which nothing more can be done, by host name, with the reason.
     pub(super) given_up: BTreeMap<String, String>,
     /// The host names of those that were brought back.
-    pub(in crate::pools) back: BTreeSet<String>,
+    pub(super) back: BTreeSet<String>,
     /// The same of those whose place others take.
     pub(super) replaced: BTreeSet<String>,
     /// The pools that allow something, each with whether one of its steps switches a server on.
@@ -62,7 +69,7 @@ pub(in crate::pools) struct Repairs {
 }
 
 impl Repairs {
-    pub(in crate::pools) fn on() -> Self {
+    pub(crate) fn on() -> Self {
         Self {
             is_on: true,
             ..Self::default()
@@ -77,7 +84,7 @@ impl Repairs {
     }
 
     /// For other pools.
-    pub(in crate::pools) fn anew(&self) -> Self {
+    pub(crate) fn anew(&self) -> Self {
         Self {
             is_alone: self.is_alone,
             allowed: self.allowed.clone(),
@@ -95,8 +102,8 @@ impl Repairs {
     }
 
     /// Notes which pools allow something by now.
-    pub(in crate::pools) fn read(&mut self, goal: &PoolsGoal) {
-        let cares = Care::of_pools(goal, self.allowed.as_ref(), &BTreeSet::new());
+    pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
+        let cares = RepairPolicy::of_pools(desired, self.allowed.as_ref(), &BTreeSet::new());
         let pools = cares.into_iter().filter(|_| self.is_on).map(|care| {
             let starts = care
                 .repair
@@ -108,23 +115,23 @@ impl Repairs {
     }
 
     /// Whether these repairs say when silent servers of a pool are replaced.
-    pub(in crate::pools) fn looks_after(&self, pool: &str) -> bool {
+    pub(crate) fn looks_after(&self, pool: &str) -> bool {
         self.pools.contains_key(pool)
     }
 
     /// Whether they also decide about those that are off, which the engine would switch on and replace.
-    pub(in crate::pools) fn decides_about_power(&self, pool: &str) -> bool {
+    pub(crate) fn decides_about_power(&self, pool: &str) -> bool {
         let starts = self.pools.get(pool);
         starts.is_some_and(|starts| *starts || self.is_alone)
     }
 
     /// Whether the operation has to do with this pool: one that only repairs leaves those alone that allow nothing.
-    pub(in crate::pools) fn is_about(&self, pool: Option<&String>) -> bool {
+    pub(crate) fn is_about(&self, pool: Option<&String>) -> bool {
         !self.is_alone || pool.is_some_and(|pool| self.looks_after(pool))
     }
 
     /// Hides all other pools from the engine.
-    pub(in crate::pools) fn confine(&self, world: &mut World) {
+    pub(crate) fn confine(&self, world: &mut World) {
         for spec in &mut world.desired.clusters {
             spec.workers.retain(|pool| self.is_about(Some(&pool.id)));
         }
@@ -139,12 +146,12 @@ impl Repairs {
     }
 
     /// Whether what the last poll has shown of a machine is outdated by something that was done since.
-    pub(in crate::pools) fn has_changed(&self, system_id: &str) -> bool {
+    pub(crate) fn has_changed(&self, system_id: &str) -> bool {
         self.just_ended.contains(system_id)
     }
 
     /// Whether there is nothing to do, and nothing under way.
-    pub(in crate::pools) fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         !self.is_on || self.has_looked && !self.is_waiting()
     }
 
@@ -156,12 +163,12 @@ impl Repairs {
         self.next_ms = Some(self.next_ms.map_or(at_ms, |next| next.min(at_ms)));
     }
 
-    pub(in crate::pools) fn has_running_steps(&self) -> bool {
+    pub(crate) fn has_running_steps(&self) -> bool {
         !self.at.is_empty()
     }
 
     /// Whether something is under way.
-    pub(in crate::pools) fn is_at_work(&self) -> bool {
+    pub(crate) fn is_at_work(&self) -> bool {
         let is_idle = self.at.is_empty()
             && self.just_ended.is_empty()
             && self.named.is_empty()
@@ -170,12 +177,12 @@ impl Repairs {
     }
 
     /// Whether something is under way or will be.
-    pub(in crate::pools) fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         self.is_at_work() || self.next_ms.is_some()
     }
 
     /// Rests until the time is over or a step has ended. Steps go on meanwhile.
-    pub(in crate::pools) async fn rest(&mut self, time: impl Future<Output = ()>) {
+    pub(crate) async fn run_during(&mut self, time: impl Future<Output = ()>) {
         if self.running.is_empty() {
             return time.await;
         }
@@ -184,26 +191,23 @@ impl Repairs {
         }
     }
 
-    /// Begins a step. It goes on while the operation rests, and ends with it.
+    /// Registers a step for a machine. The step runs during [`Self::run_during`].
     pub(super) fn begin(
         &mut self,
-        driver: &PoolDriver,
-        goal: &PoolsGoal,
-        server: ToRepair,
-        label: Option<String>,
-        report: &Reporter,
+        system_id: String,
+        step: impl Future<Output = Ended> + Send + 'static,
     ) {
-        let (driver, goal, report) = (driver.clone(), goal.clone(), report.clone());
-        let (system_id, hostname) = (server.system_id.clone(), server.hostname.clone());
-        self.at.insert(system_id.clone());
-        self.running.push(Box::pin(async move {
-            let outcome = Box::pin(driver.repair_server(&goal, server, &report)).await;
-            Ended {
-                system_id,
-                hostname,
-                label,
-                outcome,
-            }
-        }));
+        self.at.insert(system_id);
+        self.running.push(Box::pin(step));
+    }
+
+    /// Whether the operation does nothing but repairs.
+    pub(crate) const fn is_repair_only(&self) -> bool {
+        self.is_alone
+    }
+
+    /// Whether a repair has asked the engine to redeploy this machine.
+    pub(crate) fn is_redeploying(&self, system_id: &str) -> bool {
+        self.installed_anew.contains(system_id)
     }
 }

@@ -1,22 +1,26 @@
-//! What is noted on a server that is serviced: what is done with it, and how far that is.
+//! Parameters of testing scripts, without their secrets.
+//!
+//! Annotations and saved plans identify a `service` call by its parameters. Secret values are replaced with a mask
+//! and not with a hash, because a hash of a password can be guessed offline.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use lifecycle_core::Millis;
 use lifecycle_core::spec::RepairStep;
-use sdk_transport::redact::MASK;
+use maas_client::Script;
+use sdk_transport::redact::{MASK, names_secret};
 use serde::{Deserialize, Serialize};
+use url::Url;
 
 use super::options::ServiceOptions;
-use super::parameters;
-use super::parameters::Parameters;
 
 /// The key of the note.
 pub(super) const SERVICE: &str = "palette-maas.service";
 
 /// What is done with each server of one call.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Job {
+pub(super) struct JobSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -26,7 +30,7 @@ pub(super) struct Job {
     pub(super) repair: Option<RepairStep>,
 }
 
-impl Job {
+impl JobSpec {
     pub(super) fn of(options: &ServiceOptions) -> Self {
         let mut tests = options.tests.clone();
         tests.sort();
@@ -40,7 +44,7 @@ impl Job {
     /// Returns whether both describe the same call. Masked parameters match any value.
     pub(super) fn is_same_as(&self, other: &Self) -> bool {
         (&self.tests, self.repair) == (&other.tests, other.repair)
-            && parameters::agree(&self.parameters, &other.parameters)
+            && parameters_match(&self.parameters, &other.parameters)
     }
 }
 
@@ -59,7 +63,7 @@ pub(super) enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Note {
     #[serde(flatten)]
-    pub(super) job: Job,
+    pub(super) job: JobSpec,
     pub(super) phase: Phase,
     /// When the phase began.
     pub(super) since_ms: Millis,
@@ -83,14 +87,14 @@ impl Note {
 }
 
 /// Whether somebody services this machine: it is left alone meanwhile, also if a later version has written what is done with it.
-pub(in super::super) fn is_under_way(notes: &BTreeMap<String, String>) -> bool {
+pub(crate) fn is_under_way(notes: &BTreeMap<String, String>) -> bool {
     notes.contains_key(SERVICE) && Note::read(notes).is_none_or(|note| note.phase != Phase::Done)
 }
 
 /// Returns the key and value of the service annotation with every parameter masked.
 ///
 /// Earlier releases stored passwords in it. An unreadable value becomes `{}`, which still means "in progress".
-pub(in super::super) fn masked_annotation(
+pub(crate) fn masked_service_annotation(
     annotations: &BTreeMap<String, String>,
 ) -> Option<(&'static str, String)> {
     annotations.get(SERVICE)?;
@@ -101,4 +105,96 @@ pub(in super::super) fn masked_annotation(
         MASK.clone_into(value);
     }
     Some(note.written())
+}
+
+/// Values by script name and parameter name.
+pub(super) type Parameters = BTreeMap<String, BTreeMap<String, String>>;
+
+/// Masks passwords, and the credentials and query strings of URLs.
+pub(super) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Parameters {
+    let mut masked = parameters.clone();
+    for (name, value) in masked.values_mut().flatten() {
+        *value = match is_secret(name, scripts) {
+            true => MASK.to_owned(),
+            false => without_credentials(value).into_owned(),
+        };
+    }
+    masked
+}
+
+/// Returns the values that are secret as a whole.
+pub(super) fn secret_parameters<'a>(
+    parameters: &'a Parameters,
+    scripts: &'a [Script],
+) -> impl Iterator<Item = &'a str> {
+    let all = parameters.values().flatten();
+    all.filter(|(name, _)| is_secret(name, scripts))
+        .map(|(_, value)| &**value)
+}
+
+/// Returns whether two sets of parameters can belong to the same call. Either set may be masked.
+fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
+    let is_same = |one: &str, other: &str| {
+        one == MASK || other == MASK || without_credentials(one) == without_credentials(other)
+    };
+    let values_agree = |(one, other): (&BTreeMap<String, String>, &BTreeMap<String, String>)| {
+        let mut values = one.values().zip(other.values());
+        one.keys().eq(other.keys()) && values.all(|(one, other)| is_same(one, other))
+    };
+    one.keys().eq(other.keys()) && one.values().zip(other.values()).all(values_agree)
+}
+
+/// Looks at all scripts, so that a password stays secret if its script name is misspelled.
+fn is_secret(name: &str, scripts: &[Script]) -> bool {
+    let mut declarations = scripts
+        .iter()
+        .filter_map(|script| script.parameters.get(name));
+    names_secret(name) || declarations.any(|declaration| declaration["type"] == "password")
+}
+
+fn without_credentials(value: &str) -> Cow<'_, str> {
+    let Some(mut url) = Url::parse(value).ok().filter(Url::has_host) else {
+        return value.into();
+    };
+    if url.username().is_empty() && url.password().is_none() && url.query().is_none() {
+        return value.into();
+    }
+    // Both calls fail only for URLs that cannot hold credentials.
+    let _ = (url.set_password(None), url.set_username(""));
+    url.set_query(None);
+    String::from(url).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn parameters(version: &str) -> Parameters {
+        let values = json!({"fw": {
+            "login": "hunter2", "api_token": "hunter3", "version": version,
+            "image": "https://ada:hunter4@files.test/fw.bin?signature=hunter5",
+        }});
+        serde_json::from_value(values).unwrap()
+    }
+
+    #[test]
+    fn masked_parameters_identify_the_call_without_its_secrets() {
+        let script = json!({"name": "fw", "parameters": {"login": {"type": "password"}}});
+        let masked = mask_parameters(
+            &parameters("2.19"),
+            &[serde_json::from_value(script).unwrap()],
+        );
+        assert!(!format!("{masked:?}").contains("hunter"), "{masked:?}");
+        assert_eq!(masked["fw"]["image"], "https://files.test/fw.bin");
+        assert!(
+            parameters_match(&masked, &parameters("2.19"))
+                && parameters_match(&parameters("2.19"), &masked)
+        );
+        assert!(
+            !parameters_match(&masked, &parameters("2.20"))
+                && !parameters_match(&masked, &Parameters::new())
+        );
+    }
 }

@@ -6,34 +6,37 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use lifecycle_core::{Millis, duration_text, ms_of};
-use maas_client::{Machine, MachineHandle, NodeStatus, PowerState, TestOptions};
+use maas_client::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerState, TestOptions};
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 use tokio::sync::Mutex;
 
 use super::annotation::{Note, Phase, SERVICE};
-use super::call::Service;
+use super::preflight::{is_cut, power_cut_error};
+use super::{OFF_WITHIN_S, ServiceRun};
 use crate::Problem;
 use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
-use crate::pools::driver::PoolDriver;
+use crate::pools::context::Context;
+use crate::pools::execute::testing::has_passed_since;
+use crate::pools::guard::Guard;
 use crate::pools::hooks::Hook;
-use crate::pools::program::Program;
-use crate::pools::store::ownership::{LEASE_MS, RENEWED_AFTER_MS};
+use crate::pools::nodes::drain::drain_for_service;
+use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::readiness::{has_ready_signal, unready_reason_for};
+use crate::pools::store::lease::{ControllerId, LEASE_MS, RENEW_INTERVAL_MS};
+use crate::problem::tolerate;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::is_transient;
-
-/// A server that does not come back within this time after a restart has failed.
-pub(super) const START_S: u32 = 3600;
 
 /// So long a server gets to start where neither Kubernetes nor a port nor a function says that it has. MAAS calls it Deployed before that.
 const BLIND_S: u32 = 600;
 /// A request that was sent has an effect within this time, or none.
 const SENT_WITHIN_MS: Millis = 120_000;
 
-pub(super) struct Turn<'a> {
-    pub(super) service: &'a Service<'a>,
+pub(super) struct ServiceJob<'a> {
+    pub(super) service: &'a ServiceRun<'a>,
     /// Those of the service.
-    pub(super) driver: &'a PoolDriver,
+    pub(super) ctx: &'a Context,
     pub(super) report: &'a Reporter,
     pub(super) system_id: String,
     pub(super) hostname: String,
@@ -41,11 +44,11 @@ pub(super) struct Turn<'a> {
     noted: Mutex<Option<Note>>,
 }
 
-impl<'a> Turn<'a> {
-    pub(super) fn new(service: &'a Service<'a>, system_id: String, hostname: String) -> Self {
+impl<'a> ServiceJob<'a> {
+    pub(super) fn new(service: &'a ServiceRun<'a>, system_id: String, hostname: String) -> Self {
         Self {
             service,
-            driver: service.driver,
+            ctx: service.ctx,
             report: service.report,
             system_id,
             hostname,
@@ -58,8 +61,8 @@ impl<'a> Turn<'a> {
         let mut work = std::pin::pin!(self.serve(begun));
         loop {
             // Others see that somebody is at it.
-            let pause = Duration::from_millis(RENEWED_AFTER_MS.unsigned_abs());
-            let pause = self.driver.clock.sleep(pause);
+            let pause = Duration::from_millis(RENEW_INTERVAL_MS.unsigned_abs());
+            let pause = self.ctx.clock.sleep(pause);
             match select(work.as_mut(), std::pin::pin!(pause)).await {
                 Either::Left((outcome, _)) => return outcome,
                 Either::Right(((), _)) => self.renew().await?,
@@ -108,7 +111,7 @@ impl<'a> Turn<'a> {
     }
 
     pub(super) fn machine(&self) -> MachineHandle {
-        self.driver.maas.machine(&self.system_id)
+        self.ctx.maas.machine(&self.system_id)
     }
 
     /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
@@ -120,10 +123,10 @@ impl<'a> Turn<'a> {
 
     /// Calls what a program asked for, with the server as it is now, unless it belongs to somebody else by now.
     pub(super) async fn call(&self, hook: Hook) -> Result<(), Error> {
-        let (seen, hooks) = (self.service.look().await?, &self.driver.hooks);
-        match seen.held_machine(&self.system_id) {
-            Some((machine, owner)) if self.driver.identity.owns(machine).await? => {
-                let machine = seen.node_seen(machine, owner);
+        let (snapshot, hooks) = (self.service.read_snapshot().await?, &self.ctx.hooks);
+        match snapshot.member(&self.system_id) {
+            Some((machine, owner)) if self.ctx.identity.owns(machine).await? => {
+                let machine = snapshot.to_node_status(machine, owner);
                 hooks.call(hook, &machine).await.map(drop)
             }
             _ => Ok(()),
@@ -132,18 +135,18 @@ impl<'a> Turn<'a> {
 
     /// Keeps others from replacing the server while it is away, or lets them look after it again.
     pub(super) async fn hold(&self, is_held: bool) -> Result<(), Error> {
-        let Some(manager) = &self.service.goal.manager else {
+        let Some(manager) = &self.service.desired.manager else {
             return Ok(());
         };
         let run = is_held.then_some(&*self.service.program);
         manager
-            .set_remediation_hold(&self.service.goal.spec.id, &self.system_id, run)
+            .set_remediation_hold(&self.service.desired.spec.id, &self.system_id, run)
             .await
     }
 
     /// Another program may be at it, or have ended without a word.
     async fn wait_for_other(&self, note: &Note) -> Result<(), Error> {
-        let other = Program::read(&note.by);
+        let other = ControllerId::parse(&note.by);
         let Some(other) = other.filter(|_| note.by != self.service.program) else {
             return Ok(());
         };
@@ -183,8 +186,8 @@ impl<'a> Turn<'a> {
             renewed_ms: now_ms,
             boot_id,
         };
-        self.driver
-            .mark(&self.system_id, vec![note.written()])
+        self.ctx
+            .annotate(&self.system_id, vec![note.written()])
             .await?;
         *noted = Some(note.clone());
         Ok(note)
@@ -201,7 +204,7 @@ impl<'a> Turn<'a> {
         note.by.clone_from(&self.service.program);
         note.renewed_ms = self.report.now_ms();
         let marks = vec![note.written()];
-        match self.driver.mark(&self.system_id, marks).await {
+        match self.ctx.annotate(&self.system_id, marks).await {
             // Another time will do. One that belongs to nobody any more is noticed where it is waited for.
             Err(error) if is_transient(&error) || error.kind() == ErrorKind::StateConflict => {
                 Ok(())
@@ -243,9 +246,9 @@ impl<'a> Turn<'a> {
             }
         }
         let machine = self.machine().get().await?;
-        addresses::track(self.driver, &machine).await?;
-        let gate = self.driver.gate();
-        gate.test(&machine, &options).await.map(drop)
+        addresses::track(self.ctx, &machine).await?;
+        let guard = Guard::new(self.ctx);
+        guard.test(&machine, &options).await.map(drop)
     }
 
     /// Waits until the server is off, or its tests are over. What an earlier call began and nobody finished is begun anew.
@@ -256,7 +259,7 @@ impl<'a> Turn<'a> {
             let passed_ms = self.report.now_ms().saturating_sub(note.since_ms);
             let left_ms = SENT_WITHIN_MS.saturating_sub(passed_ms).max(0);
             let left = Duration::from_millis(left_ms.unsigned_abs());
-            self.driver.clock.sleep(left).await;
+            self.ctx.clock.sleep(left).await;
         }
         if note.job.tests.is_empty() {
             let now = self.current_machine().await?;
@@ -276,14 +279,14 @@ impl<'a> Turn<'a> {
         let has_failed = now.status == NodeStatus::FailedTesting;
         if has_failed {
             // Otherwise MAAS would make the machine Ready once its tests pass.
-            now = self.driver.gate().override_failed_testing(&now).await?;
+            now = Guard::new(self.ctx).override_failed_testing(&now).await?;
         }
-        addresses::secure(self.driver, &now, self.report).await?;
+        addresses::reserve_released(self.ctx, &now, self.report).await?;
         if has_failed {
             // Only MAAS's test system can be running, so no shutdown is needed.
             self.test().await?;
         } else if now.status == NodeStatus::Deployed {
-            let has_passed = self.driver.has_passed_since(&self.system_id, note.since_ms);
+            let has_passed = has_passed_since(self.ctx, &self.system_id, note.since_ms);
             if !has_passed.await? {
                 self.work().await?;
             }
@@ -306,7 +309,7 @@ impl<'a> Turn<'a> {
 
     /// Waits until the machine runs, and Kubernetes knows that it has rebooted. Returns whether its cluster keeps it.
     async fn come_back(&self, note: &Note) -> Result<bool, Error> {
-        let (driver, goal, report) = (self.driver, self.service.goal, self.report);
+        let (ctx, desired, report) = (self.ctx, self.service.desired, self.report);
         let (name, since_ms) = (&self.hostname, report.now_ms());
         let check_deadline = |why: &str| {
             let within_s = self.service.back_within_s();
@@ -331,16 +334,13 @@ impl<'a> Turn<'a> {
             if !self.service.until(look).await? {
                 return Ok(false);
             }
-            let seen = self.service.look().await?;
-            if !driver.can_tell(goal, &seen, &self.system_id) {
+            let snapshot = self.service.read_snapshot().await?;
+            if !has_ready_signal(ctx, desired, &snapshot, &self.system_id) {
                 let time = duration_text(BLIND_S);
                 report.step(format!(
                     "giving {name} {time} to start: nothing says when it has"
                 ));
-                driver
-                    .clock
-                    .sleep(Duration::from_secs(BLIND_S.into()))
-                    .await;
+                ctx.clock.sleep(Duration::from_secs(BLIND_S.into())).await;
             }
             // If the BMC does not respond, the stored power state is all there is.
             let power = self.machine().query_power_state().await;
@@ -353,19 +353,19 @@ impl<'a> Turn<'a> {
 
     /// Whether the server is back, and its cluster keeps it; or what it lacks.
     async fn is_back(&self, note: &Note) -> Result<ControlFlow<bool, String>, Error> {
-        let (driver, goal) = (self.driver, self.service.goal);
-        let seen = driver.look_with_workers(goal).await?;
-        let Some((machine, owner)) = seen.held_machine(&self.system_id) else {
-            return Ok(match goal.manager {
+        let (ctx, desired) = (self.ctx, self.service.desired);
+        let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+        let Some((machine, owner)) = snapshot.member(&self.system_id) else {
+            return Ok(match desired.manager {
                 Some(_) => ControlFlow::Break(false),
                 None => ControlFlow::Continue("it does not belong to these pools any more".into()),
             });
         };
         if machine.status == NodeStatus::Deployed && machine.power_state == PowerState::Off {
-            driver.gate().power_on_if_off(machine).await?;
+            Guard::new(ctx).power_on_if_off(machine).await?;
         }
-        let why = driver.why_unready(goal, &seen, machine, owner).await;
-        let workers = seen.workers.as_ref();
+        let why = unready_reason_for(ctx, desired, &snapshot, machine, owner).await;
+        let workers = snapshot.workers.as_ref();
         let boot_id = workers.and_then(|workers| workers.boot_id(&self.system_id));
         let is_same_start = note.boot_id.is_some() && boot_id == note.boot_id;
         let why = why.or_else(|| is_same_start.then(|| "it has not started anew".to_owned()));
@@ -373,17 +373,21 @@ impl<'a> Turn<'a> {
     }
 
     async fn boot_id(&self) -> Result<Option<String>, Error> {
-        let workers = self.service.look().await?.workers;
+        let workers = self.service.read_snapshot().await?.workers;
         Ok(workers.and_then(|workers| workers.boot_id(&self.system_id)))
     }
 
     /// Has the scheduler and the autoscaler leave the node out, or count on it again.
     pub(super) async fn cordon(&self, is_out: bool) -> Result<(), Error> {
-        let Some(workers) = self.service.look().await?.workers else {
+        let Some(workers) = self.service.read_snapshot().await?.workers else {
             return Ok(());
         };
-        workers.keep_node(&self.system_id, is_out).await?;
-        workers.set_out(&self.system_id, SERVICE, is_out).await
+        workers
+            .set_scale_down_disabled(&self.system_id, is_out)
+            .await?;
+        workers
+            .set_service_cordon(&self.system_id, SERVICE, is_out)
+            .await
     }
 
     /// Has all pods leave that can. A budget that does not allow it in time puts the server back into service.
@@ -392,14 +396,14 @@ impl<'a> Turn<'a> {
         let (name, since_ms) = (&self.hostname, self.report.now_ms());
         let found = Mutex::new(None);
         let look = async || {
-            let seen = self.service.look().await?;
-            let (goal, mut found) = (self.service.goal, found.lock().await);
-            let left = seen.what_stays(goal, &self.system_id, since_ms, &mut found);
+            let snapshot = self.service.read_snapshot().await?;
+            let (desired, mut found) = (self.service.desired, found.lock().await);
+            let left = drain_for_service(&snapshot, desired, &self.system_id, since_ms, &mut found);
             Ok(match left.await? {
                 None => ControlFlow::Break(None),
-                Some(left) if left.is_late => ControlFlow::Break(Some(left.why)),
+                Some(left) if left.is_late => ControlFlow::Break(Some(left.reason)),
                 Some(left) => {
-                    ControlFlow::Continue(format!("{name} is not drained yet: {}", left.why))
+                    ControlFlow::Continue(format!("{name} is not drained yet: {}", left.reason))
                 }
             })
         };
@@ -409,15 +413,148 @@ impl<'a> Turn<'a> {
         self.cordon(false).await?;
         self.hold(false).await?;
         let marks = vec![(SERVICE, String::new())];
-        self.driver.mark(&self.system_id, marks).await?;
+        self.ctx.annotate(&self.system_id, marks).await?;
         self.service.note_out(name, false);
         let message = format!("{name} cannot be taken out of service: {why}");
         Err(Error::refused(NOT_SERVICED, message).with_hint(
             "it is in service again; give its pods more room, or the pool a longer `drain_deadline_s`",
         ))
     }
+
+    /// Has the system go down before its server is restarted or tested: by whoever was named where MAAS would cut its power, else by MAAS.
+    pub(super) async fn ask_to_shut_down(&self) -> Result<(), Error> {
+        let machine = self.current_machine().await?;
+        if machine.power_state == PowerState::Off {
+            return Ok(());
+        }
+        let (ctx, options) = (self.ctx, self.service.options);
+        let name = &machine.hostname;
+        let is_cut = is_cut(&machine);
+        if is_cut && !ctx.hooks.has(Hook::ShutDown) && !options.allow_power_cut {
+            return Err(power_cut_error(name));
+        }
+        self.report.announce(format!("shutting {name} down")).await;
+        if is_cut && ctx.hooks.has(Hook::ShutDown) {
+            return self.call(Hook::ShutDown).await;
+        }
+        // Only the power state tells what has become of that.
+        let soft = PowerOffOptions::new().stop_mode("soft");
+        match Guard::new(ctx).power_off(&machine, &soft).await {
+            Err(error) if may_be_in_progress(&error) => Ok(()),
+            asked => asked.map(drop),
+        }
+    }
+
+    /// Has the system go down, and waits until it has.
+    pub(super) async fn shut_down(&self) -> Result<(), Error> {
+        self.ask_to_shut_down().await?;
+        let name = &self.hostname;
+        let waiting = within(SHUT_DOWN_S);
+        let off = self.machine().wait_power(PowerState::Off, &waiting).await;
+        off.map(drop).map_err(|error| match error.kind() {
+            ErrorKind::Timeout => {
+                let time = duration_text(SHUT_DOWN_S);
+                let message = format!("{name} has not shut down within {time}");
+                Error::new(ErrorKind::FailedState, message).with_hint(
+                    "it stays out of service and keeps its power: look at its console; the same call goes on",
+                )
+            }
+            _ => error,
+        })
+    }
+
+    /// Waits until the test system has powered off, so that it is not mistaken for the installed system.
+    pub(super) async fn wait_for_test_system(&self) -> Result<(), Error> {
+        let waiting = within(TEST_SYSTEM_OFF_S);
+        let off = self.machine().wait_power(PowerState::Off, &waiting).await;
+        tolerate(&[ErrorKind::Timeout], off).map(drop)
+    }
+
+    /// Keeps MAAS from giving the automatic addresses of a machine that has failed its tests to another machine.
+    pub(super) async fn keep_addresses(&self) -> Result<(), Error> {
+        let machine = self.machine().get().await?;
+        if machine.status != NodeStatus::FailedTesting || !addresses::are_tracked(&machine) {
+            return Ok(());
+        }
+        // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose its next step.
+        if self.service.job.repair.is_none() {
+            // If this fails, the addresses are reserved below.
+            drop(Guard::new(self.ctx).override_failed_testing(&machine).await);
+        }
+        self.wait_for_test_system().await?;
+        let machine = self.machine().get().await?;
+        addresses::reserve_released(self.ctx, &machine, self.report).await
+    }
+
+    /// Ends the call, with what the cluster allows.
+    pub(super) async fn replaced(&self) -> Error {
+        let (name, service) = (&self.hostname, self.service);
+        service.note_out(name, false);
+        let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await;
+        let limit = snapshot
+            .ok()
+            .and_then(|snapshot| snapshot.cluster.remediation_warning);
+        let limit = limit.map_or_else(String::new, |limit| format!(". {limit}"));
+        let cluster = &service.desired.spec.id;
+        let message = format!(
+            "{cluster} has replaced {name} while it was out of service, and no further server leaves{limit}"
+        );
+        Error::refused(NOT_SERVICED, message).with_hint("the same call goes on with the others")
+    }
+
+    /// Withdraws where another program has written after this one that it has the server.
+    pub(super) async fn check_claim(&self) -> Result<(), Error> {
+        if self.service.job.repair.is_none() {
+            return Ok(());
+        }
+        self.ctx.clock.sleep(CLAIMED_WITHIN).await;
+        let machine = self.machine().get().await?;
+        let note = Note::read(&machine.workload_annotations);
+        if note.is_some_and(|note| note.by == self.service.program) {
+            return Ok(());
+        }
+        let message = format!("another program looks after {}", self.hostname);
+        Err(Error::refused(OTHER_PROGRAM, message))
+    }
+
+    /// Cuts the power, and waits until it is off.
+    pub(super) async fn cut_power(&self) -> Result<(), Error> {
+        let name = &self.hostname;
+        let machine = self.current_machine().await?;
+        if machine.power_state == PowerState::Off {
+            return Ok(());
+        }
+        self.report
+            .announce(format!("cutting the power of {name}"))
+            .await;
+        let guard = Guard::new(self.ctx);
+        guard.power_off(&machine, &PowerOffOptions::new()).await?;
+        let waiting = within(OFF_WITHIN_S);
+        let off = self.machine().wait_power(PowerState::Off, &waiting).await;
+        off.map(drop)
+    }
 }
 
-pub(super) fn within(seconds: u32) -> WaitOptions {
+fn within(seconds: u32) -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(seconds.into()))
 }
+
+/// A system that is not off after this time is left as it is.
+const SHUT_DOWN_S: u32 = 1800;
+
+/// Whether MAAS may still be at it: it answers once the server is off, or after some minutes with an error.
+fn may_be_in_progress(error: &Error) -> bool {
+    matches!(
+        error.kind(),
+        ErrorKind::OutcomeUnknown
+            | ErrorKind::ServerError
+            | ErrorKind::Timeout
+            | ErrorKind::Transport
+            | ErrorKind::Unavailable
+    )
+}
+
+/// Maximum time for the test system to power off. A machine that is still on after that has booted its installed system.
+const TEST_SYSTEM_OFF_S: u32 = 300;
+/// A note that another program has begun to write meanwhile can be read after this time.
+const CLAIMED_WITHIN: Duration = Duration::from_secs(15);

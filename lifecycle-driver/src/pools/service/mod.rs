@@ -1,124 +1,96 @@
-//! Servers serviced in turns: restarted, or tested with scripts of MAAS, while the others carry on.
+//! Rolling restarts and rolling hardware tests.
 //!
-//! What is done with a server is noted on it in MAAS, so that the same call goes on after an interruption with those that are left.
+//! An annotation on each machine records its progress, so repeating an interrupted call resumes it.
 
-mod after_tests;
-mod annotation;
-mod call;
+pub(super) mod annotation;
 mod job;
-mod options;
-mod parameters;
-mod preflight;
-mod readiness;
-mod repair;
-mod replaced;
+pub(super) mod options;
+pub(super) mod preflight;
+pub(super) mod repair;
 mod scheduler;
-mod shut_down;
-mod targets;
+pub(super) mod targets;
 
-pub(super) use self::annotation::{is_under_way, masked_annotation};
-pub(super) use self::preflight::{left_alone, left_out};
-pub(super) use self::repair::{Repaired, ToRepair, repair_left};
-pub(super) use self::targets::Whose;
+use std::collections::BTreeSet;
+use std::ops::ControlFlow;
+use std::sync::{Mutex, PoisonError};
 
-pub use self::options::{ServiceOptions, ServicePreview, ServicedPools};
-pub use self::targets::Servers;
-
-use std::sync::Mutex;
-
-use futures_util::future::BoxFuture;
+use lifecycle_core::spec::RepairStep;
 use sdk_transport::Error;
 
-use self::call::Service;
-use super::desired::PoolsGoal;
-use super::driver::PoolDriver;
-use super::file::PoolsFile;
-use super::program::OwnProgram;
-use crate::plan::agreement::plan_changed_error;
-use crate::problem::problems_to_error;
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::status::count;
+use self::annotation::JobSpec;
+use self::options::ServiceOptions;
+use super::context::Context;
+use super::desired::DesiredState;
+use super::observe::read_snapshot_with_nodes;
+use super::snapshot::Snapshot;
+use crate::reconcile::operation::Reporter;
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
 
-impl PoolDriver {
-    /// What [`PoolDriver::service`] would do. Changes nothing.
-    ///
-    /// # Errors
-    /// Those of the clients. What stands in the way is in [`ServicePreview::blockers`].
-    pub fn preview_service<'a>(
-        &'a self,
-        file: &'a PoolsFile,
-        options: &'a ServiceOptions,
-    ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
-        Box::pin(async move { Servers::of_pools(self, file).preview_service(options).await })
+/// One call, and the servers that it has out of service.
+struct ServiceRun<'a> {
+    ctx: &'a Context,
+    desired: &'a DesiredState,
+    options: &'a ServiceOptions,
+    job: JobSpec,
+    /// Nothing can leave a server that does not answer.
+    is_silent: bool,
+    report: &'a Reporter,
+    /// Who does it, as others read it.
+    program: String,
+    /// The host names of servers that this call or an earlier one of its kind has taken out of service.
+    out: Mutex<BTreeSet<String>>,
+}
+
+impl ServiceRun<'_> {
+    /// Waits for something that concerns these servers. The time of the whole call ends that, too.
+    async fn until<T: Send, F>(&self, look: impl FnMut() -> F + Send) -> Result<T, Error>
+    where
+        F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
+    {
+        let options = without_timeout(&self.ctx.watch);
+        poll_until(&self.ctx.clock, &options, self.report, look).await
     }
 
-    /// Services the servers of a document's pools in turns: see [`Servers::service`].
-    ///
-    /// # Errors
-    /// As there.
-    pub fn service(&self, file: &PoolsFile, options: &ServiceOptions) -> Operation<ServicedPools> {
-        Servers::of_pools(self, file).service(options)
+    /// All servers as they are now. Those that do not answer for a while are waited for.
+    async fn read_snapshot(&self) -> Result<Snapshot, Error> {
+        let look = async || {
+            let snapshot = read_snapshot_with_nodes(self.ctx, self.desired).await?;
+            Ok(ControlFlow::Break(snapshot))
+        };
+        self.until(look).await
     }
 
-    async fn carry_out_service(
-        &self,
-        goal: &PoolsGoal,
-        options: &ServiceOptions,
-        report: &Reporter,
-    ) -> Result<ServicedPools, Error> {
-        let name = goal.spec.id.clone();
-        report.step(format!("looking at the servers of {name}"));
-        let began = report.local_timestamp();
-        let mut work = self.work_for(goal, options).await?;
-        let began = report.corrected_ms(began);
-        let Some(needed) = work.preview.agreement.take() else {
-            return Err(problems_to_error(&work.preview.blockers));
-        };
-        self.limits.check(&needed, 0, None)?;
-        let agreed = self.limits.agreement.as_ref();
-        let more = agreed.map_or_else(Vec::new, |agreed| agreed.describe_excess(&needed));
-        if !more.is_empty() {
-            // Those that were begun come back into service.
-            work.turns.retain(|server| server.begun.is_some());
+    fn note_out(&self, hostname: &str, is_out: bool) {
+        let mut out = self.out.lock().unwrap_or_else(PoisonError::into_inner);
+        if is_out {
+            out.insert(hostname.to_owned());
+        } else {
+            out.remove(hostname);
         }
-        for problem in &work.preview.warnings {
-            report.warn(problem.clone());
-        }
-        if let Some(manager) = &goal.manager {
-            for system_id in &work.stranded {
-                manager.set_remediation_hold(&name, system_id, None).await?;
-            }
-        }
-        report.set_resume_hint(format!(
-            "a server of {name} may be out of service: the same call goes on"
-        ));
-        let mut machines = [&*work.preview.done, &*work.preview.machines].concat();
-        let own = OwnProgram::begin(began);
-        let service = Service {
-            driver: self,
-            goal,
-            options,
-            job: work.job,
-            is_silent: false,
-            report,
-            program: own.program.to_string(),
-            out: Mutex::default(),
-        };
-        let (done, most_s) = (count(work.preview.done.iter()), work.preview.most_s);
-        let left_out = service.run(work.turns, done, most_s).await?;
-        machines.retain(|hostname| !left_out.contains(hostname));
-        if !more.is_empty() {
-            return Err(plan_changed_error(
-                &name,
-                &more,
-                "no other server was touched",
-            ));
-        }
-        service.forget(&machines).await?;
-        Ok(ServicedPools {
-            name,
-            machines,
-            duration_s: report.duration_s(),
-        })
+    }
+
+    /// Whether nobody asks the system first.
+    fn cuts_power(&self) -> bool {
+        self.is_silent
+            && self
+                .job
+                .repair
+                .is_some_and(|step| step > RepairStep::Restart)
+    }
+
+    fn off_within_s(&self) -> u32 {
+        self.job.repair.map_or(START_S, |_| OFF_WITHIN_S)
+    }
+
+    fn back_within_s(&self) -> u32 {
+        self.job.repair.map_or(START_S, |_| BACK_WITHIN_S)
     }
 }
+
+/// A server that does not come back within this time after a restart has failed.
+const START_S: u32 = 3600;
+/// So long a system that may hang gets to shut down.
+const OFF_WITHIN_S: u32 = 600;
+/// So long a server that was silent gets to start and to be ready: firmware takes ten minutes where there is much memory.
+const BACK_WITHIN_S: u32 = 1800;

@@ -49,7 +49,7 @@ impl ServiceOptions {
     }
 }
 
-/// What [`Servers::service`](crate::pools::Servers::service) would do.
+/// What [`ServiceTargets::service`](crate::pools::Servers::service) would do.
 #[plain]
 pub struct ServicePreview {
     /// Whose the servers are.

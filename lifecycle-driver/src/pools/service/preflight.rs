@@ -8,17 +8,18 @@ use lifecycle_core::{Owner, ms_of};
 use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind};
 
-use super::annotation::{Job, Note, Phase, is_under_way};
+use super::annotation::{JobSpec, Note, Phase, is_under_way, mask_parameters, secret_parameters};
 use super::options::{ServiceOptions, ServicePreview};
-use super::parameters;
-use super::shut_down;
-use super::shut_down::is_cut;
-use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
-use crate::pools::desired::PoolsGoal;
-use crate::pools::driver::PoolDriver;
+use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
+use crate::pools::context::Context;
+use crate::pools::desired::DesiredState;
+use crate::pools::execute::testing::{is_passing, list_test_scripts, test_results, unknown_tests};
+use crate::pools::guard::with_affected_machines;
 use crate::pools::hooks::Hook;
-use crate::pools::scripts::{is_good, unknown_tests};
-use crate::pools::snapshot::Seen;
+use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
+use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::snapshot::Snapshot;
+use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
 use crate::{Agreement, Problem, Purpose};
 
@@ -30,7 +31,7 @@ const UNLIMITED_S: u32 = 3600;
 /// What is to be done, as a call finds it.
 pub(super) struct ServiceWork {
     /// The job as annotations record it, with secrets masked.
-    pub(super) job: Job,
+    pub(super) job: JobSpec,
     pub(super) preview: ServicePreview,
     /// Those that are left.
     pub(super) turns: Vec<Waiting>,
@@ -46,245 +47,246 @@ pub(super) struct Waiting {
     pub(super) begun: Option<Note>,
 }
 
-impl PoolDriver {
-    /// What this call has to do.
-    pub(super) async fn work_for(
-        &self,
-        goal: &PoolsGoal,
-        options: &ServiceOptions,
-    ) -> Result<ServiceWork, Error> {
-        let name = &goal.spec.id;
-        let seen = self.look_with_workers(goal).await?.or_foreign();
-        seen.held()?;
-        seen.check_pause()?;
-        let mut blockers = unknown_pools(goal, options);
-        blockers.extend(seen.owner_blocker());
-        let mut job = Job::of(options);
-        let scripts = self.scripts(&job.tests).await?;
-        parameters::secrets(&options.parameters, &scripts)
-            .for_each(|secret| self.maas.mask(secret));
-        job.parameters = parameters::masked(&options.parameters, &scripts);
-        blockers.extend(unfit(&job, &scripts));
-        if job.tests.is_empty() && options.older_than_s.is_some() {
-            let message =
-                "only tests leave results in MAAS by which older ones are known".to_owned();
-            blockers.push(refusal(message, "name tests, or service all servers"));
-        }
-        let (cluster, has_tests) = (&seen.cluster, !job.tests.is_empty());
-        if has_tests && let Some(why) = &cluster.tests_unsupported_reason {
-            blockers.push(refusal(why.clone(), "its servers can be restarted"));
-        }
-        if has_tests && self.maas.whoami().await?.is_no_administrator() {
-            let message = "only administrators of MAAS may test servers";
-            let error = Error::new(ErrorKind::Forbidden, message);
-            blockers.push(Problem::from_error(&error.with_hint("use the key of one")));
-        }
-        let hosts = self.vm_hosts().await?;
-        let mut servers: Vec<_> = seen.ours().collect();
-        let place = |pool: &Option<String>| {
-            let mut pools = goal.spec.pools();
-            pools.position(|it| Some(&it.id) == pool.as_ref())
-        };
-        // Those that were begun first: they are out of service.
-        servers.sort_by_key(|(machine, owner)| {
-            let is_begun = Note::read(&machine.workload_annotations)
-                .is_some_and(|note| note.job.is_same_as(&job) && note.phase != Phase::Done);
-            (!is_begun, place(&owner.pool), machine.hostname.clone())
-        });
-        let (mut turns, mut done) = (Vec::new(), Vec::new());
-        let (mut warnings, mut away) = (seen.foreign_warnings(), Vec::new());
-        let mut cut = Vec::new();
-        for (machine, owner) in servers {
-            let why_away = seen.why_away(machine, owner, options);
-            away.extend(why_away.as_ref().map(|why| named(machine, why)));
-            if !options.concerns(owner) {
-                continue;
-            }
-            if let Some(why) = why_away.or_else(|| left_out(&seen, machine)) {
-                warnings.push(left_alone(machine, &why));
-                continue;
-            }
-            let note = Note::read(&machine.workload_annotations);
-            // An earlier release may have stored secrets, which must not be written again.
-            let own = note.filter(|note| note.job.is_same_as(&job));
-            let own = own.map(|note| Note {
-                job: job.clone(),
-                ..note
-            });
-            if own.as_ref().is_some_and(|note| note.phase == Phase::Done) {
-                done.push(machine.hostname.clone());
-                continue;
-            }
-            if own.is_none()
-                && self
-                    .has_passed_lately(machine, &job, &scripts, options)
-                    .await?
-            {
-                continue;
-            }
-            if let Some(why) = why_not(machine, own.is_some(), &hosts) {
-                blockers.push(cannot(machine, &why));
-            }
-            let has_begun = own
+/// What this call has to do.
+pub(super) async fn plan_service(
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &ServiceOptions,
+) -> Result<ServiceWork, Error> {
+    let name = &desired.spec.id;
+    let snapshot = read_snapshot_with_nodes(ctx, desired).await?.or_foreign();
+    snapshot.require_members()?;
+    snapshot.check_pause()?;
+    let mut blockers = unknown_pools(desired, options);
+    blockers.extend(snapshot.owner_blocker());
+    let mut job = JobSpec::of(options);
+    let scripts = list_test_scripts(ctx, &job.tests).await?;
+    secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
+    job.parameters = mask_parameters(&options.parameters, &scripts);
+    blockers.extend(unfit(&job, &scripts));
+    if job.tests.is_empty() && options.older_than_s.is_some() {
+        let message = "only tests leave results in MAAS by which older ones are known".to_owned();
+        blockers.push(refusal(message, "name tests, or service all servers"));
+    }
+    let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
+    if has_tests && let Some(why) = &cluster.tests_unsupported_reason {
+        blockers.push(refusal(why.clone(), "its servers can be restarted"));
+    }
+    if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
+        let message = "only administrators of MAAS may test servers";
+        let error = Error::new(ErrorKind::Forbidden, message);
+        blockers.push(Problem::from_error(&error.with_hint("use the key of one")));
+    }
+    let hosts = list_vm_host_ids(ctx).await?;
+    let mut servers: Vec<_> = snapshot.members().collect();
+    let place = |pool: &Option<String>| {
+        let mut pools = desired.spec.pools();
+        pools.position(|it| Some(&it.id) == pool.as_ref())
+    };
+    // Those that were begun first: they are out of service.
+    servers.sort_by_key(|(machine, owner)| {
+        let is_begun = Note::read(&machine.workload_annotations)
+            .is_some_and(|note| note.job.is_same_as(&job) && note.phase != Phase::Done);
+        (!is_begun, place(&owner.pool), machine.hostname.clone())
+    });
+    let (mut turns, mut done) = (Vec::new(), Vec::new());
+    let (mut warnings, mut away) = (snapshot.foreign_warnings(), Vec::new());
+    let mut cut = Vec::new();
+    for (machine, owner) in servers {
+        let why_away = unavailable_reason(&snapshot, machine, owner, options);
+        away.extend(
+            why_away
                 .as_ref()
-                .is_some_and(|note| note.phase == Phase::Working);
-            if is_cut(machine) && !has_begun && !self.hooks.has(Hook::ShutDown) {
-                cut.push(&*machine.hostname);
-            }
-            turns.push(Waiting {
-                system_id: machine.system_id.clone(),
-                hostname: machine.hostname.clone(),
-                begun: own,
-            });
+                .map(|why| describe_unavailable(machine, why)),
+        );
+        if !options.concerns(owner) {
+            continue;
         }
-        if !cut.is_empty() {
-            let names = cut.join(", ");
-            if options.allow_power_cut {
-                warnings.push(shut_down::warning(&names));
-            } else {
-                blockers.push(Problem::from_error(&shut_down::refused(&names)));
-            }
+        if let Some(why) = why_away.or_else(|| skip_reason(&snapshot, machine)) {
+            warnings.push(skipped_warning(machine, &why));
+            continue;
         }
-        let replaces = cluster.remediation_warning.iter();
-        warnings.extend(replaces.map(|message| Problem::warning(REPLACED, message)));
-        if let Some(why) = &cluster.busy_reason {
-            warnings.push(warning(format!("the first server waits: {why}")));
+        let note = Note::read(&machine.workload_annotations);
+        // An earlier release may have stored secrets, which must not be written again.
+        let own = note.filter(|note| note.job.is_same_as(&job));
+        let own = own.map(|note| Note {
+            job: job.clone(),
+            ..note
+        });
+        if own.as_ref().is_some_and(|note| note.phase == Phase::Done) {
+            done.push(machine.hostname.clone());
+            continue;
         }
-        if let Some(workers) = &seen.workers {
-            let budgets = workers.strict_budgets().await?;
-            warnings.extend(budgets.iter().map(|budget| {
-                let message = format!(
-                    "the disruption budget {budget} lets no pod go now: servers that run one wait for it"
-                );
-                warning(message)
-            }));
+        if own.is_none() && has_passed_lately(ctx, machine, &job, &scripts, options).await? {
+            continue;
         }
-        let leaving: Vec<String> = turns.iter().map(|it| it.hostname.clone()).collect();
-        warnings.extend(seen.pods_that_end(&leaving).await?);
-        warnings.extend(seen.unread(&leaving).await?);
-        // Those that this call has out of service come back first.
-        if turns.first().is_some_and(|next| next.begun.is_none()) {
-            blockers.extend(no_room(&away, options.at_once()));
+        if let Some(why) = why_not(machine, own.is_some(), &hosts) {
+            blockers.push(cannot(machine, &why));
         }
-        let room = options.at_once().saturating_sub(away.len()).max(1);
-        let rounds = turns.len().div_ceil(room);
-        let tests_s: u32 = scripts.iter().map(limit_s).sum();
-        let drains = goal.spec.pools().map(|pool| pool.drain_deadline_s);
-        let drain_s = drains.max().filter(|_| seen.workers.is_some());
-        let turn_s = RESTART_S
-            .max(drain_s.unwrap_or(0))
-            .saturating_add(tests_s)
-            .saturating_add(options.between_s);
-        let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
-        let is_next = |machine: &Machine| turns.iter().any(|it| it.system_id == machine.system_id);
-        let masked = ServiceOptions {
-            parameters: job.parameters.clone(),
-            ..options.clone()
-        };
-        let agreement = Agreement::new(Purpose::Service, name, self.place(), fingerprint(&masked))
-            .of_machines(&seen, is_next);
-        let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
-        Ok(ServiceWork {
-            job,
-            preview: ServicePreview {
-                name: name.clone(),
-                machines: turns.iter().map(|server| server.hostname.clone()).collect(),
-                done,
-                agreement: blockers.is_empty().then(|| agreement.seal()),
-                blockers,
-                warnings,
-                most_s: rounds.saturating_mul(turn_s),
-            },
-            turns,
-            stranded: stranded.map(|it| it.system_id.clone()).collect(),
-        })
+        let has_begun = own
+            .as_ref()
+            .is_some_and(|note| note.phase == Phase::Working);
+        if is_cut(machine) && !has_begun && !ctx.hooks.has(Hook::ShutDown) {
+            cut.push(&*machine.hostname);
+        }
+        turns.push(Waiting {
+            system_id: machine.system_id.clone(),
+            hostname: machine.hostname.clone(),
+            begun: own,
+        });
     }
+    if !cut.is_empty() {
+        let names = cut.join(", ");
+        if options.allow_power_cut {
+            warnings.push(power_cut_warning(&names));
+        } else {
+            blockers.push(Problem::from_error(&power_cut_error(&names)));
+        }
+    }
+    let replaces = cluster.remediation_warning.iter();
+    warnings.extend(replaces.map(|message| Problem::warning(REPLACED, message)));
+    if let Some(why) = &cluster.busy_reason {
+        warnings.push(warning(format!("the first server waits: {why}")));
+    }
+    if let Some(workers) = &snapshot.workers {
+        let budgets = workers.blocking_budgets().await?;
+        warnings.extend(budgets.iter().map(|budget| {
+            let message = format!(
+                "the disruption budget {budget} lets no pod go now: servers that run one wait for it"
+            );
+            warning(message)
+        }));
+    }
+    let leaving: Vec<String> = turns.iter().map(|it| it.hostname.clone()).collect();
+    warnings.extend(unmanaged_pods_warning(&snapshot, &leaving).await?);
+    warnings.extend(drain_permission_warnings(&snapshot, &leaving).await?);
+    // Those that this call has out of service come back first.
+    if turns.first().is_some_and(|next| next.begun.is_none()) {
+        blockers.extend(no_room(&away, options.at_once()));
+    }
+    let room = options.at_once().saturating_sub(away.len()).max(1);
+    let rounds = turns.len().div_ceil(room);
+    let tests_s: u32 = scripts.iter().map(limit_s).sum();
+    let drains = desired.spec.pools().map(|pool| pool.drain_deadline_s);
+    let drain_s = drains.max().filter(|_| snapshot.workers.is_some());
+    let turn_s = RESTART_S
+        .max(drain_s.unwrap_or(0))
+        .saturating_add(tests_s)
+        .saturating_add(options.between_s);
+    let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
+    let is_next = |machine: &Machine| turns.iter().any(|it| it.system_id == machine.system_id);
+    let masked = ServiceOptions {
+        parameters: job.parameters.clone(),
+        ..options.clone()
+    };
+    let agreement = Agreement::new(
+        Purpose::Service,
+        name,
+        ctx.endpoints(),
+        fingerprint(&masked),
+    );
+    let agreement = with_affected_machines(agreement, &snapshot, is_next);
+    let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
+    Ok(ServiceWork {
+        job,
+        preview: ServicePreview {
+            name: name.clone(),
+            machines: turns.iter().map(|server| server.hostname.clone()).collect(),
+            done,
+            agreement: blockers.is_empty().then(|| agreement.seal()),
+            blockers,
+            warnings,
+            most_s: rounds.saturating_mul(turn_s),
+        },
+        turns,
+        stranded: stranded.map(|it| it.system_id.clone()).collect(),
+    })
+}
 
-    /// Whether silent servers can be tested as pools want it.
-    ///
-    /// # Errors
-    /// [`Refused`](ErrorKind::Refused) for scripts that there are not, and for those that would cost a server its disks or its addresses.
-    pub(in crate::pools) async fn check_repairs(
-        &self,
-        document: &PoolsDocument,
-    ) -> Result<(), Error> {
-        for repair in document.pools.iter().filter_map(|it| it.repair.as_ref()) {
-            let job = Job {
-                tests: repair.tests.clone(),
-                ..Job::default()
+/// Whether silent servers can be tested as pools want it.
+///
+/// # Errors
+/// [`Refused`](ErrorKind::Refused) for scripts that there are not, and for those that would cost a server its disks or its addresses.
+pub(crate) async fn check_repair_tests(
+    ctx: &Context,
+    document: &PoolsDocument,
+) -> Result<(), Error> {
+    for repair in document.pools.iter().filter_map(|it| it.repair.as_ref()) {
+        let job = JobSpec {
+            tests: repair.tests.clone(),
+            ..JobSpec::default()
+        };
+        let problems = unfit(&job, &list_test_scripts(ctx, &job.tests).await?);
+        if !problems.is_empty() {
+            return Err(problems_to_error(&problems));
+        }
+    }
+    Ok(())
+}
+
+/// Why a server in use cannot be restarted or tested.
+pub(crate) async fn repair_blocker(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    machine: &Machine,
+) -> Result<Option<String>, Error> {
+    if let Some(why) = skip_reason(snapshot, machine) {
+        return Ok(Some(why));
+    }
+    Ok(why_not(machine, true, &list_vm_host_ids(ctx).await?))
+}
+
+/// Why nobody gives a server back that does not answer.
+pub(crate) async fn replacement_blocker(
+    ctx: &Context,
+    machine: &Machine,
+) -> Result<Option<String>, Error> {
+    let why = why_kept(machine, &list_vm_host_ids(ctx).await?);
+    Ok(why.map(str::to_owned))
+}
+
+/// The system ids of machines that are VM hosts.
+async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
+    let hosts = match ctx.maas.vm_hosts().list().await {
+        // Later versions of MAAS have none.
+        Err(error) if error.kind() == ErrorKind::Gone => return Ok(BTreeSet::new()),
+        hosts => hosts?.complete()?,
+    };
+    let ids = hosts.into_iter().filter_map(|host| host.host?.system_id);
+    Ok(ids.collect())
+}
+
+/// Whether a server has passed all scripts of its tests within the time that was named.
+async fn has_passed_lately(
+    ctx: &Context,
+    machine: &Machine,
+    job: &JobSpec,
+    scripts: &[Script],
+    options: &ServiceOptions,
+) -> Result<bool, Error> {
+    let Some(older_than_s) = options.older_than_s else {
+        return Ok(false);
+    };
+    let since_ms = ctx.now_ms().saturating_sub(ms_of(older_than_s));
+    let sets = test_results(ctx, &machine.system_id).await?;
+    let passed = |script: &Script| {
+        sets.iter().any(|set| {
+            // One for each disk that it tests.
+            let mut results = set.results.iter().filter(|it| it.name == script.name);
+            let is_passed = |result: &ScriptResult| {
+                let ended = result.ended.map(Timestamp::as_millisecond);
+                is_passing(result.status) && ended.is_some_and(|ended| ended >= since_ms)
             };
-            let problems = unfit(&job, &self.scripts(&job.tests).await?);
-            if !problems.is_empty() {
-                return Err(problems_to_error(&problems));
-            }
-        }
-        Ok(())
-    }
-
-    /// Why a server in use cannot be restarted or tested.
-    pub(in crate::pools) async fn why_not_repaired(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-    ) -> Result<Option<String>, Error> {
-        if let Some(why) = left_out(seen, machine) {
-            return Ok(Some(why));
-        }
-        Ok(why_not(machine, true, &self.vm_hosts().await?))
-    }
-
-    /// Why nobody gives a server back that does not answer.
-    pub(in crate::pools) async fn why_not_replaced(
-        &self,
-        machine: &Machine,
-    ) -> Result<Option<String>, Error> {
-        let why = why_kept(machine, &self.vm_hosts().await?);
-        Ok(why.map(str::to_owned))
-    }
-
-    /// The system ids of machines that are VM hosts.
-    async fn vm_hosts(&self) -> Result<BTreeSet<String>, Error> {
-        let hosts = match self.maas.vm_hosts().list().await {
-            // Later versions of MAAS have none.
-            Err(error) if error.kind() == ErrorKind::Gone => return Ok(BTreeSet::new()),
-            hosts => hosts?.complete()?,
-        };
-        let ids = hosts.into_iter().filter_map(|host| host.host?.system_id);
-        Ok(ids.collect())
-    }
-
-    /// Whether a server has passed all scripts of its tests within the time that was named.
-    async fn has_passed_lately(
-        &self,
-        machine: &Machine,
-        job: &Job,
-        scripts: &[Script],
-        options: &ServiceOptions,
-    ) -> Result<bool, Error> {
-        let Some(older_than_s) = options.older_than_s else {
-            return Ok(false);
-        };
-        let since_ms = self.now_ms().saturating_sub(ms_of(older_than_s));
-        let sets = self.test_results(&machine.system_id).await?;
-        let passed = |script: &Script| {
-            sets.iter().any(|set| {
-                // One for each disk that it tests.
-                let mut results = set.results.iter().filter(|it| it.name == script.name);
-                let is_passed = |result: &ScriptResult| {
-                    let ended = result.ended.map(Timestamp::as_millisecond);
-                    is_good(result.status) && ended.is_some_and(|ended| ended >= since_ms)
-                };
-                results.next().is_some_and(is_passed) && results.all(is_passed)
-            })
-        };
-        let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
-        let mut others = others.into_iter();
-        Ok(!passed.is_empty() && others.all(|it| is_for_others(it, job, &sets)))
-    }
+            results.next().is_some_and(is_passed) && results.all(is_passed)
+        })
+    };
+    let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
+    let mut others = others.into_iter();
+    Ok(!passed.is_empty() && others.all(|it| is_for_others(it, job, &sets)))
 }
 
 /// Whether MAAS has left a script out on a machine when it ran others of its tag there: it is for other hardware.
-fn is_for_others(script: &Script, job: &Job, sets: &[ScriptSet]) -> bool {
+fn is_for_others(script: &Script, job: &JobSpec, sets: &[ScriptSet]) -> bool {
     let came = script.history.iter().filter_map(|it| it.created).min();
     let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
     !script.for_hardware.is_empty()
@@ -297,28 +299,28 @@ fn refusal(message: String, hint: impl Into<String>) -> Problem {
     Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
-fn unknown_pools(goal: &PoolsGoal, options: &ServiceOptions) -> Vec<Problem> {
-    let known: Vec<&str> = goal.spec.pools().map(|pool| &*pool.id).collect();
+fn unknown_pools(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {
+    let known: Vec<&str> = desired.spec.pools().map(|pool| &*pool.id).collect();
     let unknown = options
         .pools
         .iter()
         .filter(|name| !known.contains(&&***name));
     let problems = unknown.map(|name| {
-        if goal.manager.is_some() && *name == "control-plane" {
-            let message = format!("the control plane of {} is not serviced", goal.spec.id);
+        if desired.manager.is_some() && *name == "control-plane" {
+            let message = format!("the control plane of {} is not serviced", desired.spec.id);
             return refusal(
                 message,
                 "etcd could lose its majority with each server of it",
             );
         }
-        let message = format!("{} has no pool {name}", goal.spec.id);
+        let message = format!("{} has no pool {name}", desired.spec.id);
         refusal(message, format!("it has {}", known.join(", ")))
     });
     problems.collect()
 }
 
 /// Scripts that there are not, and those that would cost a server in use its disks or its addresses.
-fn unfit(job: &Job, scripts: &[Script]) -> Vec<Problem> {
+fn unfit(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
     let missing = unknown_tests(&job.tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
@@ -384,8 +386,8 @@ fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
 }
 
 /// Why a server has no turn.
-pub(in crate::pools) fn left_out(seen: &Seen, machine: &Machine) -> Option<String> {
-    let worker = seen.cluster.worker(&machine.system_id);
+pub(crate) fn skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
+    let worker = snapshot.cluster.worker(&machine.system_id);
     if let Some(why) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(why.clone())
     } else if ["", "manual"].contains(&&*machine.power_type) {
@@ -395,7 +397,7 @@ pub(in crate::pools) fn left_out(seen: &Seen, machine: &Machine) -> Option<Strin
     }
 }
 
-pub(in crate::pools) fn left_alone(machine: &Machine, why: &str) -> Problem {
+pub(crate) fn skipped_warning(machine: &Machine, why: &str) -> Problem {
     warning(format!("{} is left out: {why}", machine.hostname))
 }
 
@@ -421,40 +423,62 @@ fn limit_s(script: &Script) -> u32 {
 }
 
 /// A server that is away, with the reason.
-pub(super) fn named(machine: &Machine, why: &str) -> String {
+pub(super) fn describe_unavailable(machine: &Machine, why: &str) -> String {
     format!("{} ({why})", machine.hostname)
 }
 
-impl Seen {
-    /// Why a server is away that a call with these options would not bring back.
-    pub(super) fn why_away(
-        &self,
-        machine: &Machine,
-        owner: &Owner,
-        options: &ServiceOptions,
-    ) -> Option<String> {
-        let notes = &machine.workload_annotations;
-        let note = Note::read(notes);
-        if machine.locked {
-            Some("it is locked".to_owned())
-        } else if !is_under_way(notes) {
-            let is_set_aside = self.is_in_maintenance(machine);
-            is_set_aside.then(|| "it is in maintenance".to_owned())
-        } else if options.concerns(owner)
-            && note
-                .as_ref()
-                .is_some_and(|note| note.job.is_same_as(&Job::of(options)))
-        {
-            None
-        } else {
-            let tests = note.map(|note| note.job.tests.join(", "));
-            Some(match tests.as_deref() {
-                None => "a newer program has it out of service".to_owned(),
-                Some("") => "another call has it out of service for a restart".to_owned(),
-                Some(tests) => format!("another call has it out of service for {tests}"),
-            })
-        }
+/// Why a server is away that a call with these options would not bring back.
+pub(super) fn unavailable_reason(
+    snapshot: &Snapshot,
+    machine: &Machine,
+    owner: &Owner,
+    options: &ServiceOptions,
+) -> Option<String> {
+    let notes = &machine.workload_annotations;
+    let note = Note::read(notes);
+    if machine.locked {
+        Some("it is locked".to_owned())
+    } else if !is_under_way(notes) {
+        let is_set_aside = snapshot.is_in_maintenance(machine);
+        is_set_aside.then(|| "it is in maintenance".to_owned())
+    } else if options.concerns(owner)
+        && note
+            .as_ref()
+            .is_some_and(|note| note.job.is_same_as(&JobSpec::of(options)))
+    {
+        None
+    } else {
+        let tests = note.map(|note| note.job.tests.join(", "));
+        Some(match tests.as_deref() {
+            None => "a newer program has it out of service".to_owned(),
+            Some("") => "another call has it out of service for a restart".to_owned(),
+            Some(tests) => format!("another call has it out of service for {tests}"),
+        })
     }
+}
+
+/// The only power type that MAAS 3.7.3 has asked to shut down (`models/node.py`, `_power_control_node`). It cuts the power of the others.
+const ASKED: &str = "ipmi";
+const ASKED_ONLY: &str = "it can ask only servers with the power type ipmi to shut down";
+
+/// Whether a running system goes down with its power, however MAAS is asked.
+pub(super) fn is_cut(machine: &Machine) -> bool {
+    is_running(machine) && machine.power_type != ASKED
+}
+
+/// Why these servers cannot be serviced.
+pub(super) fn power_cut_error(names: &str) -> Error {
+    let message = format!("MAAS would cut the power of {names}: {ASKED_ONLY}");
+    Error::refused(NOT_SERVICED, message).with_hint(
+        "`shut_down` can have their systems shut down, for example by `ssh … poweroff`; `allow_power_cut` allows it",
+    )
+}
+
+/// What happens to them if that is allowed.
+fn power_cut_warning(names: &str) -> Problem {
+    let message = format!("MAAS cuts the power of {names}: {ASKED_ONLY}");
+    Problem::warning(POWER_CUT, message)
+        .hint("`shut_down` can have their systems shut down, for example by `ssh … poweroff`")
 }
 
 #[cfg(test)]
@@ -477,9 +501,9 @@ mod tests {
             script("Tue, 01 Dec 2026 10:00:00 +0000"),
             script("Thu, 03 Dec 2026 10:00:00 +0000"),
         );
-        let by = |test: &str| Job {
+        let by = |test: &str| JobSpec {
             tests: vec![test.to_owned()],
-            ..Job::default()
+            ..JobSpec::default()
         };
         assert!(is_for_others(&old, &by("firmware"), &sets));
         assert!(!is_for_others(&new, &by("firmware"), &sets));

@@ -3,22 +3,25 @@
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::{ClusterSpec, Owner, PoolSpec};
+use lifecycle_core::{ClusterSpec, PoolSpec};
 use maas_client::{Client, MachineFilter};
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
+use super::preflight::plan_service;
+use super::scheduler::run_service;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::plan::limits::OperationLimits;
-use crate::pools::desired::PoolsGoal;
-use crate::pools::driver::PoolDriver;
-use crate::pools::file::PoolsFile;
-use crate::pools::hooks::{Hooks, hook_setters};
-use crate::pools::questions::{Answers, Question};
-use crate::pools::snapshot::Seen;
-use crate::pools::store::annotations::JOINED;
+use crate::pools::context::Context;
+use crate::pools::desired::{DesiredState, PoolsFile};
+use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
+use crate::pools::observe::{read_snapshot, read_snapshot_with_nodes};
+use crate::pools::preflight::resolve_document;
+use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedServers};
+use crate::pools::repair::{preview_repairs, run_repair};
+use crate::pools::store::ownership::owner_of;
 use crate::{Agreement, Operation, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
@@ -34,31 +37,31 @@ use crate::{Agreement, Operation, WatchOptions};
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Debug)]
-pub struct Servers {
-    pub(in crate::pools) driver: PoolDriver,
-    pub(in crate::pools) whose: Whose,
+pub struct ServiceTargets {
+    ctx: Context,
+    whose: TargetKind,
 }
 
 #[derive(Clone, Debug)]
-pub(in crate::pools) enum Whose {
+enum TargetKind {
     Pools(Box<PoolsFile>),
     Cluster(String, Arc<dyn ClusterManager>),
     /// Pools whose document nobody has named.
     Undescribed(String),
 }
 
-impl Servers {
-    pub(crate) fn of_pools(driver: &PoolDriver, file: &PoolsFile) -> Self {
+impl ServiceTargets {
+    pub(crate) fn of_pools(ctx: &Context, file: &PoolsFile) -> Self {
         Self {
-            driver: driver.clone(),
-            whose: Whose::Pools(Box::new(file.clone())),
+            ctx: ctx.clone(),
+            whose: TargetKind::Pools(Box::new(file.clone())),
         }
     }
 
-    pub(in crate::pools) fn undescribed(driver: &PoolDriver, name: String) -> Self {
+    fn undescribed(ctx: &Context, name: String) -> Self {
         Self {
-            driver: driver.clone(),
-            whose: Whose::Undescribed(name),
+            ctx: ctx.clone(),
+            whose: TargetKind::Undescribed(name),
         }
     }
 
@@ -69,32 +72,33 @@ impl Servers {
         watch: &WatchOptions,
         limits: &OperationLimits,
     ) -> Self {
-        let mut driver = PoolDriver::new(maas.clone()).watch(watch.clone());
-        driver.limits = limits.clone();
+        let mut ctx = Context::new(maas.clone());
+        ctx.watch = watch.clone();
+        ctx.limits = limits.clone();
         Self {
-            driver,
-            whose: Whose::Cluster(cluster.to_owned(), manager),
+            ctx,
+            whose: TargetKind::Cluster(cluster.to_owned(), manager),
         }
     }
 
     /// The same, whose hooks of these names ask questions.
     pub(crate) fn asking(
-        self,
+        mut self,
         hooks: &[String],
-    ) -> Result<(Self, UnboundedReceiver<Question>, Answers), Error> {
-        let (driver, questions, answers) = self.driver.asking(hooks)?;
-        Ok((Self { driver, ..self }, questions, answers))
+    ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
+        let (questions, answers) = self.ctx.hooks.forward_to_channel(hooks)?;
+        Ok((self, questions, answers))
     }
 
     /// The same servers, of which only those are switched off that were agreed to: [`ServicePreview::agreement`] has them.
     #[must_use]
     pub fn agreed(mut self, agreement: &Agreement) -> Self {
-        self.driver = self.driver.agreed(agreement);
+        self.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
         self
     }
 
     fn hooks_mut(&mut self) -> &mut Hooks {
-        &mut self.driver.hooks
+        &mut self.ctx.hooks
     }
 
     hook_setters! {
@@ -108,7 +112,7 @@ impl Servers {
         shut_down: ShutDown;
     }
 
-    /// What [`Servers::service`] would do. Changes nothing.
+    /// What [`ServiceTargets::service`] would do. Changes nothing.
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if there is no such cluster; those of the clients. What stands in the way is in
@@ -118,8 +122,8 @@ impl Servers {
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move {
-            let goal = self.goal().await?;
-            Ok(self.driver.work_for(&goal, options).await?.preview)
+            let desired = self.desired_state().await?;
+            Ok(plan_service(&self.ctx, &desired, options).await?.preview)
         })
     }
 
@@ -134,75 +138,87 @@ impl Servers {
     /// servers that are out of service; those of the clients.
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
         let (servers, options) = (self.clone(), options.clone());
-        Operation::start(self.driver.clock.clone(), |report| async move {
-            let goal = servers.goal().await?;
-            let driver = &servers.driver;
-            driver.carry_out_service(&goal, &options, &report).await
+        Operation::start(self.ctx.clock.clone(), |report| async move {
+            let desired = servers.desired_state().await?;
+            let ctx = &servers.ctx;
+            run_service(ctx, &desired, &options, &report).await
         })
     }
 
-    pub(in crate::pools) async fn goal(&self) -> Result<PoolsGoal, Error> {
+    async fn desired_state(&self) -> Result<DesiredState, Error> {
         let (cluster, manager) = match &self.whose {
-            Whose::Pools(file) => {
-                return PoolsGoal::described(&*self.driver.as_in_region(file).await?);
+            TargetKind::Pools(file) => {
+                return DesiredState::from_file(&*resolve_document(&self.ctx, file).await?);
             }
-            Whose::Cluster(cluster, manager) => (cluster, manager),
-            Whose::Undescribed(name) => {
-                let seen = Seen::look(&self.driver, name, None).await?.or_foreign();
-                return Ok(PoolsGoal::without_document(seen.empty_pools()));
+            TargetKind::Cluster(cluster, manager) => (cluster, manager),
+            TargetKind::Undescribed(name) => {
+                let snapshot = read_snapshot(&self.ctx, name, None).await?.or_foreign();
+                return Ok(DesiredState::without_document(snapshot.to_empty_spec()));
             }
         };
-        let seen = manager.workers(cluster).await?;
+        let workers = manager.workers(cluster).await?;
         let kubeconfig = manager.kubeconfig(cluster).await?;
         let mut spec = ClusterSpec::new(&**cluster);
-        for (name, drain_deadline_s) in seen.pools {
+        for (name, drain_deadline_s) in workers.pools {
             let mut pool = PoolSpec::worker(name, 0);
             pool.drain_deadline_s = drain_deadline_s;
             spec.workers.push(pool);
         }
-        Ok(PoolsGoal {
+        Ok(DesiredState {
             kubernetes: Some(ApiServer::from_kubeconfig_text(
                 cluster,
                 kubeconfig.expose(),
             )?),
             manager: Some(manager.clone()),
-            ..PoolsGoal::without_document(spec)
+            ..DesiredState::without_document(spec)
+        })
+    }
+
+    /// What [`ServiceTargets::repair`] would do. Changes nothing.
+    ///
+    /// # Errors
+    /// [`NotFound`](ErrorKind::NotFound) if there is no such cluster, or it has no such server; those of the clients.
+    pub fn preview_repair<'a>(
+        &'a self,
+        options: &'a RepairOptions,
+    ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
+        Box::pin(async move {
+            let desired = self.desired_state().await?;
+            let snapshot = read_snapshot_with_nodes(&self.ctx, &desired)
+                .await?
+                .or_foreign();
+            preview_repairs(&self.ctx, &desired, &snapshot, options).await
+        })
+    }
+
+    /// Brings servers back that do not answer any more: step by step, as their document or `options` allow it, until all are ready or nothing more may be done.
+    /// A machine of pools that cannot be brought back is marked as broken, and another one is taken. Where nothing is allowed nothing is done.
+    ///
+    /// # Errors
+    /// [`Refused`](ErrorKind::Refused) for a step that is not possible, before anything begins; that or [`FailedState`](ErrorKind::FailedState) if servers stay
+    /// silent after all that is allowed; [`NotFound`](ErrorKind::NotFound) for one that there is not; those of the clients.
+    pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {
+        let (servers, options) = (self.clone(), options.clone());
+        Operation::start(self.ctx.clock.clone(), |report| async move {
+            let desired = servers.desired_state().await?;
+            let file = match &servers.whose {
+                TargetKind::Pools(file) => Some(&**file),
+                _ => None,
+            };
+            run_repair(&servers.ctx, &desired, file, &options, &report).await
         })
     }
 }
 
-impl PoolDriver {
-    /// The workers of a cluster, as machines of its pools.
-    pub(super) async fn look_at_cluster(
-        &self,
-        cluster: &str,
-        manager: &dyn ClusterManager,
-    ) -> Result<Seen, Error> {
-        let mut seen = Seen::empty(self, cluster);
-        let mut found = manager.workers(cluster).await?;
-        let ids = found.workers.iter().map(|worker| worker.system_id.clone());
-        let mut machines = match ids.collect::<Vec<_>>() {
-            ids if ids.is_empty() => Vec::new(),
-            ids => self.machines(&MachineFilter::new().system_id(ids)).await?,
-        };
-        let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
-        found.workers.retain(|worker| is_known(&worker.system_id));
-        for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
-            let is_it = |it: &maas_client::Machine| it.system_id == worker.system_id;
-            let Some(place) = machines.iter().position(is_it) else {
-                continue;
-            };
-            let mut machine = machines.swap_remove(place);
-            let notes = &mut machine.workload_annotations;
-            notes.insert(JOINED.to_owned(), seen.at_ms.to_string());
-            let owner = Owner {
-                cluster: cluster.to_owned(),
-                pool: Some(worker.pool.clone()),
-                node: Some(machine.hostname.clone()),
-            };
-            seen.take(machine, Some(owner));
-        }
-        seen.cluster = found;
-        Ok(seen)
-    }
+pub(crate) async fn targets_for_machine(
+    ctx: &Context,
+    hostname: &str,
+) -> Result<ServiceTargets, Error> {
+    let filter = MachineFilter::new().hostname([hostname.to_owned()]);
+    let found = ctx.list_machines(&filter).await?;
+    let Some(owner) = found.iter().find_map(owner_of) else {
+        let message = format!("{hostname} belongs to no machine pools");
+        return Err(Error::new(ErrorKind::NotFound, message));
+    };
+    Ok(ServiceTargets::undescribed(ctx, owner.cluster))
 }

@@ -4,41 +4,108 @@
 //! while the machine is Ready. Each commissioning finds them again and names all disks as the kernel does then: which ones are meant is noted
 //! when they are first kept.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use maas_client::{
     BlockDevice, CreateTag, DiskIdentity, Machine, MachineFilter, MachineUpdate, NodeStatus,
     UpdateTag,
 };
 use sdk_transport::{Error, ErrorKind, Patch};
+use serde::{Deserialize, Serialize};
 
-use crate::pools::disk_notes::{DiskNote, KeptDisk, note_in, notes_in, with_note, without_note};
-use crate::pools::driver::PoolDriver;
+use crate::pools::context::Context;
+use crate::pools::desired::PreservedDisks;
 use crate::pools::store::annotations::{NOTHING_KEPT, POOL_COMMENT};
-use crate::pools::template::Template;
+use crate::pools::store::read_tag_comment;
 use crate::problem::{if_found, tolerate};
 
-/// So often a note is written again that another program has overwritten.
-const MOST_WRITES: u32 = 10;
+/// How a note begins; its first field is the machine.
+const RECORD_PREFIX: &str = "{\"machine\":";
 
-/// What a pool keeps on its machines.
-#[derive(Clone, Copy)]
-pub(in crate::pools) struct Keeps<'a> {
-    /// The tag of the pool's own machines.
-    pub(in crate::pools) tag: &'a str,
-    /// The disks as the document names them.
-    pub(in crate::pools) disks: &'a [String],
+/// Which disks of one machine a pool keeps.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct DiskRecord {
+    /// The machine's system id.
+    pub(crate) machine: String,
+    /// The tag of the pool.
+    pub(crate) pool: String,
+    /// The disks by the names that the document has for them.
+    pub(crate) keeps: BTreeMap<String, DiskId>,
+    /// The numbers of the entries that MAAS had of the machine's other disks.
+    pub(crate) others: BTreeSet<i64>,
 }
+
+/// What is known of a disk that is kept.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum DiskId {
+    /// What tells it from all others, such as its serial number.
+    Identity(String),
+    /// It says nothing of itself: the number of its entry, until MAAS forgets it.
+    Entry(i64),
+    /// MAAS had forgotten it before anybody noted what it is.
+    Forgotten,
+}
+
+/// The notes in a text, with their places.
+fn locate_records(text: &str) -> Vec<(Range<usize>, DiskRecord)> {
+    let beginnings = text.match_indices(RECORD_PREFIX);
+    let notes = beginnings.filter_map(|(start, _)| {
+        let mut read = serde_json::Deserializer::from_str(&text[start..]).into_iter();
+        let note = read.next()?.ok()?;
+        Some((start..start + read.byte_offset(), note))
+    });
+    notes.collect()
+}
+
+/// What a text says of a machine's disks in a pool.
+fn find_record(text: &str, pool: &str, machine: &str) -> Option<DiskRecord> {
+    let mut notes = locate_records(text).into_iter().map(|(_, note)| note);
+    notes.find(|note| note.pool == pool && note.machine == machine)
+}
+
+/// All notes in a text.
+pub(crate) fn parse_records(text: &str) -> Vec<DiskRecord> {
+    locate_records(text)
+        .into_iter()
+        .map(|(_, note)| note)
+        .collect()
+}
+
+/// The text without what it says of a machine's disks in a pool.
+fn without_record(text: &str, pool: &str, machine: &str) -> String {
+    let mut rest = text.to_owned();
+    // From the end, so that the places before stay right.
+    for (place, note) in locate_records(text).into_iter().rev() {
+        if note.pool == pool && note.machine == machine {
+            let own_line = usize::from(text[..place.start].ends_with('\n'));
+            rest.replace_range(place.start - own_line..place.end, "");
+        }
+    }
+    rest
+}
+
+/// The text with this note instead of what it said of the machine's disks in the pool.
+fn with_record(text: &str, note: &DiskRecord) -> String {
+    let rest = without_record(text, &note.pool, &note.machine);
+    let line = serde_json::to_string(note).unwrap_or_default();
+    let gap = if rest.is_empty() { "" } else { "\n" };
+    format!("{rest}{gap}{line}")
+}
+
+/// So often a note is written again that another program has overwritten.
+const MAX_WRITE_ATTEMPTS: u32 = 10;
 
 /// The disks of one machine that stay as they are.
 #[derive(Debug)]
-pub(in crate::pools) struct Chosen {
+pub(crate) struct DiskSelection {
     /// Those that MAAS lists, and so would clear.
-    pub(in crate::pools) listed: Vec<BlockDevice>,
+    pub(crate) listed: Vec<BlockDevice>,
     /// Names that nothing explains: they are taken for disks that MAAS has forgotten.
-    pub(in crate::pools) unknown: Vec<String>,
+    pub(crate) unknown: Vec<String>,
     /// What is to be noted.
-    pub(in crate::pools) note: DiskNote,
+    pub(crate) note: DiskRecord,
 }
 
 /// Which disks of a machine a pool keeps, from what MAAS shows of the machine and what was noted when they were first kept.
@@ -46,22 +113,22 @@ pub(in crate::pools) struct Chosen {
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if the machine has no such disk, cannot do without it, or nobody can tell which one it is.
-pub(in crate::pools) fn choose(
+pub(crate) fn select_disks(
     machine: &Machine,
-    keeps: Keeps<'_>,
+    keeps: PreservedDisks<'_>,
     comment: &str,
-) -> Result<Chosen, Error> {
-    let note = note_of(machine, comment, keeps);
+) -> Result<DiskSelection, Error> {
+    let note = record_for_machine(machine, comment, keeps);
     let note = note.as_ref();
     let disks = &machine.physicalblockdevice_set;
     let is_member = machine.tag_names.iter().any(|tag| tag == keeps.tag);
     // Without a note it was taken by a program that wrote none, unless there was nothing to note.
     let may_have_forgotten =
         is_member && note.is_none() && !machine.workload_annotations.contains_key(NOTHING_KEPT);
-    let mut chosen = Chosen {
+    let mut chosen = DiskSelection {
         listed: Vec::new(),
         unknown: Vec::new(),
-        note: DiskNote {
+        note: DiskRecord {
             machine: machine.system_id.clone(),
             pool: keeps.tag.to_owned(),
             keeps: note.map(|note| note.keeps.clone()).unwrap_or_default(),
@@ -71,14 +138,14 @@ pub(in crate::pools) fn choose(
     let mut missing = Vec::new();
     for name in keeps.disks {
         let (disk, known) = match note.and_then(|note| note.keeps.get(name)) {
-            Some(known) => (known.among(disks, machine)?, known.clone()),
+            Some(known) => (known.find_in(disks, machine)?, known.clone()),
             None => match disks.iter().find(|disk| disk.name == *name) {
-                Some(disk) => (Some(disk), KeptDisk::of(disk, machine)?),
+                Some(disk) => (Some(disk), DiskId::from_disk(disk, machine)?),
                 None if may_have_forgotten => {
                     chosen.unknown.push(name.clone());
-                    (None, KeptDisk::Forgotten)
+                    (None, DiskId::Forgotten)
                 }
-                None => return Err(no_disk(machine, name)),
+                None => return Err(missing_disk_error(machine, name)),
             },
         };
         match disk {
@@ -105,13 +172,13 @@ pub(in crate::pools) fn choose(
     let new: Vec<BlockDevice> = others.iter().copied().filter(is_new).cloned().collect();
     if !missing.is_empty() && !new.is_empty() {
         let is_forgotten =
-            |name: &&String| chosen.note.keeps.get(*name) == Some(&KeptDisk::Forgotten);
+            |name: &&String| chosen.note.keeps.get(*name) == Some(&DiskId::Forgotten);
         // MAAS knows the others of old, so that these are all that it had forgotten.
         let are_they = new.len() == missing.len()
             && missing.iter().all(is_forgotten)
             && new.iter().all(|disk| disk.identity().is_some());
         if !are_they {
-            return Err(doubtful(machine, keeps, &missing, &new));
+            return Err(ambiguous_disks_error(machine, keeps, &missing, &new));
         }
         for disk in &new {
             machine.check_kept_disk(disk)?;
@@ -123,30 +190,30 @@ pub(in crate::pools) fn choose(
     Ok(chosen)
 }
 
-impl KeptDisk {
+impl DiskId {
     /// What tells a disk from the others of its machine.
-    fn of(disk: &BlockDevice, machine: &Machine) -> Result<Self, Error> {
+    fn from_disk(disk: &BlockDevice, machine: &Machine) -> Result<Self, Error> {
         let Some(identity) = disk.identity() else {
             return Ok(Self::Entry(disk.id));
         };
-        find(&identity, machine)?;
+        find_by_identity(&identity, machine)?;
         Ok(Self::Identity(identity.to_string()))
     }
 
-    fn among<'a>(
+    fn find_in<'a>(
         &self,
         disks: &'a [BlockDevice],
         machine: &'a Machine,
     ) -> Result<Option<&'a BlockDevice>, Error> {
         match self {
-            Self::Identity(text) => find(&text.parse()?, machine),
+            Self::Identity(text) => find_by_identity(&text.parse()?, machine),
             Self::Entry(id) => Ok(disks.iter().find(|disk| disk.id == *id)),
             Self::Forgotten => Ok(None),
         }
     }
 }
 
-fn find<'a>(
+fn find_by_identity<'a>(
     identity: &DiskIdentity,
     machine: &'a Machine,
 ) -> Result<Option<&'a BlockDevice>, Error> {
@@ -157,30 +224,30 @@ fn find<'a>(
     })
 }
 
-pub(in crate::pools) fn names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
+pub(super) fn format_disk_names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
     let names: Vec<&str> = disks.into_iter().map(|disk| &*disk.name).collect();
     names.join(", ")
 }
 
-fn no_disk(machine: &Machine, name: &str) -> Error {
+fn missing_disk_error(machine: &Machine, name: &str) -> Error {
     let message = format!("`keep_disks`: {} has no disk {name}", machine.hostname);
-    let listed = names(&machine.physicalblockdevice_set);
+    let listed = format_disk_names(&machine.physicalblockdevice_set);
     Error::invalid_input(message).with_hint(format!(
         "there is {listed}; commissioning finds a disk again that MAAS has forgotten"
     ))
 }
 
 /// MAAS lists disks that it did not have when others were first kept, and not all of those.
-fn doubtful(
+fn ambiguous_disks_error(
     machine: &Machine,
-    keeps: Keeps<'_>,
+    keeps: PreservedDisks<'_>,
     missing: &[&String],
     new: &[BlockDevice],
 ) -> Error {
     let missing: Vec<&str> = missing.iter().map(|name| &***name).collect();
     let message = format!(
         "`keep_disks`: nobody can tell whether {} of {} is what {} was when it was first kept",
-        names(new),
+        format_disk_names(new),
         machine.hostname,
         missing.join(" and ")
     );
@@ -190,17 +257,8 @@ fn doubtful(
     ))
 }
 
-impl Template {
-    /// What the pool keeps on its machines, if anything.
-    pub(in crate::pools) fn keeps(&self) -> Option<Keeps<'_>> {
-        let tag = self.member.as_deref()?;
-        let disks = &*self.keep_disks;
-        (!disks.is_empty()).then_some(Keeps { tag, disks })
-    }
-}
-
 /// An empty text is none.
-fn text_or_none(text: String) -> Patch<String> {
+fn set_or_clear(text: String) -> Patch<String> {
     if text.is_empty() {
         Patch::Clear
     } else {
@@ -208,165 +266,199 @@ fn text_or_none(text: String) -> Patch<String> {
     }
 }
 
-impl PoolDriver {
-    /// Has MAAS forget the disks of a Ready machine that a pool keeps, before the machine is allocated. Wherever a program ends in here, the next
-    /// one finds out which disks are meant.
-    ///
-    /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if somebody has taken the machine, or it is not for this pool, as [`choose`] says.
-    pub(in crate::pools) async fn forget_kept_disks(
-        &self,
-        system_id: &str,
-        keeps: Keeps<'_>,
-    ) -> Result<Chosen, Error> {
-        let handle = self.maas.machine(system_id);
-        let machine = handle.get().await?;
-        if machine.status != NodeStatus::Ready {
-            let message = format!("{} is {} by now", machine.hostname, machine.status_name);
-            return Err(Error::new(ErrorKind::StateConflict, message));
-        }
-        let chosen = self.kept_disks_of(&machine, keeps).await?;
-        // The next poll leaves a machine out that is not for this pool.
-        let chosen =
-            chosen.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
-        self.write_note(&chosen.note).await?;
-        let description = without_note(&machine.description, keeps.tag, system_id);
+/// Has MAAS forget the disks of a Ready machine that a pool keeps, before the machine is allocated. Wherever a program ends in here, the next
+/// one finds out which disks are meant.
+///
+/// # Errors
+/// [`StateConflict`](ErrorKind::StateConflict) if somebody has taken the machine, or it is not for this pool, as [`choose`] says.
+pub(crate) async fn hide_preserved_disks(
+    ctx: &Context,
+    system_id: &str,
+    keeps: PreservedDisks<'_>,
+) -> Result<DiskSelection, Error> {
+    let handle = ctx.maas.machine(system_id);
+    let machine = handle.get().await?;
+    if machine.status != NodeStatus::Ready {
+        let message = format!("{} is {} by now", machine.hostname, machine.status_name);
+        return Err(Error::new(ErrorKind::StateConflict, message));
+    }
+    let chosen = read_disk_selection(ctx, &machine, keeps).await?;
+    // The next poll leaves a machine out that is not for this pool.
+    let chosen = chosen.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
+    write_record(ctx, &chosen.note).await?;
+    let description = without_record(&machine.description, keeps.tag, system_id);
+    if description != machine.description {
+        let mut options = MachineUpdate::new();
+        options.description = set_or_clear(description);
+        handle.update(&options).await?;
+    }
+    handle.forget_disks(&chosen.listed).await?;
+    // From now on nothing else says which disks they are, and a slow program may have written what it read before.
+    write_record(ctx, &chosen.note).await?;
+    Ok(chosen)
+}
+
+/// What is to be done with forgotten disks when the machine could not be allocated with this agent name. One of the pool's own machines is left as it is:
+/// nobody clears a disk that MAAS does not know. On others MAAS lists the disks again, whoever has the machine by now.
+pub(crate) async fn restore_hidden_disks(
+    ctx: &Context,
+    chosen: &DiskSelection,
+    agent_name: &str,
+    error: Error,
+) -> Error {
+    let note = &chosen.note;
+    let now = MachineFilter::new().system_id([note.machine.clone()]);
+    let ours = now.clone().agent_name([agent_name]);
+    let machines = ctx.maas.machines();
+    let (Ok(now), Ok(ours)) = (machines.list(&now).await, machines.list(&ours).await) else {
+        return error;
+    };
+    let is_member = now.iter().any(|it| it.tag_names.contains(&note.pool));
+    let Ok(caller) = ctx.identity.caller(&ours).await else {
+        return error;
+    };
+    // Another program of these pools may have been faster.
+    let is_ours = ours.iter().any(|machine| caller.owns(machine));
+    if is_member || is_ours || erase_record(ctx, note).await.is_err() {
+        return error;
+    }
+    if now.is_empty() || chosen.listed.is_empty() {
+        return error;
+    }
+    let handle = ctx.maas.machine(&note.machine);
+    handle.list_disks_again(&chosen.listed, error).await
+}
+
+/// Whether MAAS still does not know the disks that a pool keeps, right before a machine is deployed: between the pool's allocation and the
+/// moment when they were forgotten somebody may have commissioned it.
+///
+/// # Errors
+/// [`StateConflict`](ErrorKind::StateConflict) if the deployment would clear one.
+pub(crate) async fn check_disks_hidden(
+    ctx: &Context,
+    machine: &Machine,
+    keeps: PreservedDisks<'_>,
+) -> Result<(), Error> {
+    let would_clear = |what: &str| {
+        let message = format!("`keep_disks`: {} is not deployed: {what}", machine.hostname);
+        Error::new(ErrorKind::StateConflict, message)
+    };
+    let chosen = read_disk_selection(ctx, machine, keeps).await?;
+    let chosen = chosen.map_err(|error| would_clear(error.message()))?;
+    if chosen.listed.is_empty() {
+        return Ok(());
+    }
+    let disks = format_disk_names(&chosen.listed);
+    Err(would_clear(&format!(
+        "MAAS lists {disks} and would clear it"
+    )))
+}
+
+/// Which disks of a machine a pool keeps, as its tag says now; inside, why [`choose`] finds none.
+pub(super) async fn read_disk_selection(
+    ctx: &Context,
+    machine: &Machine,
+    keeps: PreservedDisks<'_>,
+) -> Result<Result<DiskSelection, Error>, Error> {
+    let comment = read_tag_comment(ctx, keeps.tag).await?.unwrap_or_default();
+    Ok(select_disks(machine, keeps, &comment))
+}
+
+/// Before a tag is deleted, what it says of disks is written into the descriptions of the machines, which last.
+pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result<(), Error> {
+    let comment = read_tag_comment(ctx, tag).await?.unwrap_or_default();
+    for note in parse_records(&comment)
+        .iter()
+        .filter(|note| note.pool == tag)
+    {
+        let handle = ctx.maas.machine(&note.machine);
+        let Some(machine) = if_found(handle.get().await)? else {
+            continue;
+        };
+        let description = with_record(&machine.description, note);
         if description != machine.description {
-            let mut options = MachineUpdate::new();
-            options.description = text_or_none(description);
+            let options = MachineUpdate::new().description(description);
             handle.update(&options).await?;
         }
-        handle.forget_disks(&chosen.listed).await?;
-        // From now on nothing else says which disks they are, and a slow program may have written what it read before.
-        self.write_note(&chosen.note).await?;
-        Ok(chosen)
     }
+    Ok(())
+}
 
-    /// What is to be done with forgotten disks when the machine could not be allocated with this agent name. One of the pool's own machines is left as it is:
-    /// nobody clears a disk that MAAS does not know. On others MAAS lists the disks again, whoever has the machine by now.
-    pub(in crate::pools) async fn give_disks_back(
-        &self,
-        chosen: &Chosen,
-        agent_name: &str,
-        error: Error,
-    ) -> Error {
-        let note = &chosen.note;
-        let now = MachineFilter::new().system_id([note.machine.clone()]);
-        let ours = now.clone().agent_name([agent_name]);
-        let machines = self.maas.machines();
-        let (Ok(now), Ok(ours)) = (machines.list(&now).await, machines.list(&ours).await) else {
-            return error;
+/// Writes a note into the comment of its tag, and reads it again: two programs may write at once, and the last one wins.
+async fn write_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
+    let tags = ctx.maas.tags();
+    for _ in 0..MAX_WRITE_ATTEMPTS {
+        let Some(comment) = read_tag_comment(ctx, &note.pool).await? else {
+            let options = CreateTag::new().comment(with_record(POOL_COMMENT, note));
+            let created = tags.create(&note.pool, &options).await;
+            tolerate(&[ErrorKind::AlreadyExists], created)?;
+            continue;
         };
-        let is_member = now.iter().any(|it| it.tag_names.contains(&note.pool));
-        let Ok(caller) = self.identity.caller(&ours).await else {
-            return error;
-        };
-        // Another program of these pools may have been faster.
-        let is_ours = ours.iter().any(|machine| caller.owns(machine));
-        if is_member || is_ours || self.erase_note(note).await.is_err() {
-            return error;
-        }
-        if now.is_empty() || chosen.listed.is_empty() {
-            return error;
-        }
-        let handle = self.maas.machine(&note.machine);
-        handle.list_disks_again(&chosen.listed, error).await
-    }
-
-    /// Whether MAAS still does not know the disks that a pool keeps, right before a machine is deployed: between the pool's allocation and the
-    /// moment when they were forgotten somebody may have commissioned it.
-    ///
-    /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if the deployment would clear one.
-    pub(in crate::pools) async fn check_kept_disks(
-        &self,
-        machine: &Machine,
-        keeps: Keeps<'_>,
-    ) -> Result<(), Error> {
-        let would_clear = |what: &str| {
-            let message = format!("`keep_disks`: {} is not deployed: {what}", machine.hostname);
-            Error::new(ErrorKind::StateConflict, message)
-        };
-        let chosen = self.kept_disks_of(machine, keeps).await?;
-        let chosen = chosen.map_err(|error| would_clear(error.message()))?;
-        if chosen.listed.is_empty() {
+        if find_record(&comment, &note.pool, &note.machine).as_ref() == Some(note) {
             return Ok(());
         }
-        let disks = names(&chosen.listed);
-        Err(would_clear(&format!(
-            "MAAS lists {disks} and would clear it"
-        )))
+        let options = UpdateTag::new().comment(with_record(&comment, note));
+        tags.update(&note.pool, &options).await?;
     }
+    let message = format!(
+        "other programs overwrite the comment of tag {} again and again",
+        note.pool
+    );
+    Err(Error::new(ErrorKind::StateConflict, message))
+}
 
-    /// Which disks of a machine a pool keeps, as its tag says now; inside, why [`choose`] finds none.
-    pub(in crate::pools) async fn kept_disks_of(
-        &self,
-        machine: &Machine,
-        keeps: Keeps<'_>,
-    ) -> Result<Result<Chosen, Error>, Error> {
-        let comment = self.comment_of(keeps.tag).await?.unwrap_or_default();
-        Ok(choose(machine, keeps, &comment))
-    }
-
-    /// Before a tag is deleted, what it says of disks is written into the descriptions of the machines, which last.
-    pub(in crate::pools) async fn move_notes(&self, tag: &str) -> Result<(), Error> {
-        let comment = self.comment_of(tag).await?.unwrap_or_default();
-        for note in notes_in(&comment).iter().filter(|note| note.pool == tag) {
-            let handle = self.maas.machine(&note.machine);
-            let Some(machine) = if_found(handle.get().await)? else {
-                continue;
-            };
-            let description = with_note(&machine.description, note);
-            if description != machine.description {
-                let options = MachineUpdate::new().description(description);
-                handle.update(&options).await?;
-            }
-        }
-        Ok(())
-    }
-
-    /// The comment of a tag, if there is one.
-    pub(in crate::pools) async fn comment_of(&self, tag: &str) -> Result<Option<String>, Error> {
-        let found = if_found(self.maas.tags().get(tag).await)?;
-        Ok(found.map(|tag| tag.comment))
-    }
-
-    /// Writes a note into the comment of its tag, and reads it again: two programs may write at once, and the last one wins.
-    async fn write_note(&self, note: &DiskNote) -> Result<(), Error> {
-        let tags = self.maas.tags();
-        for _ in 0..MOST_WRITES {
-            let Some(comment) = self.comment_of(&note.pool).await? else {
-                let options = CreateTag::new().comment(with_note(POOL_COMMENT, note));
-                let created = tags.create(&note.pool, &options).await;
-                tolerate(&[ErrorKind::AlreadyExists], created)?;
-                continue;
-            };
-            if note_in(&comment, &note.pool, &note.machine).as_ref() == Some(note) {
-                return Ok(());
-            }
-            let options = UpdateTag::new().comment(with_note(&comment, note));
-            tags.update(&note.pool, &options).await?;
-        }
-        let message = format!(
-            "other programs overwrite the comment of tag {} again and again",
-            note.pool
-        );
-        Err(Error::new(ErrorKind::StateConflict, message))
-    }
-
-    async fn erase_note(&self, note: &DiskNote) -> Result<(), Error> {
-        let Some(comment) = self.comment_of(&note.pool).await? else {
-            return Ok(());
-        };
-        let mut options = UpdateTag::new();
-        options.comment = text_or_none(without_note(&comment, &note.pool, &note.machine));
-        self.maas.tags().update(&note.pool, &options).await?;
-        Ok(())
-    }
+async fn erase_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
+    let Some(comment) = read_tag_comment(ctx, &note.pool).await? else {
+        return Ok(());
+    };
+    let mut options = UpdateTag::new();
+    options.comment = set_or_clear(without_record(&comment, &note.pool, &note.machine));
+    ctx.maas.tags().update(&note.pool, &options).await?;
+    Ok(())
 }
 
 /// What is noted of a machine's disks: in the comment of the pool's tag, or, if the pool was deleted since, in the machine's description.
-fn note_of(machine: &Machine, comment: &str, keeps: Keeps<'_>) -> Option<DiskNote> {
+fn record_for_machine(
+    machine: &Machine,
+    comment: &str,
+    keeps: PreservedDisks<'_>,
+) -> Option<DiskRecord> {
     let mut texts = [comment, &machine.description].into_iter();
-    texts.find_map(|text| note_in(text, keeps.tag, &machine.system_id))
+    texts.find_map(|text| find_record(text, keeps.tag, &machine.system_id))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn note(machine: &str, serial: &str) -> DiskRecord {
+        let disk = DiskId::Identity(format!("serial={serial}"));
+        DiskRecord {
+            machine: machine.to_owned(),
+            pool: "palette-maas_lab_storage".to_owned(),
+            keeps: BTreeMap::from([("sdb".to_owned(), disk)]),
+            others: BTreeSet::from([1]),
+        }
+    }
+
+    #[test]
+    fn the_text_around_notes_is_kept() {
+        let (one, other) = (note("p77gwg", "a}\"{"), note("fpy8qd", "b"));
+        let text = with_record(&with_record("Ask Ada {first}", &one), &other);
+        assert!(text.starts_with("Ask Ada {first}\n{\"machine\":"), "{text}");
+        let pool = &one.pool;
+        // Some forms make one line of the text.
+        for text in [text.clone(), text.replace('\n', " ") + " before you"] {
+            assert_eq!(find_record(&text, pool, "p77gwg"), Some(one.clone()));
+            assert_eq!(find_record(&text, pool, "fpy8qd"), Some(other.clone()));
+            let newer = note("p77gwg", "c");
+            let text = with_record(&text, &newer);
+            assert_eq!(parse_records(&text).len(), 2, "{text}");
+            assert_eq!(find_record(&text, pool, "p77gwg"), Some(newer));
+            assert!(text.contains("Ask Ada {first}"), "{text}");
+        }
+        let text = without_record(&without_record(&text, pool, "p77gwg"), pool, "fpy8qd");
+        assert_eq!(text, "Ask Ada {first}");
+        assert_eq!(find_record("{\"machine\": 7}", pool, "p77gwg"), None);
+    }
 }

@@ -5,23 +5,30 @@
 pub(super) mod disks;
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Decision, MachineStatus, World};
-use maas_client::{CreateTag, Machine, MachineFilter, UpdateTagNodes};
+use lifecycle_core::{Code, Decision, Finding, MachineStatus, World};
+use maas_client::{Machine, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
-use super::desired::PoolsGoal;
-use super::driver::PoolDriver;
-use super::snapshot::Seen;
-use super::store::annotations;
+use self::disks::{
+    DiskSelection, format_disk_names, move_records_to_machines, read_disk_selection, select_disks,
+};
+use super::context::Context;
+use super::desired::{DesiredState, PoolsFile, PreservedDisks, Template};
+use super::guard::released_ids;
+use super::observe::read_snapshot;
+use super::snapshot::Snapshot;
+use super::store::annotations::{POOL_COMMENT, REVISION, annotated_pool, pool_tag};
+use super::store::{read_tag_comment, remove_from_tag, update_tag};
+use crate::Problem;
 use crate::inventory::to_engine_status;
-use crate::problem::{if_found, tolerate};
+use crate::problem::tolerate;
 
 /// Has the engine plan as the document says. A pool's own machines are reserved for it, and it takes no others, once it has enough of them, or `now` one of
 /// them is free again.
-pub(super) fn bind(document: &PoolsDocument, world: &mut World, now: bool) {
+pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, now: bool) {
     world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
-        let tag = annotations::pool_tag(&document.name, &pool.name);
+        let tag = pool_tag(&document.name, &pool.name);
         let mut members = Vec::new();
         for (place, machine) in world.observed.machines.iter().enumerate() {
             if machine.tags.contains(&tag) && !machine.status.is_gone() && !machine.locked {
@@ -50,138 +57,191 @@ pub(super) fn bind(document: &PoolsDocument, world: &mut World, now: bool) {
 }
 
 /// Whether a server is on its way back to its pool, or about to be given back for that.
-pub(super) fn is_coming_back(document: &PoolsDocument, seen: &Seen, decision: &Decision) -> bool {
-    let given = decision.actions.iter().filter_map(|action| {
-        let id = action.verb.system_id()?;
-        (action.verb.name() == "release").then_some(id)
-    });
-    let given: Vec<&str> = given.collect();
-    seen.ours().any(|(machine, owner)| {
+pub(super) fn is_member_returning(
+    document: &PoolsDocument,
+    snapshot: &Snapshot,
+    decision: &Decision,
+) -> bool {
+    let released = released_ids(&decision.actions);
+    snapshot.members().any(|(machine, owner)| {
         let mut pools = document.pools.iter().filter(|pool| pool.same_machine);
-        let is_back =
-            to_engine_status(machine.status).is_returning() || given.contains(&&*machine.system_id);
+        let is_back = to_engine_status(machine.status).is_returning()
+            || released.contains(&*machine.system_id);
         is_back && pools.any(|pool| owner.pool.as_ref() == Some(&pool.name))
     })
 }
 
-impl PoolDriver {
-    /// Adds machines of pools to a snapshot that are in none of its lists: another program has taken them while MAAS was asked for one list after the
-    /// other. Without them a machine of nobody would take their place.
-    pub(super) async fn find_members(
-        &self,
-        document: &PoolsDocument,
-        seen: &mut Seen,
-    ) -> Result<(), Error> {
-        for pool in document.pools.iter().filter(|pool| pool.same_machine) {
-            let tag = annotations::pool_tag(&document.name, &pool.name);
-            let own = seen
-                .machines
-                .iter()
-                .filter(|it| it.tag_names.contains(&tag));
-            if own.count() >= pool.size as usize {
-                continue;
-            }
-            let own = MachineFilter::new()
-                .agent_name([annotations::agent_name(&document.name)])
-                .tags([tag]);
-            match self.maas.machines().list(&own).await {
-                // There is no such tag yet.
-                Err(error) if error.kind() == ErrorKind::BadRequest => {}
-                listed => {
-                    let claimed = listed?.complete()?;
-                    let caller = self.identity.caller(&claimed).await?;
-                    seen.take_claimed(claimed, &caller);
-                }
-            }
-        }
-        Ok(())
-    }
+/// Makes a machine one of the pool's own.
+pub(super) async fn add_to_pool_tag(
+    ctx: &Context,
+    tag: &str,
+    system_id: &str,
+) -> Result<(), Error> {
+    let options = UpdateTagNodes::new().add([system_id.to_owned()]);
+    update_tag(ctx, tag, POOL_COMMENT, &options).await
+}
 
-    /// Makes a machine one of the pool's own.
-    pub(super) async fn join(&self, tag: &str, system_id: &str) -> Result<(), Error> {
-        let options = UpdateTagNodes::new().add([system_id.to_owned()]);
-        self.tag_nodes(tag, annotations::POOL_COMMENT, &options)
-            .await
+/// Lets go of machines that a pool has given back for good.
+pub(super) async fn untag_released_machines(
+    ctx: &Context,
+    desired: &DesiredState,
+) -> Result<(), Error> {
+    let templates = desired.templates.values();
+    let tags: Vec<&String> = templates.filter_map(|it| it.sticky_tag.as_ref()).collect();
+    if tags.is_empty() {
+        return Ok(());
     }
-
-    /// Changes who has a tag, which is created if there is none.
-    pub(super) async fn tag_nodes(
-        &self,
-        tag: &str,
-        comment: &str,
-        options: &UpdateTagNodes,
-    ) -> Result<(), Error> {
-        let tags = self.maas.tags();
-        if if_found(tags.update_nodes(tag, options).await)?.is_none() {
-            let created = tags.create(tag, &CreateTag::new().comment(comment)).await;
-            tolerate(&[ErrorKind::AlreadyExists], created)?;
-            tags.update_nodes(tag, options).await?;
+    let snapshot = read_snapshot(ctx, &desired.spec.id, Some(&desired.spec)).await?;
+    for tag in tags {
+        let free = snapshot.machines.iter().filter(|machine| {
+            machine.tag_names.contains(tag) && !snapshot.owners.contains_key(&machine.system_id)
+        });
+        let free: Vec<String> = free.map(|machine| machine.system_id.clone()).collect();
+        if !free.is_empty() {
+            remove_from_tag(ctx, tag, free).await?;
         }
-        Ok(())
     }
+    Ok(())
+}
 
-    /// Lets go of machines that a pool has given back for good.
-    pub(super) async fn part(&self, goal: &PoolsGoal) -> Result<(), Error> {
-        let templates = goal.templates.values();
-        let tags: Vec<&String> = templates.filter_map(|it| it.member.as_ref()).collect();
-        if tags.is_empty() {
-            return Ok(());
+/// A machine is not one of its pool's own any more, if it was.
+pub(super) async fn remove_from_pool_tag(
+    ctx: &Context,
+    name: &str,
+    machine: &Machine,
+) -> Result<(), Error> {
+    let tag = pool_tag(name, &annotated_pool(machine));
+    if machine.tag_names.contains(&tag) {
+        remove_from_tag(ctx, &tag, vec![machine.system_id.clone()]).await?;
+    }
+    Ok(())
+}
+
+/// The tags of all pools of this name, also of those whose machines are free by now: they reserve these.
+pub(super) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<String>, Error> {
+    let tags = ctx.maas.tags().list().await?.complete()?;
+    let names = tags.into_iter().map(|it| it.name);
+    Ok(names
+        .filter(|it| it.starts_with(&pool_tag(name, "")))
+        .collect())
+}
+
+/// Removes the tags of pools that are gone. Whether there were any.
+pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, Error> {
+    let mut has_any = false;
+    let mut tags = list_pool_tags(ctx, name).await?;
+    if !tags.is_empty() {
+        // Another user's machine pools of the same name depend on their tags.
+        let foreign = read_snapshot(ctx, name, None).await?.foreign;
+        tags.retain(|tag| !foreign.machines().any(|it| it.tag_names.contains(tag)));
+    }
+    for tag in tags {
+        let deleted = match move_records_to_machines(ctx, &tag).await {
+            Ok(()) => ctx.maas.tags().delete(&tag).await.map(drop),
+            failed => failed,
+        };
+        // Others could not have made one.
+        has_any |= tolerate(&[ErrorKind::Forbidden], deleted)?.is_some();
+    }
+    Ok(has_any)
+}
+
+/// What every plan of pools says whose machines stay the same ones.
+pub(super) fn redeployment_risk(document: &PoolsDocument) -> Option<Finding> {
+    let mut pools = document.pools.iter().enumerate();
+    let (index, _) = pools.find(|(_, pool)| pool.same_machine)?;
+    let message = "for some seconds MAAS has a server as Ready before it is installed anew: other programs than this one could take it";
+    let hint = "put the servers into a resource pool that nobody else takes machines from";
+    let path = format!("/pools/{index}/same_machine");
+    Some(Finding::new(Code::FreeForAMoment, path, message).hint(hint))
+}
+
+/// A name that is taken for that of a forgotten disk can as well be a mistake: then the disk that was meant is cleared.
+fn unknown_disks_warning(machine: &Machine, chosen: &DiskSelection, path: &str) -> Option<Problem> {
+    if chosen.unknown.is_empty() {
+        return None;
+    }
+    let disks = machine.physicalblockdevice_set.iter();
+    let cleared = format_disk_names(disks.filter(|disk| chosen.note.others.contains(&disk.id)));
+    let message = format!(
+        "MAAS lists no disk {} of {}, and nothing says that it was kept before; these are cleared: {cleared}",
+        chosen.unknown.join(" or "),
+        machine.hostname
+    );
+    let problem = Problem::new(Code::NotFound, path, message).into_warning();
+    Some(problem.hint("correct the name if one of them is meant"))
+}
+
+/// Machines among `releases` that would not come back to their pool, because nobody can tell which of their disks are to be kept; and warnings
+/// of disks that may be misspelt.
+///
+/// # Errors
+/// Those of the client.
+pub(super) async fn check_preserved_disks(
+    ctx: &Context,
+    file: &PoolsFile,
+    snapshot: &Snapshot,
+    releases: &[String],
+) -> Result<Vec<Problem>, Error> {
+    let document = &file.document;
+    let spec = file.to_spec()?;
+    let mut problems = Vec::new();
+    for (index, pool) in document.pools.iter().enumerate() {
+        let revision = spec.pool(&pool.name).map(|pool| &pool.revision);
+        let goes = |machine: &Machine| {
+            releases.contains(&machine.hostname)
+                && machine.workload_annotations.get(REVISION) != revision
+        };
+        let own = snapshot
+            .members()
+            .filter(|(machine, owner)| owner.pool.as_ref() == Some(&pool.name) && goes(machine));
+        let own: Vec<&Machine> = own.map(|(machine, _)| machine).collect();
+        if own.is_empty() || pool.keep_disks.is_empty() {
+            continue;
         }
-        let seen = Seen::look(self, &goal.spec.id, Some(&goal.spec)).await?;
-        for tag in tags {
-            let free = seen.machines.iter().filter(|machine| {
-                machine.tag_names.contains(tag) && !seen.owners.contains_key(&machine.system_id)
+        let tag = pool_tag(&document.name, &pool.name);
+        let keeps = PreservedDisks {
+            tag: &tag,
+            disks: &pool.keep_disks,
+        };
+        let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();
+        let path = format!("/pools/{index}/keep_disks");
+        let lost = own
+            .into_iter()
+            .filter_map(|it| match select_disks(it, keeps, &comment) {
+                Ok(chosen) => unknown_disks_warning(it, &chosen, &path),
+                Err(error) => Some(Problem::from_error(&error).at(&path)),
             });
-            let free: Vec<String> = free.map(|machine| machine.system_id.clone()).collect();
-            if !free.is_empty() {
-                self.leave(tag, free).await?;
-            }
-        }
-        Ok(())
+        problems.extend(lost.map(|problem| problem.located(&file.positions)));
     }
+    Ok(problems)
+}
 
-    /// These machines are not the pool's own any more.
-    pub(super) async fn leave(&self, tag: &str, system_ids: Vec<String>) -> Result<(), Error> {
-        let options = UpdateTagNodes::new().remove(system_ids);
-        let left = self.maas.tags().update_nodes(tag, &options).await;
-        left.map(drop)
-    }
-
-    /// A machine is not one of its pool's own any more, if it was.
-    pub(super) async fn leave_pool(&self, name: &str, machine: &Machine) -> Result<(), Error> {
-        let tag = annotations::pool_tag(name, &annotations::pool_of(machine));
-        if machine.tag_names.contains(&tag) {
-            self.leave(&tag, vec![machine.system_id.clone()]).await?;
+/// Whether a machine that is outdated can be installed anew as its pool wants it, right before it begins to leave.
+///
+/// # Errors
+/// [`StateConflict`](ErrorKind::StateConflict) if nobody can tell which of its disks are to be kept.
+pub(super) async fn check_redeployable(
+    ctx: &Context,
+    machine: &Machine,
+    template: Option<&Template>,
+) -> Result<(), Error> {
+    let is_outdated = |template: &&Template| {
+        machine.workload_annotations.get(REVISION) != Some(&template.revision)
+    };
+    let Some(keeps) = template
+        .filter(is_outdated)
+        .and_then(Template::preserved_disks)
+    else {
+        return Ok(());
+    };
+    let chosen = read_disk_selection(ctx, machine, keeps).await?;
+    chosen.map(drop).map_err(|error| {
+        let stays = format!("{} stays as it is: {}", machine.hostname, error.message());
+        let stays = Error::new(ErrorKind::StateConflict, stays);
+        match error.hint() {
+            Some(hint) => stays.with_hint(hint.to_owned()),
+            None => stays,
         }
-        Ok(())
-    }
-
-    /// The tags of all pools of this name, also of those whose machines are free by now: they reserve these.
-    pub(super) async fn tags_of(&self, name: &str) -> Result<Vec<String>, Error> {
-        let tags = self.maas.tags().list().await?.complete()?;
-        let names = tags.into_iter().map(|it| it.name);
-        Ok(names
-            .filter(|it| it.starts_with(&annotations::pool_tag(name, "")))
-            .collect())
-    }
-
-    /// Removes the tags of pools that are gone. Whether there were any.
-    pub(super) async fn forget(&self, name: &str) -> Result<bool, Error> {
-        let mut has_any = false;
-        let mut tags = self.tags_of(name).await?;
-        if !tags.is_empty() {
-            // Another user's machine pools of the same name depend on their tags.
-            let foreign = Seen::look(self, name, None).await?.foreign;
-            tags.retain(|tag| !foreign.machines().any(|it| it.tag_names.contains(tag)));
-        }
-        for tag in tags {
-            let deleted = match self.move_notes(&tag).await {
-                Ok(()) => self.maas.tags().delete(&tag).await.map(drop),
-                failed => failed,
-            };
-            // Others could not have made one.
-            has_any |= tolerate(&[ErrorKind::Forbidden], deleted)?.is_some();
-        }
-        Ok(has_any)
-    }
+    })
 }

@@ -1,43 +1,159 @@
 //! Other programs that work on the same pools, and other documents of the same name.
 
-use lifecycle_core::{Millis, Owner, moment_text};
-use maas_client::{Machine, NodeStatus};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::hash::{BuildHasher, RandomState};
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+
+use jiff::Timestamp;
+use lifecycle_core::{Millis, Owner};
+use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::annotations::{BY, CREATED, DOCUMENT, LEAVING, REVISION, moment};
+use super::annotations::{
+    BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, parse_comment, parse_timestamp,
+};
+use super::{RELEASE_EVENT, last_own_event};
 use crate::Problem;
-use crate::pools::codes::{NOT_MENTIONED, OTHER_DOCUMENT, OTHER_PROGRAM};
-use crate::pools::desired::PoolsGoal;
-use crate::pools::driver::PoolDriver;
-use crate::pools::file::PoolsFile;
-use crate::pools::poll::Poll;
-use crate::pools::program::Program;
-use crate::pools::snapshot::{RETURNING, Seen};
-use crate::pools::state::BetweenPolls;
+use crate::pools::codes::{OTHER_DOCUMENT, OTHER_PROGRAM};
+use crate::pools::context::Context;
+use crate::pools::desired::DesiredState;
+use crate::pools::observe::Hosts;
+use crate::pools::snapshot::Snapshot;
 use crate::reconcile::operation::Reporter;
 
-/// What another program has left on a machine of the pools.
-pub(in crate::pools) struct Trace {
-    pub(in crate::pools) program: Program,
-    /// Where it was found.
-    pub(in crate::pools) hostname: String,
-    pub(in crate::pools) at_ms: Millis,
-    /// What it carries out; older programs do not tell.
-    pub(in crate::pools) wanted: Option<String>,
-    /// Whether the machine was made from something else than is described here.
-    pub(in crate::pools) differs: bool,
+/// A program that lets a machine go says so again after this time,
+pub(crate) const RENEW_INTERVAL_MS: Millis = 60_000;
+/// and after this one it is taken for dead.
+pub(crate) const LEASE_MS: Millis = 300_000;
+/// So long a program may take to write on a machine that it has allocated it.
+const ANNOTATION_GRACE_MS: Millis = 120_000;
+/// The fingerprint of a program that gives all machines back.
+pub(crate) const DELETION_FINGERPRINT: &str = "none";
+
+/// An operation that changes pools: since when, and where it runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ControllerId {
+    pub(crate) since_ms: Millis,
+    pub(crate) place: String,
 }
 
-impl Trace {
-    fn on(machine: &Machine, owner: &Owner, goal: &PoolsGoal) -> Option<Self> {
+/// Operations of this process that are at work.
+static ACTIVE: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
+
+/// Keeps an operation among those at work until it is dropped.
+#[derive(Debug)]
+struct Registration(u32);
+
+impl Drop for Registration {
+    fn drop(&mut self) {
+        let mut at_work = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        at_work.remove(&self.0);
+    }
+}
+
+/// This operation, for as long as it works.
+#[derive(Clone, Debug)]
+pub(crate) struct ActiveController {
+    pub(crate) program: ControllerId,
+    _at_work: Arc<Registration>,
+}
+
+/// Host and process. Containers may have both in common, so that each process also draws a number.
+fn process_name() -> String {
+    static DRAWN: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
+    let file = std::fs::read_to_string("/etc/hostname").ok();
+    let host = file.or_else(|| std::env::var("COMPUTERNAME").ok());
+    let host = host.as_deref().map_or("unknown", str::trim);
+    format!("{host}/{}.{}", std::process::id(), *DRAWN)
+}
+
+impl ActiveController {
+    pub(crate) fn register(since_ms: Millis) -> Self {
+        static NUMBER: AtomicU32 = AtomicU32::new(1);
+        let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+        let mut at_work = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        at_work.insert(number);
+        let place = format!("{}.{number}", process_name());
+        Self {
+            program: ControllerId { since_ms, place },
+            _at_work: Arc::new(Registration(number)),
+        }
+    }
+}
+
+impl ControllerId {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let (since, place) = text.split_once(' ')?;
+        Some(Self {
+            since_ms: since.parse().ok()?,
+            place: place.to_owned(),
+        })
+    }
+
+    /// Whether it surely does nothing any more. Of other processes only time tells.
+    pub(crate) fn has_ended(&self) -> bool {
+        let Some((place, number)) = self.place.rsplit_once('.') else {
+            return false;
+        };
+        let at_work = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_at_work = number.parse().is_ok_and(|number| at_work.contains(&number));
+        place == process_name() && !is_at_work
+    }
+}
+
+/// As it is written on machines.
+impl fmt::Display for ControllerId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.since_ms, self.place)
+    }
+}
+
+/// The other program that lets this machine go at present: nobody else gives it back, or keeps it.
+pub(crate) fn other_lease_holder(
+    machine: &Machine,
+    own: &ControllerId,
+    now: Millis,
+) -> Option<ControllerId> {
+    let notes = &machine.workload_annotations;
+    let since = parse_timestamp(notes, LEAVING)?;
+    let other = notes.get(BY).and_then(|text| ControllerId::parse(text))?;
+    let renewed = parse_timestamp(notes, RENEWED).map_or(since, |renewed| renewed.max(since));
+    let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended();
+    (other != *own && is_alive).then_some(other)
+}
+
+pub(crate) fn is_leased_by_other(snapshot: &Snapshot, system_id: &str, own: &ControllerId) -> bool {
+    let machine = snapshot.machine(system_id);
+    machine.is_some_and(|it| other_lease_holder(it, own, snapshot.at_ms).is_some())
+}
+
+/// What another program has left on a machine of the pools.
+pub(crate) struct ForeignWrite {
+    pub(crate) program: ControllerId,
+    /// Where it was found.
+    pub(crate) hostname: String,
+    pub(crate) at_ms: Millis,
+    /// What it carries out; older programs do not tell.
+    pub(crate) wanted: Option<String>,
+    /// Whether the machine was made from something else than is described here.
+    pub(crate) differs: bool,
+}
+
+impl ForeignWrite {
+    fn from_annotations(machine: &Machine, owner: &Owner, desired: &DesiredState) -> Option<Self> {
         let notes = &machine.workload_annotations;
-        let (created, leaving) = (moment(notes, CREATED), moment(notes, LEAVING));
-        let template = goal.template_of(owner);
+        let (created, leaving) = (
+            parse_timestamp(notes, CREATED),
+            parse_timestamp(notes, LEAVING),
+        );
+        let template = desired.template_for(owner);
         // One that goes is made from something else, whoever lets it go.
         let made_of = notes.get(REVISION).filter(|_| leaving.is_none());
         let compared = template.zip(made_of);
         Some(Self {
-            program: Program::read(notes.get(BY)?)?,
+            program: ControllerId::parse(notes.get(BY)?)?,
             hostname: machine.hostname.clone(),
             at_ms: created.max(leaving)?,
             wanted: notes.get(DOCUMENT).cloned(),
@@ -46,35 +162,135 @@ impl Trace {
     }
 }
 
-impl BetweenPolls {
+/// Which other programs have given machines of the pools back since the last poll: of those that are Ready again nothing else tells.
+pub(crate) async fn find_foreign_releases(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    departed: Hosts,
+) -> Result<Vec<ForeignWrite>, Error> {
+    let mut traces = Vec::new();
+    for (id, hostname) in departed {
+        let Some(event) = last_own_event(ctx, &id, RELEASE_EVENT).await? else {
+            continue;
+        };
+        let by = parse_comment(&event.description, BY);
+        let Some(program) = by.and_then(|by| ControllerId::parse(&by)) else {
+            continue;
+        };
+        traces.push(ForeignWrite {
+            program,
+            hostname,
+            at_ms: event
+                .created
+                .map_or(snapshot.at_ms, Timestamp::as_millisecond),
+            wanted: parse_comment(&event.description, DOCUMENT),
+            differs: false,
+        });
+    }
+    Ok(traces)
+}
+
+/// The identity under which this operation takes leases, and its knowledge of other controllers.
+#[derive(Default)]
+pub(crate) struct Lease {
+    controller: Option<ActiveController>,
+    /// The fingerprint of the desired document.
+    fingerprint: String,
+    /// Other controllers that have been reported.
+    known_controllers: BTreeSet<String>,
+    /// When each allocated machine without annotations was first observed, by system ID.
+    just_allocated: BTreeMap<String, Millis>,
+    is_deleted_by_other: bool,
+}
+
+impl Lease {
+    pub(crate) fn set_fingerprint(&mut self, fingerprint: &str) {
+        fingerprint.clone_into(&mut self.fingerprint);
+    }
+
+    /// Drops the controller ID, so that a changed document counts as newer than those of other controllers.
+    pub(crate) fn restart(&mut self) {
+        self.controller = None;
+    }
+
+    /// Whether another controller is deleting the pools.
+    pub(crate) const fn is_deleted_by_other(&self) -> bool {
+        self.is_deleted_by_other
+    }
+
+    /// Whether another controller may be about to annotate any machine that it has allocated.
+    pub(crate) fn awaits_annotations(&self, now: Millis) -> bool {
+        let mut ids = self.just_allocated.keys();
+        ids.any(|id| self.is_just_allocated(id, now))
+    }
+
+    /// Tells others that work on the same pools since when this operation does.
+    pub(crate) fn start(&mut self, since_ms: Millis) {
+        self.controller = Some(ActiveController::register(since_ms));
+    }
+
+    /// Who this is, for others that work on the same pools.
+    pub(crate) fn controller_id(&mut self, report: &Reporter) -> &ControllerId {
+        let began = || ActiveController::register(report.now_ms());
+        &self.controller.get_or_insert_with(began).program
+    }
+
+    /// Which program takes a machine or lets it go, and what it carries out.
+    pub(crate) fn annotations(&mut self, report: &Reporter) -> [(&'static str, String); 2] {
+        let by = self.controller_id(report).to_string();
+        [(BY, by), (DOCUMENT, self.fingerprint.clone())]
+    }
+
+    /// Whether another program may be about to write on this machine whose it is.
+    pub(crate) fn is_just_allocated(&self, system_id: &str, now: Millis) -> bool {
+        let since = self.just_allocated.get(system_id);
+        since.is_none_or(|since| now.saturating_sub(*since) < ANNOTATION_GRACE_MS)
+    }
+
+    pub(crate) fn track_unannotated(&mut self, snapshot: &Snapshot) {
+        let known = std::mem::take(&mut self.just_allocated);
+        let nameless = snapshot.members().filter(|(_, owner)| owner.node.is_none());
+        let since = nameless.map(|(machine, _)| {
+            let id = machine.system_id.clone();
+            let since = known.get(&id).copied().unwrap_or(snapshot.at_ms);
+            (id, since)
+        });
+        self.just_allocated = since.collect();
+    }
+
     /// Says once of each other program that it works on these pools, too. The one that began first gives way to one that wants something else.
-    pub(in crate::pools) fn meet(
+    pub(crate) fn detect_other_controllers(
         &mut self,
-        goal: &PoolsGoal,
-        seen: &Seen,
-        given_back: Vec<Trace>,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+        given_back: Vec<ForeignWrite>,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let own = self.program(report).clone();
-        let name = &goal.spec.id;
-        let ours = seen.ours();
-        let traces = ours.filter_map(|(machine, owner)| Trace::on(machine, owner, goal));
+        let own = self.controller_id(report).clone();
+        let name = &desired.spec.id;
+        let ours = snapshot.members();
+        let traces = ours
+            .filter_map(|(machine, owner)| ForeignWrite::from_annotations(machine, owner, desired));
         for trace in traces.chain(given_back) {
             if trace.program == own || trace.at_ms <= own.since_ms {
                 continue;
             }
             let differs = match &trace.wanted {
-                Some(wanted) => *wanted != goal.fingerprint,
+                Some(wanted) => *wanted != desired.fingerprint,
                 None => trace.differs,
             };
             let (place, hostname) = (&trace.program.place, &trace.hostname);
-            let deletes = trace.wanted.as_deref() == Some(NOTHING);
+            let deletes = trace.wanted.as_deref() == Some(DELETION_FINGERPRINT);
             // Of two that begin at one moment a deletion counts as the later one; else any will do, if both agree on it.
             let is_later = (trace.program.since_ms, deletes, place)
-                > (own.since_ms, goal.fingerprint == NOTHING, &own.place);
+                > (
+                    own.since_ms,
+                    desired.fingerprint == DELETION_FINGERPRINT,
+                    &own.place,
+                );
             if differs && is_later {
-                self.is_given_back = deletes;
-                let does = if self.is_given_back {
+                self.is_deleted_by_other = deletes;
+                let does = if self.is_deleted_by_other {
                     format!("gives the machines of {name} back")
                 } else {
                     format!("applies another document named {name}")
@@ -83,7 +299,7 @@ impl BetweenPolls {
                 return Err(Error::refused(OTHER_DOCUMENT, message)
                     .with_hint("apply one document only, or give one of them another name"));
             }
-            if self.met.insert(place.clone()) {
+            if self.known_controllers.insert(place.clone()) {
                 let message = format!("{place} works on {name}, too: both go on");
                 report.warn(Problem::warning(OTHER_PROGRAM, message));
             }
@@ -92,81 +308,18 @@ impl BetweenPolls {
     }
 }
 
-impl PoolDriver {
-    /// Gives back what this operation has taken after another program had given all machines back: that one has ended, and nobody else looks for them.
-    pub(in crate::pools) async fn leave_nothing(
-        &self,
-        goal: &PoolsGoal,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let seen = Seen::look(self, &goal.spec.id, None).await?;
-        let own = kept.program(report).to_string();
-        let mut poll = Poll::new(self, goal, &seen, kept, report);
-        for (machine, _) in seen.ours() {
-            let is_new = matches!(
-                machine.status,
-                NodeStatus::Allocated | NodeStatus::Deploying
-            );
-            let by = machine.workload_annotations.get(BY);
-            if is_new && by == Some(&own) {
-                poll.give_away(machine, None).await?;
-            }
-        }
-        Ok(())
-    }
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// Who got the machines that these pools have, for those who did not know that there are any: the first of them tells.
-pub(in crate::pools) fn got_by(seen: &Seen) -> Option<String> {
-    let notes = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
-    let created = |machine: &&Machine| moment(&machine.workload_annotations, CREATED);
-    let stays = |machine: &&Machine| !RETURNING.contains(&machine.status);
-    let held: Vec<&Machine> = seen.held_machines().filter(stays).collect();
-    let first = held
-        .iter()
-        .copied()
-        .min_by_key(|it| (created(it), it.system_id.clone()))?;
-    let mut said = match &*held {
-        [_] => format!("{} has a machine already", seen.name),
-        all => format!("{} has {} machines already", seen.name, all.len()),
-    };
-    if let Some(owner) = &first.owner {
-        said.push_str(&format!(", got by {owner}"));
+    #[test]
+    fn another_container_with_the_same_host_name_and_process_id_has_not_ended() {
+        let own = ActiveController::register(0).program;
+        assert!(own.has_ended());
+        let (process, _) = own.place.rsplit_once('.').unwrap();
+        let (host_and_id, drawn) = process.rsplit_once('.').unwrap();
+        assert!(host_and_id.ends_with(&format!("/{}", std::process::id())));
+        let place = format!("{host_and_id}.1{drawn}.{}", u32::MAX);
+        assert!(!ControllerId { place, ..own }.has_ended());
     }
-    let program = notes(first, BY).and_then(|text| Program::read(&text));
-    let host = program.and_then(|it| Some(it.place.split_once('/')?.0.to_owned()));
-    if let Some(host) = host.filter(|host| !host.is_empty()) {
-        said.push_str(&format!(" from {host}"));
-    }
-    if let Some(at) = created(&first) {
-        said.push_str(&format!(" at {}", moment_text(at)));
-    }
-    Some(said)
-}
-
-/// The fingerprint of a program that gives all machines back.
-pub(in crate::pools) const NOTHING: &str = "none";
-
-/// Pools in MAAS that the document does not mention: they may be those of another one with this name.
-pub(in crate::pools) fn not_mentioned(file: &PoolsFile, seen: &Seen) -> Option<Problem> {
-    let name = &file.document.name;
-    let is_mentioned = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
-    let pools = seen.ours().filter_map(|(_, owner)| owner.pool.as_ref());
-    let mut missing: Vec<&str> = pools
-        .filter(|pool| !is_mentioned(pool))
-        .map(|pool| &**pool)
-        .collect();
-    missing.sort_unstable();
-    missing.dedup();
-    if missing.is_empty() {
-        return None;
-    }
-    let pools = missing.join(" and ");
-    let message = format!("{name} has machines in {pools}, which this document does not mention");
-    let hint = "if they are to go, write the pool with `size: 0`; if another document has this name, give one of them another";
-    let error = Error::refused(NOT_MENTIONED, message).with_hint(hint);
-    let mut problem = Problem::from_error(&error);
-    problem.position = file.positions.locate("/pools");
-    Some(problem)
 }

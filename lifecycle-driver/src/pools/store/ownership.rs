@@ -1,35 +1,178 @@
-//! Whose a machine is: pure rules over what MAAS says of it.
+//! Which machines the caller may manage.
 //!
-//! Of what a program writes in MAAS only the allocation of a machine is a lock. Whatever comes later is decided again over a machine that was read
-//! right before.
+//! Any MAAS user can give their own machines the agent name and annotations of another user's machine pools. Those only claim membership:
+//! a machine is a member if the caller's MAAS user also owns it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, PoisonError};
 
-use lifecycle_core::{Millis, Owner};
-use maas_client::{Machine, NodeStatus};
+use lifecycle_core::Owner;
+use maas_client::{Client, Event, Machine, NodeStatus, PowerState};
+use sdk_transport::{Error, ErrorKind};
 
-use super::annotations;
 use super::annotations::{
-    BY, CREATED, LEAVING, NODE_ANNOTATION, RENEWED, REVISION, STARTED, moment,
+    CREATED, LEAVING, NODE_ANNOTATION, REMOVED, STARTED, agent_name, parse_owner, parse_timestamp,
 };
-use crate::pools::program::Program;
+use crate::Problem;
+use crate::pools::codes::OTHER_USER;
 
-/// A program that lets a machine go says so again after this time,
-pub(in crate::pools) const RENEWED_AFTER_MS: Millis = 60_000;
-/// and after this one it is taken for dead.
-pub(in crate::pools) const LEASE_MS: Millis = 300_000;
+/// Looks up the MAAS user of an API key. Clones share the cached username.
+#[derive(Clone, Debug)]
+pub(crate) struct Identity {
+    maas: Client,
+    cached: Arc<Mutex<Caller>>,
+}
+
+/// The MAAS user whose API key the driver uses.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Caller {
+    /// `None` until it has been looked up.
+    username: Option<String>,
+}
+
+impl Caller {
+    /// Whether the caller owns this machine. Every membership decision uses this function.
+    pub(crate) fn owns(&self, machine: &Machine) -> bool {
+        machine.owner.is_some() && machine.owner == self.username
+    }
+}
+
+impl Identity {
+    pub(crate) fn new(maas: Client) -> Self {
+        Self {
+            maas,
+            cached: Arc::default(),
+        }
+    }
+
+    /// Returns the caller, for checking these machines.
+    ///
+    /// The cached username is used only if it owns all of them. Otherwise MAAS is asked again, because a user can be renamed during a watch.
+    pub(crate) async fn caller(&self, machines: &[Machine]) -> Result<Caller, Error> {
+        let cached = self.cached();
+        if machines.iter().all(|machine| cached.owns(machine)) {
+            return Ok(cached);
+        }
+        self.fetch_caller().await
+    }
+
+    /// Whether the caller owns this machine.
+    pub(crate) async fn owns(&self, machine: &Machine) -> Result<bool, Error> {
+        let caller = self.caller(std::slice::from_ref(machine)).await?;
+        Ok(caller.owns(machine))
+    }
+
+    /// Whether the caller caused this event. Comments in other users' events must not be trusted.
+    pub(crate) async fn caused(&self, event: &Event) -> Result<bool, Error> {
+        let is_author = |caller: Caller| caller.username.as_ref() == Some(&event.username);
+        Ok(is_author(self.cached()) || is_author(self.fetch_caller().await?))
+    }
+
+    fn cached(&self) -> Caller {
+        let cached = self.cached.lock();
+        cached.unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    async fn fetch_caller(&self) -> Result<Caller, Error> {
+        let username = Some(self.maas.whoami().await?.username);
+        let caller = Caller { username };
+        *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = caller.clone();
+        Ok(caller)
+    }
+}
+
+/// Machines that claim membership but belong to other MAAS users.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ForeignMachines {
+    by_system_id: BTreeMap<String, Machine>,
+}
+
+impl ForeignMachines {
+    pub(crate) fn insert(&mut self, machine: Machine) {
+        if machine.owner.is_some() {
+            self.by_system_id.insert(machine.system_id.clone(), machine);
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.by_system_id.is_empty()
+    }
+
+    pub(crate) fn machines(&self) -> impl Iterator<Item = &Machine> {
+        self.by_system_id.values()
+    }
+
+    /// The sorted hostnames, by owner.
+    fn by_owner(&self) -> BTreeMap<&str, Vec<&str>> {
+        let mut by_owner: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for machine in self.machines() {
+            let owner = machine.owner.as_deref().unwrap_or_default();
+            by_owner.entry(owner).or_default().push(&machine.hostname);
+        }
+        by_owner
+            .values_mut()
+            .for_each(|names| names.sort_unstable());
+        by_owner
+    }
+
+    /// One warning per owner. Its message does not change with the machines, so a watch reports it once.
+    pub(crate) fn warnings(&self, name: &str) -> Vec<Problem> {
+        let warnings = self.by_owner().into_iter().map(|(owner, hostnames)| {
+            let message = format!(
+                "ignoring machines of the MAAS user {owner} that are annotated as members of {name}"
+            );
+            let hint = format!(
+                "this API key does not manage {}; ask {owner} to use another name for their machine pools",
+                hostnames.join(", ")
+            );
+            Problem::warning(OTHER_USER, message).hint(hint)
+        });
+        warnings.collect()
+    }
+
+    /// The error for a caller who owns none of the machines. `consequence` says what is not done.
+    pub(crate) fn forbidden_error(&self, consequence: &str) -> Error {
+        let (mut reasons, mut hints) = (Vec::new(), Vec::new());
+        for (owner, hostnames) in self.by_owner() {
+            let verb = match hostnames.len() {
+                1 => "belongs",
+                _ => "belong",
+            };
+            reasons.push(format!(
+                "{} {verb} to {owner} in MAAS",
+                hostnames.join(", ")
+            ));
+            hints.push(format!("use the API key of {owner}"));
+        }
+        let message = format!("{}: {consequence}", reasons.join(", and "));
+        Error::new(ErrorKind::Forbidden, message).with_hint(hints.join(", or "))
+    }
+}
+
+/// On their way back. MAAS forgets the agent name when a release begins, and the annotations when it has ended.
+pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
+    NodeStatus::Releasing,
+    NodeStatus::DiskErasing,
+    NodeStatus::FailedReleasing,
+    NodeStatus::FailedDiskErasing,
+];
+
+/// Deployed and switched on.
+pub(crate) fn is_running(machine: &Machine) -> bool {
+    machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
+}
 
 /// Whether a machine is held for the same node as when it was seen: it can have been given back since, and taken by anybody.
-pub(in crate::pools) fn is_same_node(seen: &Machine, now: &Machine) -> bool {
+pub(crate) fn is_same_node(before: &Machine, now: &Machine) -> bool {
     let of = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
     [NODE_ANNOTATION, CREATED]
         .iter()
-        .all(|key| of(seen, key) == of(now, key))
-        && seen.owner == now.owner
+        .all(|key| of(before, key) == of(now, key))
+        && before.owner == now.owner
 }
 
 /// Whether it is in use, or about to be: what runs on it would be lost.
-pub(in crate::pools) fn is_in_use(machine: &Machine) -> bool {
+pub(crate) fn is_in_use(machine: &Machine) -> bool {
     !matches!(
         machine.status,
         NodeStatus::Ready | NodeStatus::Allocated | NodeStatus::FailedDeployment
@@ -38,77 +181,22 @@ pub(in crate::pools) fn is_in_use(machine: &Machine) -> bool {
 
 /// Whether a deployed machine runs something else than this image: two programs with two documents may have installed it at once. Of a machine that was
 /// mended MAAS does not know it.
-pub(in crate::pools) fn runs_other_image(machine: &Machine, image: &str) -> bool {
+pub(crate) fn runs_other_image(machine: &Machine, image: &str) -> bool {
     let series = image.rsplit('/').next().unwrap_or(image);
     let found = &machine.distro_series;
     machine.status == NodeStatus::Deployed && !found.is_empty() && found != series
 }
 
-/// The other program that lets this machine go at present: nobody else gives it back, or keeps it.
-pub(in crate::pools) fn let_go_by(
-    machine: &Machine,
-    own: &Program,
-    now: Millis,
-) -> Option<Program> {
-    let notes = &machine.workload_annotations;
-    let since = moment(notes, LEAVING)?;
-    let other = notes.get(BY).and_then(|text| Program::read(text))?;
-    let renewed = moment(notes, RENEWED).map_or(since, |renewed| renewed.max(since));
-    let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended();
-    (other != *own && is_alive).then_some(other)
-}
-
-/// Notes as the comment of a call, which MAAS keeps among its events when the notes are gone.
-pub(in crate::pools) fn comment(notes: &[(&str, String)]) -> String {
-    let notes = notes.iter().map(|(key, value)| {
-        let value = value.replace(' ', "@");
-        format!("{key}={value}")
-    });
-    notes.collect::<Vec<_>>().join(" ")
-}
-
-/// One of these notes, read off the description of the event: `(user) - comment`.
-pub(in crate::pools) fn commented(description: &str, key: &str) -> Option<String> {
-    let mut words = description.split(' ');
-    let value = words.find_map(|word| word.strip_prefix(key)?.strip_prefix('='))?;
-    Some(value.replace('@', " "))
-}
-
-/// What a machine was deployed as. It goes with the deployment as its comment, so that the notes can be written again if a program ends before it wrote
-/// them, or somebody takes them away.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::pools) struct Origin {
-    /// As in the note: `document/pool/node`.
-    pub(in crate::pools) node: String,
-    pub(in crate::pools) revision: String,
-}
-
-impl Origin {
-    pub(in crate::pools) fn comment(&self) -> String {
-        comment(&[
-            (NODE_ANNOTATION, self.node.clone()),
-            (REVISION, self.revision.clone()),
-        ])
-    }
-
-    pub(in crate::pools) fn read(description: &str) -> Option<Self> {
-        Some(Self {
-            node: commented(description, NODE_ANNOTATION)?,
-            revision: commented(description, REVISION)?,
-        })
-    }
-}
-
 /// The engine's name for the node of a machine: no second machine gets the same one, whichever program takes it.
-pub(in crate::pools) fn node_name(pool: &str, system_id: &str) -> String {
+pub(crate) fn node_name(pool: &str, system_id: &str) -> String {
     format!("{pool}-{system_id}")
 }
 
 /// Tells machines apart that two programs gave one name: the one that was taken first keeps it.
-pub(in crate::pools) fn tell_apart(machines: &[Machine], owners: &mut BTreeMap<String, Owner>) {
+pub(crate) fn deduplicate_node_names(machines: &[Machine], owners: &mut BTreeMap<String, Owner>) {
     let mut order: Vec<&Machine> = machines.iter().collect();
     order.sort_by_key(|machine| {
-        let since = moment(&machine.workload_annotations, CREATED);
+        let since = parse_timestamp(&machine.workload_annotations, CREATED);
         (since, &machine.system_id)
     });
     let mut names = BTreeSet::new();
@@ -124,8 +212,8 @@ pub(in crate::pools) fn tell_apart(machines: &[Machine], owners: &mut BTreeMap<S
 }
 
 /// Whose a machine is that was allocated for the pools `name`.
-pub(in crate::pools) fn owner(name: &str, machine: &Machine) -> Owner {
-    annotations::owner(&machine.workload_annotations).unwrap_or_else(|| Owner {
+pub(crate) fn claimed_owner(name: &str, machine: &Machine) -> Owner {
+    parse_owner(&machine.workload_annotations).unwrap_or_else(|| Owner {
         cluster: name.to_owned(),
         pool: None,
         node: None,
@@ -133,10 +221,82 @@ pub(in crate::pools) fn owner(name: &str, machine: &Machine) -> Owner {
 }
 
 /// Whether a machine that MAAS still finds by the name of its pools has been set aside, or is free again: a release alone would have MAAS forget that name.
-pub(in crate::pools) fn is_set_aside(machine: &Machine) -> bool {
+pub(crate) fn has_left_pool(machine: &Machine) -> bool {
     match machine.status {
         NodeStatus::New | NodeStatus::Ready => true,
         NodeStatus::Broken => !machine.workload_annotations.contains_key(STARTED),
         _ => false,
+    }
+}
+
+/// Whether it stays for some time, and takes notes.
+pub(crate) fn is_stable_member(machine: &Machine) -> bool {
+    let marks: &BTreeMap<String, String> = &machine.workload_annotations;
+    let is_held = matches!(
+        machine.status,
+        NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Deployed
+    );
+    is_held && !machine.locked && !marks.contains_key(LEAVING) && !marks.contains_key(REMOVED)
+}
+
+/// Checks that none of these machines is locked.
+///
+/// # Errors
+/// [`Forbidden`](ErrorKind::Forbidden) names the locked machines. `consequence` says what is not done.
+pub(crate) fn check_unlocked<'a>(
+    machines: impl IntoIterator<Item = &'a Machine>,
+    consequence: &str,
+) -> Result<(), Error> {
+    let locked: Vec<&Machine> = machines.into_iter().filter(|it| it.locked).collect();
+    let are = match locked.len() {
+        0 => return Ok(()),
+        1 => "is",
+        _ => "are",
+    };
+    let names: Vec<&str> = locked.iter().map(|machine| &*machine.hostname).collect();
+    let message = format!("{} {are} locked in MAAS: {consequence}", names.join(", "));
+    let command = |it: &&Machine| format!("`maas <profile> machine unlock {}`", it.system_id);
+    let commands: Vec<String> = locked.iter().map(command).collect();
+    let hint = format!("unlock with {}", commands.join(", "));
+    Err(Error::new(ErrorKind::Forbidden, message).with_hint(hint))
+}
+
+/// Whose a machine is that belongs to machine pools: `cluster` is the name of their document.
+#[must_use]
+pub fn owner_of(machine: &Machine) -> Option<Owner> {
+    parse_owner(&machine.workload_annotations)
+}
+
+/// The name by which MAAS finds a machine of machine pools. It shows that name nowhere, and forgets it when a release begins.
+#[must_use]
+pub fn agent_name_of(machine: &Machine) -> Option<String> {
+    let is_kept = !RELEASE_STATUSES.contains(&machine.status);
+    let owner = owner_of(machine).filter(|_| is_kept)?;
+    Some(agent_name(&owner.cluster))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn error_names_only_the_locked_machines() {
+        let machines = [("node01", false), ("node02", true)].map(|(hostname, locked)| {
+            let id = format!("id-of-{hostname}");
+            let fields = json!({"system_id": id, "hostname": hostname, "locked": locked});
+            serde_json::from_value::<Machine>(fields).unwrap()
+        });
+        let error = check_unlocked(&machines, "nothing is paused").unwrap_err();
+        assert_eq!(
+            error.message(),
+            "node02 is locked in MAAS: nothing is paused"
+        );
+        assert_eq!(
+            error.hint().unwrap(),
+            "unlock with `maas <profile> machine unlock id-of-node02`"
+        );
+        assert!(check_unlocked(&machines[..1], "").is_ok());
     }
 }

@@ -1,29 +1,33 @@
-//! Notes on machines that a program could not write any more, or that somebody took away.
+//! What the engine remembers and MAAS does not show: it is written on a machine of the pools, briefly, and only when it has changed.
 
-use jiff::Timestamp;
-use lifecycle_core::ClusterSpec;
-use maas_client::{Event, EventFilter, Machine};
+use std::collections::BTreeMap;
+
+use lifecycle_core::{
+    ClusterObs, ClusterSpec, Decision, MachineMemory, Memory, Millis, PoolMemory, RolloutMemory,
+};
+use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::annotations;
-use super::annotations::{BY, CREATED, DOCUMENT, NODE_ANNOTATION, REVISION};
-use super::lease::Trace;
-use super::ownership::{Origin, commented, is_in_use, node_name};
-use crate::Problem;
-use crate::pools::codes::UNCLEAR_MACHINE;
-use crate::pools::driver::PoolDriver;
-use crate::pools::program::Program;
-use crate::pools::snapshot::Seen;
-use crate::pools::state::BetweenPolls;
+use super::annotations::{
+    COMPLETE, CREATED, DeploymentRecord, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
+    parse_timestamp,
+};
+use super::ownership::{is_in_use, is_stable_member, node_name};
+use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_own_event};
+use crate::pools::context::{Context, may_succeed_later};
+use crate::pools::snapshot::Snapshot;
 
-/// MAAS's types of the events in which the comments of these calls stand.
-const DEPLOYMENT: &str = "User starting deployment";
-pub(in crate::pools) const RELEASE: &str = "User releasing node";
+/// A cache of the deployment events from which lost annotations are restored.
+#[derive(Default)]
+pub(crate) struct Recovery {
+    /// By system ID. `None` if the machine has no such event.
+    deployments: BTreeMap<String, Option<DeploymentRecord>>,
+}
 
 /// What has to be written on a machine so that its notes are whole again.
-fn lost(
+fn missing_annotations(
     machine: &Machine,
-    origin: Option<&Origin>,
+    origin: Option<&DeploymentRecord>,
     name: &str,
     spec: &ClusterSpec,
 ) -> Vec<(&'static str, String)> {
@@ -48,14 +52,15 @@ fn lost(
     found
 }
 
-impl PoolDriver {
+impl Recovery {
     /// Completes the notes of machines in use, from the comments of their deployments, and sets those aside of which nobody knows the pool. They are
     /// written in MAAS as well if `writes`.
-    pub(in crate::pools) async fn complete_notes(
-        &self,
-        seen: &mut Seen,
+    pub(crate) async fn restore_annotations(
+        &mut self,
+        ctx: &Context,
+        snapshot: &mut Snapshot,
         spec: &ClusterSpec,
-        kept: &mut BetweenPolls,
+
         writes: bool,
     ) -> Result<(), Error> {
         let is_incomplete = |machine: &Machine| {
@@ -63,110 +68,201 @@ impl PoolDriver {
             is_in_use(machine)
                 && !(notes.contains_key(NODE_ANNOTATION) && notes.contains_key(REVISION))
         };
-        let incomplete = seen.held_machines().filter(|it| is_incomplete(it));
+        let incomplete = snapshot.member_machines().filter(|it| is_incomplete(it));
         let incomplete: Vec<Machine> = incomplete.cloned().collect();
         for machine in incomplete {
             let id = &machine.system_id;
-            if !kept.looked_up.contains(id) {
-                let origin = self.origin(id).await?;
-                kept.looked_up.insert(id.clone());
-                kept.origins.extend(origin.map(|it| (id.clone(), it)));
+            if !self.deployments.contains_key(id) {
+                self.deployments
+                    .insert(id.clone(), read_deployment_record(ctx, id).await?);
             }
-            let found = lost(&machine, kept.origins.get(id), &seen.name, spec);
+            let deployment = self.deployments.get(id).and_then(Option::as_ref);
+            let found = missing_annotations(&machine, deployment, &snapshot.name, spec);
             if found.is_empty() {
                 continue;
             }
             if writes {
-                self.write(seen, &machine, found.clone()).await?;
+                annotate_if_owned(ctx, snapshot, &machine, found.clone()).await?;
             }
-            seen.complete(id, found);
+            snapshot.add_annotations(id, found);
         }
-        seen.set_unclear_aside();
+        snapshot.separate_unassigned();
         Ok(())
-    }
-
-    /// What a machine was deployed as, if a program of this kind did it.
-    async fn origin(&self, system_id: &str) -> Result<Option<Origin>, Error> {
-        let last = self.last_event(system_id, DEPLOYMENT).await?;
-        Ok(last.and_then(|event| Origin::read(&event.description)))
-    }
-
-    /// Which other programs have given machines of the pools back since the last poll: of those that are Ready again nothing else tells.
-    pub(in crate::pools) async fn given_back_by_others(
-        &self,
-        seen: &Seen,
-        kept: &mut BetweenPolls,
-    ) -> Result<Vec<Trace>, Error> {
-        let mut traces = Vec::new();
-        for (id, hostname) in kept.take_gone(seen) {
-            let Some(event) = self.last_event(&id, RELEASE).await? else {
-                continue;
-            };
-            let by = commented(&event.description, BY);
-            let Some(program) = by.and_then(|by| Program::read(&by)) else {
-                continue;
-            };
-            traces.push(Trace {
-                program,
-                hostname,
-                at_ms: event.created.map_or(seen.at_ms, Timestamp::as_millisecond),
-                wanted: commented(&event.description, DOCUMENT),
-                differs: false,
-            });
-        }
-        Ok(traces)
-    }
-
-    /// The latest event of this type, if the caller caused it.
-    pub(in crate::pools) async fn last_event(
-        &self,
-        system_id: &str,
-        kind: &str,
-    ) -> Result<Option<Event>, Error> {
-        let filter = EventFilter::new()
-            .system_id([system_id.to_owned()])
-            .level("DEBUG")
-            .limit(1000);
-        let mut events = self.maas.events().query(&filter).await?.events.into_iter();
-        match events.find(|event| event.kind == kind) {
-            Some(event) if self.identity.caused(&event).await? => Ok(Some(event)),
-            _ => Ok(None),
-        }
     }
 }
 
-impl Seen {
-    fn complete(&mut self, system_id: &str, found: Vec<(&'static str, String)>) {
-        let mut machines = self.machines.iter_mut();
-        let Some(machine) = machines.find(|it| it.system_id == system_id) else {
-            return;
-        };
-        let notes = &mut machine.workload_annotations;
-        notes.extend(
-            found
-                .into_iter()
-                .map(|(key, value)| (key.to_owned(), value)),
-        );
-        notes
-            .entry(CREATED.to_owned())
-            .or_insert_with(|| self.at_ms.to_string());
-        if let Some(owner) = annotations::owner(notes) {
-            self.owners.insert(system_id.to_owned(), owner);
+/// What a machine was deployed as, if a program of this kind did it.
+async fn read_deployment_record(
+    ctx: &Context,
+    system_id: &str,
+) -> Result<Option<DeploymentRecord>, Error> {
+    let last = last_own_event(ctx, system_id, DEPLOYMENT_EVENT).await?;
+    Ok(last.and_then(|event| DeploymentRecord::from_event(&event.description)))
+}
+
+/// The state that the engine carries from one decision to the next.
+#[derive(Default)]
+pub(crate) struct EngineMemory {
+    memory: Memory,
+    record: ClusterObs,
+    /// The JSON text that was last read from MAAS or written to it.
+    stored: String,
+}
+
+impl EngineMemory {
+    pub(crate) fn to_engine_input(&self) -> (Memory, ClusterObs) {
+        (self.memory.clone(), self.record.clone())
+    }
+
+    pub(crate) fn update(&mut self, decision: &Decision) {
+        self.memory = decision.memory.clone();
+    }
+
+    /// Returns when all pools were first complete.
+    pub(crate) const fn provisioned_ms(&self) -> Option<Millis> {
+        self.record.provisioned_ms
+    }
+
+    pub(crate) fn set_provisioned(&mut self, at_ms: Millis) {
+        self.record.provisioned_ms = Some(at_ms);
+    }
+
+    /// Copies the time from the members, so that new machines get it even if all old ones are released first.
+    pub(crate) fn load_provisioned_time(&mut self, snapshot: &Snapshot) {
+        let annotated = snapshot.timestamps(COMPLETE).min();
+        self.record.provisioned_ms = self.record.provisioned_ms.or(annotated);
+    }
+
+    pub(crate) fn set_update_started(&mut self, at_ms: Millis) {
+        self.record.update_started_ms = Some(at_ms);
+    }
+
+    /// Whether the engine will retry a failed machine within a day, or is waiting `hold_ms` after a cancelled drain.
+    pub(crate) fn is_backing_off(&self, now: Millis, hold_ms: Millis) -> bool {
+        let soon = now..now.saturating_add(86_400_000);
+        let (mut machines, mut pools) = (self.memory.machines.values(), self.memory.pools.values());
+        machines.any(|it| it.quarantined_until_ms.is_some_and(|at| soon.contains(&at)))
+            || pools.any(|pool| pool.last_cancel_ms.is_some_and(|at| now - at < hold_ms))
+    }
+
+    /// Takes over what this or another program has noted since the last poll, and what operators want forgotten.
+    pub(crate) fn load(&mut self, snapshot: &Snapshot) {
+        self.merge_stored(snapshot);
+        for (id, at_ms) in snapshot.readmitted() {
+            if let Some(it) = self.memory.machines.get_mut(&id) {
+                it.failures.retain(|failed_ms| *failed_ms > at_ms);
+                // What kept it away may have happened since.
+                let later = at_ms.saturating_add(EXCLUSION_MS);
+                let is_later = |until: &Millis| !it.failures.is_empty() || *until > later;
+                it.quarantined_until_ms = it.quarantined_until_ms.filter(is_later);
+            }
         }
     }
 
-    /// What to say of machines whose pool nobody knows.
-    pub(in crate::pools) fn unclear(&self) -> impl Iterator<Item = Problem> {
-        self.unclear.values().map(|machine| {
-            let (name, hostname, id) = (&self.name, &machine.hostname, &machine.system_id);
-            let message = format!(
-                "{hostname} is in use and was taken for {name}, but nothing says for which pool: it is left as it is"
-            );
-            let hint = format!(
-                "to keep it, write its pool on it: `maas <profile> machine set-workload-annotations {id} {NODE_ANNOTATION}={name}/POOL/{hostname}`; \
-                 if nobody needs it, `maas <profile> machine release {id}`"
-            );
-            Problem::warning(UNCLEAR_MACHINE, message).hint(hint)
-        })
+    fn merge_stored(&mut self, snapshot: &Snapshot) {
+        let notes = snapshot
+            .members()
+            .filter_map(|(machine, _)| read_memory_annotation(machine));
+        let Some((_, text)) = notes.max() else { return };
+        if text == self.stored {
+            return;
+        }
+        text.clone_into(&mut self.stored);
+        let Ok(theirs) = serde_json::from_str::<Memory>(text) else {
+            return;
+        };
+        for (id, theirs) in theirs.machines {
+            let own = self.memory.machines.entry(id).or_default();
+            own.quarantined_until_ms = own.quarantined_until_ms.max(theirs.quarantined_until_ms);
+            own.excluded = own.excluded.take().or(theirs.excluded);
+            own.failures.extend(theirs.failures);
+            own.failures.sort_unstable();
+            own.failures.dedup();
+        }
+        for (key, theirs) in theirs.pools {
+            let own = self.memory.pools.entry(key).or_default();
+            let known = own.rollout.as_ref().map(|it| (it.frozen_ms, it.failures));
+            let is_news = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
+            if let Some(rollout) = theirs.rollout.filter(is_news) {
+                own.rollout = Some(RolloutMemory {
+                    // While nobody looked, nobody waited.
+                    last_progress_ms: snapshot.at_ms,
+                    ..rollout
+                });
+            }
+        }
     }
+
+    /// Notes what the next program has to know, if MAAS does not have it yet on a machine that stays.
+    pub(crate) async fn save(&mut self, ctx: &Context, snapshot: &Snapshot) -> Result<(), Error> {
+        let essence = persistent_part(&self.memory);
+        let text = serde_json::to_string(&essence).unwrap_or_default();
+        let staying = || {
+            snapshot
+                .members()
+                .map(|(it, _)| it)
+                .filter(|it| is_stable_member(it))
+        };
+        let is_known = if essence == Memory::default() {
+            self.stored.is_empty() || self.stored == text
+        } else {
+            let mut notes = staying().filter_map(read_memory_annotation);
+            notes.any(|(_, stored)| stored == text)
+        };
+        if is_known {
+            return Ok(());
+        }
+        let oldest = |it: &&Machine| {
+            (
+                parse_timestamp(&it.workload_annotations, CREATED),
+                it.system_id.clone(),
+            )
+        };
+        if let Some(machine) = staying().min_by_key(oldest) {
+            let marks = vec![(MEMORY, format!("{} {text}", snapshot.at_ms))];
+            match annotate_if_owned(ctx, snapshot, machine, marks).await {
+                Err(error) if !may_succeed_later(&error) => return Err(error),
+                Err(_) => {}
+                Ok(()) => self.stored = text,
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Machines that have failed and rollouts that fail. All else follows from what MAAS shows.
+fn persistent_part(memory: &Memory) -> Memory {
+    let machines = memory.machines.iter().filter_map(|(id, it)| {
+        let essence = MachineMemory {
+            failures: it.failures.clone(),
+            quarantined_until_ms: it.quarantined_until_ms,
+            excluded: it.excluded.clone(),
+            ..MachineMemory::default()
+        };
+        (essence != MachineMemory::default()).then(|| (id.clone(), essence))
+    });
+    let pools = memory.pools.iter().filter_map(|(key, pool)| {
+        let fails = |it: &&RolloutMemory| it.failures > 0 || it.frozen_ms.is_some();
+        let rollout = pool.rollout.as_ref().filter(fails)?;
+        let rollout = RolloutMemory {
+            last_progress_ms: 0,
+            ..rollout.clone()
+        };
+        let pool = PoolMemory {
+            rollout: Some(rollout),
+            ..PoolMemory::default()
+        };
+        Some((key.clone(), pool))
+    });
+    Memory {
+        machines: machines.collect(),
+        pools: pools.collect(),
+        ..Memory::default()
+    }
+}
+
+/// When a note was written, and what it says.
+fn read_memory_annotation(machine: &Machine) -> Option<(Millis, &str)> {
+    let (at, text) = machine.workload_annotations.get(MEMORY)?.split_once(' ')?;
+    Some((at.parse().ok()?, text))
 }

@@ -1,0 +1,150 @@
+//! Clients and settings that all operations on machine pools share.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::{Millis, Policy, StepTime, Timings};
+use maas_client::{Client, Machine, MachineFilter};
+use sdk_transport::{Clock, Error, ErrorKind};
+
+use super::hooks::Hooks;
+use super::store::ownership::Identity;
+use crate::plan::agreement::Place;
+use crate::plan::limits::OperationLimits;
+use crate::reconcile::operation::Reporter;
+use crate::{IN_MAINTENANCE, Problem, WatchOptions};
+
+/// Whether an operation ends when the pools are up to date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Mode {
+    Once,
+    Continuous,
+}
+
+/// The clients and settings of a driver. They do not change during an operation.
+#[derive(Clone, Debug)]
+pub(crate) struct Context {
+    pub(crate) maas: Client,
+    pub(super) identity: Identity,
+    pub(super) clock: Clock,
+    pub(super) policy: Policy,
+    pub(crate) watch: WatchOptions,
+    pub(super) hooks: Hooks,
+    pub(crate) limits: OperationLimits,
+    pub(super) mode: Mode,
+}
+
+impl Context {
+    pub(super) fn is_continuous(&self) -> bool {
+        self.mode == Mode::Continuous
+    }
+
+    /// Creates a context with default settings, and the clock of the MAAS client.
+    pub(super) fn new(maas: Client) -> Self {
+        // A machine without Kubernetes is there when it is deployed.
+        let at_once = |deadline_s| StepTime {
+            p50_s: 0,
+            p90_s: 0,
+            deadline_s,
+        };
+        let usual = Timings::default();
+        let policy = Policy {
+            settle_s: 0,
+            timings: Timings {
+                join: at_once(usual.join.deadline_s),
+                settle: at_once(usual.settle.deadline_s),
+                drain: at_once(usual.drain.deadline_s),
+                ..usual
+            },
+            ..Policy::default()
+        };
+        Self {
+            clock: maas.server_clock(),
+            identity: Identity::new(maas.clone()),
+            maas,
+            policy,
+            watch: WatchOptions::default(),
+            hooks: Hooks::default(),
+            limits: OperationLimits::default(),
+            mode: Mode::Once,
+        }
+    }
+
+    pub(super) fn now_ms(&self) -> Millis {
+        self.clock.now().as_millisecond()
+    }
+
+    /// All machines that a filter finds.
+    pub(super) async fn list_machines(
+        &self,
+        filter: &MachineFilter,
+    ) -> Result<Vec<Machine>, Error> {
+        self.maas.machines().list(filter).await?.complete()
+    }
+
+    pub(super) fn endpoints(&self) -> Place {
+        Place::for_maas(&self.maas)
+    }
+
+    pub(super) async fn annotate(
+        &self,
+        system_id: &str,
+        marks: Vec<(&str, String)>,
+    ) -> Result<(), Error> {
+        let marks = marks
+            .into_iter()
+            .map(|(key, value)| (key.to_owned(), value));
+        let machine = self.maas.machine(system_id);
+        machine
+            .set_workload_annotations(&marks.collect())
+            .await
+            .map(drop)
+    }
+}
+
+/// Suppresses repeated warnings and progress messages.
+#[derive(Default)]
+pub(super) struct ReportOnce {
+    messages: BTreeSet<String>,
+}
+
+/// Somebody else was faster, or MAAS cannot do it now: the next poll shows what is to do then.
+pub(super) fn may_succeed_later(error: &Error) -> bool {
+    error.is_retryable()
+        || error.code() == IN_MAINTENANCE
+        || matches!(
+            error.kind(),
+            ErrorKind::NoMatchingMachine
+                | ErrorKind::StateConflict
+                | ErrorKind::NotFound
+                | ErrorKind::OutcomeUnknown
+                | ErrorKind::ServerError
+                | ErrorKind::Unavailable
+        )
+}
+
+impl ReportOnce {
+    /// Tells a problem once.
+    pub(super) fn warn(&mut self, problem: Problem, report: &Reporter) {
+        if self.messages.insert(problem.message.clone()) {
+            report.warn(problem);
+        }
+    }
+
+    /// Says something once; whether it was new.
+    pub(super) fn step(&mut self, words: String, report: &Reporter) -> bool {
+        let is_new = self.messages.insert(words.clone());
+        if is_new {
+            report.step(words);
+        }
+        is_new
+    }
+
+    /// Records a message, and returns whether this is its first occurrence.
+    pub(super) fn is_new(&mut self, message: String) -> bool {
+        self.messages.insert(message)
+    }
+
+    pub(super) fn clear(&mut self) {
+        self.messages.clear();
+    }
+}

@@ -1,0 +1,321 @@
+//! Pools whose machines are workers of a Kubernetes cluster: their Nodes say when they are ready, and are drained before they go.
+//!
+//! Kubernetes remembers what belongs together: a Node is annotated with the machine's place in its pool, and with the moment at which it was cordoned here.
+//! Each poll compares that with what MAAS says, so that whatever an interrupted program left is put right.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use futures_util::future::try_join_all;
+use lifecycle_core::{Decision, Millis, Verb, ms_of};
+use sdk_transport::{Error, ErrorKind};
+
+use super::workers::{DrainBlocker, Worker, Workers, cordon_patch, is_cordoned_by_driver};
+use super::{GRANT_HINT, forces_drain, read_workers};
+use crate::Problem;
+use crate::inventory::to_engine_status;
+use crate::kubernetes::core_v1::Pod;
+use crate::kubernetes::drain;
+use crate::kubernetes::drain::{PodAction, PodRules};
+use crate::pools::codes::PODS_END;
+use crate::pools::context::ReportOnce;
+use crate::pools::desired::DesiredState;
+use crate::pools::observe::Tick;
+use crate::pools::snapshot::Snapshot;
+use crate::pools::store::annotations::{LEAVING, parse_timestamp};
+
+/// The drains in progress, by system ID.
+#[derive(Default)]
+pub(crate) struct Drains {
+    blocked: BTreeMap<String, DrainBlocker>,
+    /// The UIDs of the pods that each Node had when it was cordoned.
+    initial_pods: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl Drains {
+    pub(crate) fn blocker(&self, system_id: &str) -> Option<&DrainBlocker> {
+        self.blocked.get(system_id)
+    }
+
+    /// Whether a drain is blocked on a Node whose kubelet is unreachable.
+    pub(crate) fn has_unreachable_node(&self) -> bool {
+        self.blocked.values().any(|blocker| blocker.is_unreachable)
+    }
+
+    pub(crate) async fn observe_workers(
+        &mut self,
+        tick: Tick<'_>,
+        reported: &mut ReportOnce,
+    ) -> Result<Option<Workers>, Error> {
+        let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
+        let Some(api) = &desired.kubernetes else {
+            return Ok(None);
+        };
+        let mut workers = read_workers(api, snapshot, desired.document.as_ref()).await?;
+        for (machine, _) in snapshot.members() {
+            let (name, is_cordoned) = (&machine.hostname, workers.is_cordoned(&machine.system_id));
+            if is_cordoned && reported.is_new(format!("{name} is cordoned")) {
+                report.step(format!(
+                    "{name} is left alone: somebody has cordoned it; `kubectl uncordon` ends that"
+                ));
+            }
+        }
+        self.blocked.retain(|id, _| workers.has_node(id));
+        self.initial_pods.retain(|id, _| workers.has_node(id));
+        workers.ignore_new_pods(&mut self.initial_pods);
+        Ok(Some(workers))
+    }
+
+    /// Cordons and drains the nodes that are to go, and uncordons those that stay after all. Says whether it is worth waiting for a drain.
+    pub(crate) async fn drain_workers(
+        &mut self,
+        tick: Tick<'_>,
+        decision: &Decision,
+        reported: &mut ReportOnce,
+    ) -> Result<bool, Error> {
+        let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
+        let Some((workers, document)) = snapshot.workers.as_ref().zip(desired.document.as_ref())
+        else {
+            return Ok(false);
+        };
+        let mut goes_on = false;
+        for (machine, owner) in snapshot.members() {
+            let (id, name) = (&machine.system_id, &machine.hostname);
+            let (Some(worker), Some(pool), Some(node)) =
+                (workers.by_machine.get(id), &owner.pool, &owner.node)
+            else {
+                continue;
+            };
+            let decided = |is_wanted: fn(&Verb) -> bool| {
+                let mut actions = decision.actions.iter();
+                actions.any(|action| action.node() == Some(node) && is_wanted(&action.verb))
+            };
+            let is_released = decided(|verb| matches!(verb, Verb::Release { .. }));
+            if to_engine_status(machine.status).is_returning() || is_released {
+                continue;
+            }
+            let since = parse_timestamp(&machine.workload_annotations, LEAVING);
+            let leaves = (since.is_some() || decided(|verb| matches!(verb, Verb::Drain { .. })))
+                && !decided(|verb| matches!(verb, Verb::CancelDrain { .. }));
+            let whose = format!("{}/{pool}/{node}", owner.cluster);
+            if let Some(change) = cordon_patch(&worker.node, &whose, leaves, snapshot.at_ms) {
+                if leaves {
+                    report
+                        .announce(format!("cordoning and draining {name}"))
+                        .await;
+                } else if is_cordoned_by_driver(&worker.node) {
+                    report.announce(format!("uncordoning {name}")).await;
+                }
+                workers.api.patch_node(&worker.node, &change).await?;
+            }
+            if !leaves {
+                self.blocked.remove(id);
+                continue;
+            }
+            let spec = desired.spec.pool(pool);
+            let deadline_ms = spec.map_or(0, |spec| ms_of(spec.drain_deadline_s));
+            let is_late = since.is_some_and(|since| snapshot.at_ms - since >= deadline_ms);
+            let is_forced = is_late && forces_drain(Some(document), owner);
+            goes_on |= !is_late || is_forced || tick.ctx.is_continuous();
+            if worker.pods.is_empty() && worker.volumes > 0 {
+                let waits = drain::describe_attached_volumes(worker.volumes);
+                if reported.is_new(format!("{name}: {waits}")) {
+                    report.step(format!("{name} is drained, and {waits}"));
+                }
+            }
+            match workers.evict_pods(worker, is_forced).await? {
+                None => drop(self.blocked.remove(id)),
+                Some(held_up) => {
+                    let blocker = &held_up.blocker;
+                    if reported.is_new(format!("{name}: {blocker}")) {
+                        report.step(format!("{name} is not drained yet: {}", held_up.describe()));
+                    }
+                    self.blocked.insert(id.clone(), held_up);
+                }
+            }
+        }
+        Ok(goes_on)
+    }
+}
+
+/// What keeps a server in service.
+pub(crate) struct DrainWait {
+    pub(crate) reason: String,
+    /// Whether the time to leave is over.
+    pub(crate) is_late: bool,
+}
+
+/// What Cluster API's rules say of the pods on a machine; they have to be read before.
+async fn load_pod_rules(
+    snapshot: &Snapshot,
+    workers: &Workers,
+    system_id: &str,
+) -> Result<PodRules, Error> {
+    let worker = snapshot.cluster.worker(system_id);
+    PodRules::load(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
+}
+
+/// Has the pods leave a server that is out of service since then, and says what stays. `found` has the uids of the pods that were there first: those that
+/// come to a cordoned node are not waited for.
+pub(crate) async fn drain_for_service(
+    snapshot: &Snapshot,
+    desired: &DesiredState,
+    system_id: &str,
+    since_ms: Millis,
+    found: &mut Option<BTreeSet<String>>,
+) -> Result<Option<DrainWait>, Error> {
+    let Some(workers) = &snapshot.workers else {
+        return Ok(None);
+    };
+    let (Some(worker), Some(owner)) = (
+        workers.by_machine.get(system_id),
+        snapshot.owners.get(system_id),
+    ) else {
+        return Ok(None);
+    };
+    let is_forced = forces_drain(desired.document.as_ref(), owner);
+    let pods = workers.api.list_pods_on(&worker.node).await?;
+    let rules = load_pod_rules(snapshot, workers, system_id).await?;
+    let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
+    let found = found.get_or_insert_with(uids);
+    let leaves = |pod: &Pod| {
+        rules.blocks_drain(pod, !is_forced, snapshot.at_ms) && found.contains(&pod.metadata.uid)
+    };
+    let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods.into_iter().partition(leaves);
+    let pool = owner
+        .pool
+        .as_deref()
+        .and_then(|pool| desired.spec.pool(pool));
+    let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
+    let is_over = snapshot.at_ms.saturating_sub(since_ms) >= deadline_ms;
+    let count = pods.len();
+    if count == 0 {
+        // A volume that does not come off is no reason to keep a server in service.
+        let volumes = match is_over {
+            true => 0,
+            false => drain::count_volumes_to_detach(&workers.api, &worker.node, &staying).await?,
+        };
+        return Ok((volumes > 0).then(|| DrainWait {
+            reason: drain::describe_attached_volumes(volumes),
+            is_late: false,
+        }));
+    }
+    let worker = Worker {
+        id: worker.id.clone(),
+        node: worker.node.clone(),
+        is_leaving: true,
+        pods,
+        rules,
+        volumes: 0,
+    };
+    let held_up = workers.evict_pods(&worker, is_over && is_forced).await?;
+    Ok(Some(DrainWait {
+        reason: match held_up {
+            Some(held_up) => held_up.describe(),
+            None if count == 1 => "a pod is still leaving".to_owned(),
+            None => format!("{count} pods are still leaving"),
+        },
+        is_late: is_over && !is_forced,
+    }))
+}
+
+/// So many are named.
+const MAX_LISTED_PODS: usize = 10;
+
+/// Names those on the machines with these host names, before anything is drained.
+pub(crate) async fn unmanaged_pods_warning(
+    snapshot: &Snapshot,
+    hostnames: &[String],
+) -> Result<Option<Problem>, Error> {
+    let Some(workers) = &snapshot.workers else {
+        return Ok(None);
+    };
+    let going = snapshot.members().filter_map(|(machine, _)| {
+        let (system_id, worker) = workers.by_machine.get_key_value(&machine.system_id)?;
+        let goes = hostnames.contains(&machine.hostname);
+        goes.then_some((system_id, worker))
+    });
+    let going = going.map(|(system_id, worker)| async move {
+        let mut pods = workers.api.list_pods_on(&worker.node).await?;
+        let rules = load_pod_rules(snapshot, workers, system_id).await?;
+        pods.retain(|pod| {
+            let mut owners = pod.metadata.owner_references.iter();
+            rules.blocks_drain(pod, true, snapshot.at_ms)
+                && matches!(rules.action_for(pod), PodAction::Evict(_))
+                && !owners.any(|owner| owner.controller)
+        });
+        Ok::<_, Error>(pods)
+    });
+    let pods = try_join_all(going).await?.into_iter().flatten();
+    let mut names: Vec<String> = pods.map(|pod| describe_pod(&pod)).collect();
+    if names.is_empty() {
+        return Ok(None);
+    }
+    names.sort();
+    let more = names.len().saturating_sub(MAX_LISTED_PODS);
+    names.truncate(MAX_LISTED_PODS);
+    if more > 0 {
+        names.push(format!("{more} more"));
+    }
+    let message = format!(
+        "pods without a controller end for good with their node: {}",
+        names.join(", ")
+    );
+    Ok(Some(Problem::warning(PODS_END, message)))
+}
+
+fn describe_pod(pod: &Pod) -> String {
+    let has_data = pod.spec.volumes.iter().any(|it| it.empty_dir.is_some());
+    let data = if has_data {
+        " with the data in its `emptyDir`"
+    } else {
+        ""
+    };
+    format!("{}{data}", pod.metadata.full_name())
+}
+
+/// By which it is known that a volume is still attached, and that a budget lets no pod go.
+const DRAIN_RESOURCES: [&str; 3] = [
+    "volumeattachments.storage.k8s.io",
+    "persistentvolumes",
+    "poddisruptionbudgets.policy",
+];
+
+/// By whose labels rules choose pods.
+const NAMESPACES: &str = "namespaces";
+
+/// Warns before the machines with these host names are drained.
+pub(crate) async fn drain_permission_warnings(
+    snapshot: &Snapshot,
+    hostnames: &[String],
+) -> Result<Vec<Problem>, Error> {
+    let Some(workers) = snapshot.workers.as_ref().filter(|_| !hostnames.is_empty()) else {
+        return Ok(Vec::new());
+    };
+    let mut warnings = Vec::new();
+    if let Some(why) = &snapshot.cluster.drain_rules_error {
+        let hint = "grant `list` on machinedrainrules in the group cluster.x-k8s.io to it";
+        warnings.push(forbidden_warning(why.clone(), hint));
+    }
+    let mut servers = snapshot.cluster.workers.iter();
+    let has_rules = servers.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
+    let namespaces = has_rules.then_some(NAMESPACES);
+    let wanted: Vec<&str> = DRAIN_RESOURCES.into_iter().chain(namespaces).collect();
+    let answers = wanted
+        .iter()
+        .map(|kind| workers.api.is_allowed("list", kind));
+    let answers = try_join_all(answers).await?;
+    let missing = wanted.into_iter().zip(answers).filter(|(_, can)| !can);
+    let missing: Vec<&str> = missing.map(|(kind, _)| kind).collect();
+    if !missing.is_empty() {
+        let (file, missing) = (&workers.api.file, missing.join(", "));
+        let message =
+            format!("the user of {file} may not list {missing}: servers are drained without them");
+        warnings.push(forbidden_warning(message, GRANT_HINT));
+    }
+    Ok(warnings)
+}
+
+fn forbidden_warning(message: String, hint: &str) -> Problem {
+    let error = Error::new(ErrorKind::Forbidden, message).with_hint(hint);
+    Problem::from_error(&error).into_warning()
+}
