@@ -1,7 +1,8 @@
 //! Protects the automatic IP addresses of a deployed machine against failed tests.
 //!
-//! MAAS releases them when the machine powers off in Failed testing, although the installed system keeps using them. MAAS cannot assign them to
-//! a deployed machine again, so a released address is reserved until the machine itself is released.
+//! MAAS releases them when the machine powers off in Failed testing, although the installed system keeps using them.
+//! MAAS cannot assign them to a deployed machine again, so a released address is reserved until the machine itself is
+//! released.
 
 use std::collections::BTreeSet;
 
@@ -35,7 +36,8 @@ async fn write_annotation(
 
 /// Returns the IP addresses that a machine's installed system uses.
 ///
-/// These are its addresses in MAAS, and those that its machine pool has reserved for it because MAAS released them after a failed test.
+/// These are its addresses in MAAS, and those that its machine pool has reserved for it because MAAS released them
+/// after a failed test.
 #[must_use]
 pub fn addresses_of(machine: &Machine) -> Vec<String> {
     let reserved = read_annotation(machine, RESERVED_ADDRESSES).into_iter();
@@ -54,7 +56,7 @@ fn automatic_addresses(machine: &Machine) -> BTreeSet<&str> {
     addresses
 }
 
-/// The annotation that records the automatic addresses of a new member, so that any process can detect their loss.
+/// Returns the annotation that records a new member's automatic addresses, so that any process can detect their loss.
 pub(super) fn initial_annotation(machine: &Machine) -> Option<(&'static str, String)> {
     let addresses = Vec::from_iter(automatic_addresses(machine));
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
@@ -70,7 +72,7 @@ pub(super) fn are_tracked(machine: &Machine) -> bool {
     machine.workload_annotations.contains_key(ADDRESSES)
 }
 
-/// The recorded addresses that MAAS has released and that are not reserved yet.
+/// Returns the recorded addresses that MAAS has released and that are not reserved yet.
 ///
 /// If every automatic link has an address, the network configuration was changed on purpose.
 pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
@@ -87,7 +89,8 @@ pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
 /// Reserves each tracked address that MAAS has released, and reports it.
 ///
 /// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) names an address that can no longer be reserved. The machine must then stay off.
+/// [`StateConflict`](ErrorKind::StateConflict) names an address that can no longer be reserved. The machine must then
+/// stay off.
 pub(super) async fn reserve_released(
     ctx: &Context,
     machine: &Machine,

@@ -1,4 +1,4 @@
-//! What an operator asks for: that a machine leaves, that some are left alone, or that nothing is changed for a while.
+//! Administrative operations: remove, readmit, maintenance, pause, resume and scale.
 
 use futures_util::future::try_join_all;
 use lifecycle_core::MachineSet;
@@ -19,9 +19,10 @@ use super::store::ownership::check_unlocked;
 use super::store::{annotate_all, remove_from_tag, update_tag};
 use crate::problem::tolerate;
 
-/// On the tag of machines in maintenance, if it was made here, and on free machines, as the reason why they are broken.
+/// The comment of the maintenance tag, and the reason for marking free machines broken. It identifies both as the
+/// driver's work.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
-/// For whom a free machine is allocated until it is marked as broken.
+/// The agent name under which a free machine is allocated until it is marked broken.
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
 pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
@@ -88,7 +89,7 @@ pub(super) async fn end_maintenance(
     let tag = &ctx.policy.maintenance_tag;
     let mut found = select_machines(ctx, machines).await?;
     found.retain(|machine| machine.tag_names.contains(tag));
-    // In this order: whatever is left of it still has the tag.
+    // Remove the tag last, so that a repeated call finds the machines after an interruption.
     let is_broken_here = |it: &&Machine| {
         it.status == NodeStatus::Broken && it.error_description == MAINTENANCE_COMMENT
     };
@@ -114,8 +115,10 @@ pub(super) async fn end_maintenance(
     Ok(found.into_iter().map(|machine| machine.hostname).collect())
 }
 
-/// Marks a free machine as broken, which every program understands. Only its owner can do that, and it becomes nobody's again by it. One that may run
-/// would be switched off, and keep its owner until it is: it gets the tag alone.
+/// Marks a free machine broken, so that no MAAS client allocates it.
+///
+/// Only the owner can do that, so the machine is allocated first. Marking it broken clears the owner. A machine that
+/// may be running is skipped, because MAAS would power it off and keep its owner until then.
 pub(super) async fn mark_free_machine_broken(
     ctx: &Context,
     machine: &Machine,
@@ -129,7 +132,7 @@ pub(super) async fn mark_free_machine_broken(
             .system_id([machine.system_id.clone()])
             .agent_name(MAINTENANCE_AGENT);
         match Guard::new(ctx).allocate(&options).await {
-            // Somebody has it by now.
+            // Another user has allocated the machine.
             Err(error) if error.kind() == ErrorKind::NoMatchingMachine => return Ok(()),
             taken => drop(taken?),
         }
@@ -138,7 +141,7 @@ pub(super) async fn mark_free_machine_broken(
     marked.map(drop)
 }
 
-/// Those of these machines that a program was about to mark as broken when it was stopped.
+/// Returns the machines that an interrupted call allocated but did not mark broken.
 async fn allocated_for_maintenance(
     ctx: &Context,
     machines: &[Machine],
@@ -182,7 +185,7 @@ pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     if annotate_all(ctx, &takers, &marks).await? {
         return Ok(());
     }
-    // Nothing stays on which it could be read.
+    // No machine can hold the annotation, so a tag records the pause.
     let comment = "These pools are paused: nobody changes them";
     let tag = CreateTag::new().comment(comment);
     let created = ctx.maas.tags().create(&pause_tag(name), &tag).await;
@@ -196,7 +199,7 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     check_unlocked(paused, "the pause goes on")?;
     let takers = snapshot.annotatable("nothing is resumed")?;
     let deleted = ctx.maas.tags().delete(&pause_tag(name)).await;
-    // Others could not have made one.
+    // Only an administrator could have created the tag.
     tolerate(&[ErrorKind::Forbidden], deleted)?;
     let now = ctx.now_ms();
     let marks = [(PAUSED, String::new()), (RESUMED, now.to_string())];

@@ -1,4 +1,4 @@
-//! What can be done with pools: made as described, or given back.
+//! Applies a machine pools document once.
 
 use std::fmt;
 
@@ -26,16 +26,16 @@ use crate::reconcile::poll::retry;
 use crate::status::Look;
 use crate::{Problem, Purpose, TOO_MANY_LOST};
 
-/// Pools that are as described.
+/// The result of applying a machine pools document.
 #[plain]
 pub struct AppliedPools {
-    /// Whose the machines are.
+    /// The name of the document.
     pub name: String,
-    /// How long it took, seconds on the driver's clock.
+    /// The duration of the operation, in seconds.
     pub duration_s: u32,
-    /// The machines.
+    /// The final status of the machines.
     pub look: Look,
-    /// Machines that stay as they were because they are locked or in maintenance.
+    /// Warnings about machines that were skipped because they are locked or in maintenance.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub warnings: Vec<Problem>,
@@ -62,7 +62,7 @@ pub(super) async fn run_apply(
     let desired = DesiredState::from_file(file)?;
     let name = &desired.spec.id;
     report.step(format!("looking at the machines of {name}"));
-    // From now on another program that wants something else is the later one.
+    // A controller that starts after this time with a different document takes precedence.
     let began = report.local_timestamp();
     let mut state = ReconcileState::default();
     let (preview, snapshot) = initial_preview(ctx, file, report).await?;
@@ -72,7 +72,7 @@ pub(super) async fn run_apply(
         return Err(problems_to_error(&preview.blockers));
     };
     let needed = &needed.with_purpose(purpose);
-    // Whoever deletes means all of them.
+    // A deletion releases all machines, so the document's limit does not apply.
     let of_document = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
     ctx.limits.check_saved_plan(needed)?;
     let counted = without_repairs(needed, &snapshot);
@@ -103,13 +103,13 @@ pub(super) async fn run_apply(
     })
 }
 
-/// What has to be done, and the machines that there are, if these pools may be changed at all. A region that restarts is waited for, as it is later on.
+/// Checks the preconditions, and returns the plan and the members. Retries while the region is restarting.
 async fn initial_preview(
     ctx: &Context,
     file: &PoolsFile,
     report: &Reporter,
 ) -> Result<(PoolsPreview, Snapshot), Error> {
-    // What could be done otherwise is for those who ask.
+    // Skip alternative plans; only `preview` shows them.
     let options = PreviewOptions {
         alternatives: false,
         ..PreviewOptions::default()

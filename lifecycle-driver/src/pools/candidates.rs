@@ -1,8 +1,8 @@
-//! Which free machines a pool can take: not those that are reserved for another one, that MAAS would refuse to deploy, or that lack a disk which the
-//! pool keeps. Its own outdated machines are checked, too: the engine gives none back that would have to return and cannot.
+//! Determines which machines each pool can use.
 //!
-//! The engine compares machines with a pool's conditions. What it cannot know is told to it in the same way: machines that a pool can use get a tag that the
-//! pool asks for, as soon as there is one that it cannot use.
+//! A pool cannot use a machine that is reserved for another pool, that MAAS would refuse to deploy, or that lacks a
+//! disk in `keep_disks`. Outdated members are checked too, so that the engine releases no machine that must return and
+//! cannot.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,12 +19,12 @@ use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
 use super::store::read_tag_comment;
 use crate::Problem;
 
-/// What is known of machines between two polls.
+/// The data about free and outdated machines that is kept between ticks.
 #[derive(Default)]
 pub(super) struct Candidates {
     /// Images and free addresses, with the time when they were read.
     facts: Option<(Millis, DeployFacts)>,
-    /// The host names of machines that are not taken, by the reason.
+    /// The hostnames of unusable machines, by reason.
     unusable: BTreeMap<String, BTreeSet<String>>,
     /// The comments of the tags of pools that preserve disks, by tag.
     tag_comments: BTreeMap<String, String>,
@@ -33,7 +33,7 @@ pub(super) struct Candidates {
 }
 
 impl Candidates {
-    /// Why machines are not taken, as sentences with their host names.
+    /// Returns one sentence for each reason why machines are unusable.
     pub(super) fn reasons(&self) -> impl Iterator<Item = String> {
         self.unusable.iter().map(|(why, hostnames)| {
             let mut names: Vec<&str> = hostnames.iter().map(|name| &**name).collect();
@@ -46,7 +46,7 @@ impl Candidates {
         })
     }
 
-    /// Adds to a lack of machines which ones are not for the pools, and why.
+    /// Adds the unusable machines and their reasons to a capacity problem.
     pub(super) fn explain_blockers(&self, blockers: &mut [Problem]) {
         let lacks = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
@@ -64,7 +64,6 @@ impl Candidates {
         }
     }
 
-    /// Counts a refusal to deploy a machine.
     pub(super) fn record_refusal(&mut self, system_id: &str, error: &Error) {
         let refusals = self.refusals.entry(system_id.to_owned()).or_default();
         *refusals = if is_permanent(error) {
@@ -74,7 +73,7 @@ impl Candidates {
         };
     }
 
-    /// Whether MAAS will not deploy this machine.
+    /// Whether MAAS has refused to deploy this machine permanently or too often.
     pub(super) fn is_refused(&self, system_id: &str) -> bool {
         let refusals = self.refusals.get(system_id);
         refusals.is_some_and(|refusals| *refusals >= MAX_DEPLOY_REFUSALS)
@@ -158,12 +157,11 @@ pub(super) fn without_tag(text: &str) -> Option<String> {
     Some(format!("{machine} could not come back{rest}"))
 }
 
-/// So many host names stand in a sentence.
 const MAX_LISTED_NAMES: usize = 5;
-/// After so many refusals that could pass an allocated machine is given back.
+/// An allocated machine is released after this many transient deployment errors.
 const MAX_DEPLOY_REFUSALS: u32 = 3;
 
-/// Whether MAAS says that it cannot deploy a machine as it is, such as one without a root filesystem or a locked one. Another machine may do.
+/// Whether MAAS cannot deploy this particular machine, for example because it is locked or has no root filesystem.
 pub(super) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
     matches!(verb, Verb::Deploy { .. }) && is_permanent(error)
 }
@@ -191,34 +189,34 @@ fn candidate_machines<'a>(
         .collect()
 }
 
-/// So long images and free addresses are taken for what they were.
+/// How long images and free addresses are cached.
 const FACTS_TTL_MS: Millis = 300_000;
-/// What stands in the way of deploying a machine only until it is given back.
+/// Codes of deployment problems that end when the machine is released.
 const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
 
-/// A pool, with what free machines are compared with.
+/// The requirements of a pool that the engine cannot evaluate.
 struct PoolRequirements<'a> {
     pool: &'a MachinePool,
     deployment: DeployOptions,
-    /// The index of the first pool with that deployment.
+    /// The index of the first pool with the same deployment options.
     cache_key: usize,
-    /// The tag of its own machines.
+    /// The tag that reserves machines for this pool.
     tag: String,
-    /// What that tag says, if disks are kept.
+    /// The tag's comment, if the pool preserves disks.
     comment: Option<String>,
 }
 
-/// What MAAS says of deployments of a machine: many pools want the same one.
+/// A machine with its cached deployment checks. Many pools have the same deployment options.
 struct Candidate<'a> {
     machine: &'a Machine,
-    /// The pool that is about to give it back, unless it is free.
+    /// The pool that is about to release the machine. Absent for a free machine.
     leaving_pool: Option<&'a str>,
     facts: Option<&'a DeployFacts>,
     cache: BTreeMap<usize, Option<String>>,
 }
 
 impl Candidate<'_> {
-    /// Why MAAS would refuse it. That there is no such image at all is said elsewhere.
+    /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
     fn refusal(&mut self, wanted: &PoolRequirements<'_>) -> Option<String> {
         let facts = self.facts.filter(|it| it.has_image(&wanted.pool.image))?;
         let check = || {
@@ -238,11 +236,11 @@ impl Candidate<'_> {
 }
 
 impl PoolRequirements<'_> {
-    /// Why a machine is not for this pool once it is free.
+    /// Returns why this pool cannot use the machine once it is free.
     fn refusal(&self, deployable: &mut Candidate<'_>) -> Option<String> {
         let machine = deployable.machine;
         match deployable.leaving_pool {
-            // Its kept disks are looked at right before it goes.
+            // Its preserved disks are checked immediately before its drain.
             Some(pool) if pool == self.pool.name => return deployable.refusal(self),
             Some(_) => return None,
             None => {}
@@ -265,12 +263,10 @@ impl PoolRequirements<'_> {
     }
 }
 
-/// What machines of a pool are to be made from.
 fn desired_revision<'a>(pool: &str, spec: &'a ClusterSpec) -> Option<&'a Rev> {
     Some(&spec.pool(pool)?.revision)
 }
 
-/// Whether a pool may need another machine now.
 fn needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) -> bool {
     let revision = desired_revision(&pool.name, spec);
     let is_settled = |machine: &Machine| {
@@ -287,7 +283,7 @@ fn needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) ->
     own.count() < pool.size as usize
 }
 
-/// Has the engine leave out machines that a pool cannot use. Their host names, by the reason.
+/// Tells the engine which machines each pool cannot use. Returns their hostnames by reason.
 fn exclude_unusable(
     wanted: &[PoolRequirements<'_>],
     mut machines: BTreeMap<&str, Candidate<'_>>,

@@ -1,37 +1,22 @@
-//! The codes of errors and warnings that only pools have.
+//! Error and warning codes that are specific to machine pools.
 
-/// An automatic IP address of a running system was reserved after MAAS released it.
 pub(super) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
-/// A function that a program gave to the driver has failed.
 pub(super) const HOOK_FAILED: &str = "E_HOOK_FAILED";
-/// The engine leaves a machine as it is because of what an operator did to it.
 pub(super) const LEFT_ALONE: &str = "W_LEFT_ALONE";
-/// The document lacks a pool that has machines.
 pub(super) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
-/// A kubeconfig leads somewhere else.
 pub(super) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
-/// The document is not the only one of its name.
 pub(super) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
-/// Somebody else is at work.
 pub(super) const OTHER_PROGRAM: &str = "W_OTHER_PROGRAM";
-/// Machines of another MAAS user claim to be members.
 pub(super) const OTHER_USER: &str = "W_OTHER_USER";
-/// A server could not be taken out of service, or did not come back.
 pub(super) const NOT_SERVICED: &str = "E_NOT_SERVICED";
-/// What runs on a machine that goes is not started again.
 pub(super) const PODS_END: &str = "W_PODS_END";
-/// A system is not asked to shut down.
 pub(super) const POWER_CUT: &str = "W_POWER_CUT";
-/// A cluster takes a server that is away for a failed one.
 pub(super) const REPLACED: &str = "W_REPLACED";
-/// New machines take longer than planned.
 pub(super) const TESTED_FIRST: &str = "W_TESTED_FIRST";
-/// A machine did not pass what its pool asks of new ones.
 pub(super) const TESTS_FAILED: &str = "W_TESTS_FAILED";
-/// Nobody knows the pool of a machine in use.
 pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 
-/// The codes that only pools have, with what they mean.
+/// The error and warning codes that are specific to machine pools, each with its description.
 pub const CODES: [(&str, &str); 15] = [
     (
         ADDRESS_RESERVED,
@@ -92,5 +77,5 @@ pub const CODES: [(&str, &str); 15] = [
     ),
 ];
 
-/// The error of an operation that waits for what does not come by itself.
+/// The operation is waiting for something that requires intervention.
 pub(super) const STUCK: &str = "E_STUCK";

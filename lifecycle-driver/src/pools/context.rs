@@ -40,7 +40,7 @@ impl Context {
 
     /// Creates a context with default settings, and the clock of the MAAS client.
     pub(super) fn new(maas: Client) -> Self {
-        // A machine without Kubernetes is there when it is deployed.
+        // Without Kubernetes, a machine is ready as soon as it is deployed.
         let at_once = |deadline_s| StepTime {
             p50_s: 0,
             p90_s: 0,
@@ -73,7 +73,6 @@ impl Context {
         self.clock.now().as_millisecond()
     }
 
-    /// All machines that a filter finds.
     pub(super) async fn list_machines(
         &self,
         filter: &MachineFilter,
@@ -107,7 +106,7 @@ pub(super) struct ReportOnce {
     messages: BTreeSet<String>,
 }
 
-/// Somebody else was faster, or MAAS cannot do it now: the next poll shows what is to do then.
+/// Whether an error may come from a lost race or a temporary condition, so that the next tick should plan again.
 pub(super) fn may_succeed_later(error: &Error) -> bool {
     error.is_retryable()
         || error.code() == IN_MAINTENANCE
@@ -123,14 +122,13 @@ pub(super) fn may_succeed_later(error: &Error) -> bool {
 }
 
 impl ReportOnce {
-    /// Tells a problem once.
     pub(super) fn warn(&mut self, problem: Problem, report: &Reporter) {
         if self.messages.insert(problem.message.clone()) {
             report.warn(problem);
         }
     }
 
-    /// Says something once; whether it was new.
+    /// Reports a progress message once, and returns whether it was new.
     pub(super) fn step(&mut self, words: String, report: &Reporter) -> bool {
         let is_new = self.messages.insert(words.clone());
         if is_new {

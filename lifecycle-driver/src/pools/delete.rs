@@ -1,4 +1,4 @@
-//! Pools are given back, whole.
+//! Releases all machines of a document's pools.
 
 use std::fmt;
 
@@ -23,17 +23,17 @@ use crate::deletion::DeletionPreview;
 use crate::reconcile::operation::Reporter;
 use crate::{Agreement, Problem, Purpose};
 
-/// How the errors end that stop a deletion before it starts.
+/// The consequence in errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "nothing is given back";
 
-/// Pools whose machines were given back; without machines, what an earlier run had left of them is gone.
+/// The result of deleting machine pools.
 #[plain]
 pub struct ReleasedPools {
-    /// Whose they were.
+    /// The name of the document.
     pub name: String,
-    /// The host names.
+    /// The hostnames of the released machines. Empty if only the tags of an interrupted deletion were left.
     pub machines: Vec<String>,
-    /// How long it took, seconds on the driver's clock.
+    /// The duration of the operation, in seconds.
     pub duration_s: u32,
 }
 
@@ -89,7 +89,6 @@ pub(super) async fn preview_delete(
     Ok(DeletionPreview::new(agreement, blockers))
 }
 
-/// What the deletion of these pools would need to be agreed to.
 fn deletion_agreement(ctx: &Context, snapshot: &Snapshot) -> Agreement {
     let agreement = Agreement::new(
         Purpose::Delete,
@@ -123,7 +122,7 @@ pub(super) async fn release_all(
     report.set_resume_hint(format!(
         "machines of {name} may be left: the same call goes on"
     ));
-    // Whether all pools were ever complete makes no difference here.
+    // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
     state.memory.set_provisioned(began);
     state.overrun = overrun;
@@ -143,11 +142,11 @@ pub(super) async fn release_all(
     })
 }
 
-/// The host names of the machines that are to be given back. Nothing if an earlier run has done that and was killed before its end: the rest is
-/// removed.
+/// Returns the hostnames of the members. If an interrupted deletion left only tags, deletes them and returns `None`.
 ///
 /// # Errors
-/// [`NotFound`](ErrorKind::NotFound) if there is nothing of these pools, [`StateConflict`](ErrorKind::StateConflict) if somebody works on one.
+/// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist.
+/// [`Refused`](sdk_transport::ErrorKind::Refused) if a member is in maintenance.
 async fn machines_to_release(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -162,7 +161,7 @@ async fn machines_to_release(
     Ok(Some(machines))
 }
 
-/// Gives the machines of a document back whose pools are all of size 0.
+/// Drains and releases the machines of a document whose pools all have size 0.
 async fn drain_and_release(
     ctx: &Context,
     file: &PoolsFile,
@@ -196,7 +195,6 @@ impl ReleasedPools {
     }
 }
 
-/// The same document without a machine.
 fn scaled_to_zero(file: &PoolsFile) -> PoolsFile {
     let mut file = file.clone();
     file.document

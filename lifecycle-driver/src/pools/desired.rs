@@ -1,4 +1,4 @@
-//! A document of pools in a file, with the texts that it names.
+//! The desired state of machine pools: the document, and the deployment template of each pool.
 
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -18,25 +18,24 @@ use crate::cluster_manager::ClusterManager;
 use crate::document::{ReferencedFiles, read_checked_pools, read_file};
 use crate::kubernetes::ApiServer;
 
-/// What a document says of its pools that can be scaled, by their names.
+/// The `size` that the document gives each pool, by pool name, before any `scale` override.
 pub(super) type DocumentSizes = BTreeMap<String, u32>;
 
-/// Pools of machines as a file describes them.
+/// A machine pools document, with its source positions and the folder of the files that it refers to.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PoolsFile {
-    /// What it says.
+    /// The parsed document.
     pub document: PoolsDocument,
-    /// Where each of its fields stands.
+    /// The line and column of each field.
     pub positions: Positions,
-    /// What should be known about the document as it was read.
+    /// Warnings from parsing the document.
     pub warnings: Vec<Problem>,
-    /// Where files lie that it names.
+    /// The base of relative paths in the document.
     pub(super) folder: PathBuf,
-    /// What it said of pools that have another size now, because somebody has scaled them.
     pub(super) document_sizes: DocumentSizes,
 }
 
-/// A document that was written in code: files that it names are looked for in the current folder.
+/// Wraps a document that was built in code. Its relative paths start at the current directory.
 impl From<PoolsDocument> for PoolsFile {
     fn from(document: PoolsDocument) -> Self {
         Self::new(document, Positions::default(), "")
@@ -47,16 +46,17 @@ impl PoolsFile {
     /// Reads a YAML or JSON file.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput): the file cannot be read, or every mistake of the document with its line.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is unreadable or invalid. The error lists
+    /// every problem with its line.
     pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
         let (text, file) = read_file(path.as_ref())?;
         Self::parse(&text, &file)
     }
 
-    /// Reads YAML or JSON text; mistakes are said to be in `file`, and files that it names are looked for beside that.
+    /// Parses YAML or JSON text. `file` is the name used in errors, and relative paths start at its folder.
     ///
     /// # Errors
-    /// As [`PoolsFile::read`].
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) lists every problem with its line.
     pub fn parse(text: &str, file: &str) -> Result<Self, Error> {
         let (document, positions, warnings) =
             read_checked_pools(text).map_err(|error| error.in_file(file))?;
@@ -66,7 +66,7 @@ impl PoolsFile {
         })
     }
 
-    /// A document that was read from `file` and may have been changed since.
+    /// Wraps a document that was read from `file` and may have been modified since.
     #[must_use]
     pub fn new(document: PoolsDocument, positions: Positions, file: &str) -> Self {
         Self {
@@ -81,7 +81,7 @@ impl PoolsFile {
         }
     }
 
-    /// What cloud-init gets, by pool, as it understands it: whatever editor has written it.
+    /// Returns each pool's user data by pool name, read from its file if necessary and normalized for cloud-init.
     pub(super) fn user_data(&self) -> Result<BTreeMap<String, String>, Error> {
         let given = self.document.pools.iter().filter_map(|pool| {
             let text = pool.user_data.as_ref()?;
@@ -99,7 +99,7 @@ impl PoolsFile {
             .collect()
     }
 
-    /// What is wrong with the document by now: it may have been changed since it was read.
+    /// Validates the document again, because the caller may have modified it after parsing.
     pub(super) fn check(&self) -> Result<(), Error> {
         let findings = self.document.check().into_iter();
         let errors = findings.filter(|finding| finding.severity == Severity::Error);
@@ -116,39 +116,35 @@ impl PoolsFile {
             .with_details(serde_json::json!({ "problems": problems })))
     }
 
-    /// What the engine plans with.
     pub(super) fn to_spec(&self) -> Result<ClusterSpec, Error> {
         self.check()?;
         Ok(self.document.plan(&self.user_data()?))
     }
 }
 
-/// What is to become of some pools.
+/// The state that an operation reconciles towards.
 #[derive(Clone)]
 pub(super) struct DesiredState {
     pub(super) spec: ClusterSpec,
-    /// What other programs compare with what they carry out.
+    /// Lets concurrent controllers check that they apply the same document.
     pub(super) fingerprint: String,
-    /// Those that stand for the same as one of today's.
+    /// Maps equivalent revisions to the current one.
     pub(super) revisions: BTreeMap<Rev, Rev>,
-    /// Nothing describes pools that are given back.
+    /// Absent for a deletion, for a cluster's workers, and for a repair without a document.
     pub(super) document: Option<PoolsDocument>,
-    /// What it said of pools that were scaled.
     pub(super) document_sizes: DocumentSizes,
     pub(super) templates: BTreeMap<String, Template>,
-    /// The cluster whose workers the machines are.
+    /// The cluster that the machines join as workers.
     pub(super) kubernetes: Option<ApiServer>,
-    /// Who keeps the machines, if they are those of a cluster that others carry out.
+    /// Present if Palette or Cluster API manages the machines.
     pub(super) manager: Option<Arc<dyn ClusterManager>>,
 }
 
 impl DesiredState {
-    /// What the machines are made from that belong to the same pool as this one.
     pub(super) fn template_for(&self, owner: &Owner) -> Option<&Template> {
         self.templates.get(owner.pool.as_ref()?)
     }
 
-    /// Machines that no document describes here.
     pub(super) fn without_document(spec: ClusterSpec) -> Self {
         Self {
             spec,
@@ -162,7 +158,6 @@ impl DesiredState {
         }
     }
 
-    /// Pools as a document describes them.
     pub(super) fn from_file(file: &PoolsFile) -> Result<Self, Error> {
         file.check()?;
         let texts = file.user_data()?;
@@ -191,7 +186,7 @@ impl DesiredState {
     }
 }
 
-/// The API server that a document names.
+/// Loads the kubeconfig that a document refers to.
 pub(super) fn load_api_server(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
     let Some(kubernetes) = &file.document.kubernetes else {
         return Ok(None);
@@ -200,14 +195,14 @@ pub(super) fn load_api_server(file: &PoolsFile) -> Result<Option<ApiServer>, Err
     ApiServer::from_kubeconfig(&path, kubernetes.context.as_deref()).map(Some)
 }
 
-/// A pool of the document, with what machines need that it does not say itself.
+/// A pool of the document, with the derived values that a deployment needs.
 #[derive(Clone)]
 pub(super) struct Template {
     pub(super) pool: MachinePool,
-    /// The text, not the name of its file.
+    /// The content, not the file name.
     pub(super) user_data: Option<String>,
     pub(super) revision: String,
-    /// The tag of the pool's own machines, if they stay the same.
+    /// The tag that reserves machines for a `same_machine` pool.
     pub(super) sticky_tag: Option<String>,
 }
 
@@ -227,14 +222,14 @@ impl Template {
         }
     }
 
-    /// What the pool keeps on its machines, if anything.
     pub(super) fn preserved_disks(&self) -> Option<PreservedDisks<'_>> {
         let tag = self.sticky_tag.as_deref()?;
         let disks = &*self.keep_disks;
         (!disks.is_empty()).then_some(PreservedDisks { tag, disks })
     }
 
-    /// The tests that an allocated machine has to pass. One that comes back to its pool has done so before.
+    /// Returns the tests that an allocated machine must pass. A machine that returns to its pool has passed them
+    /// before.
     pub(super) fn tests_for(&self, machine: &Machine) -> &[String] {
         let is_back = |tag: &String| machine.tag_names.contains(tag);
         if self.sticky_tag.as_ref().is_some_and(is_back) {
@@ -245,7 +240,7 @@ impl Template {
     }
 }
 
-/// What MAAS is told of a pool. Free machines are checked against the same.
+/// Returns a pool's deployment options without user data. Free machines are validated against these options.
 pub(super) fn deploy_options(pool: &MachinePool) -> DeployOptions {
     let mut options = DeployOptions::new().distro_series(&pool.image);
     if pool.in_memory {
@@ -254,7 +249,7 @@ pub(super) fn deploy_options(pool: &MachinePool) -> DeployOptions {
     options
 }
 
-/// The way back from [`deployment`]: the fields of a pool, as far as a machine shows them.
+/// The inverse of [`deploy_options`]: returns the pool fields that can be read from a deployed machine.
 pub(super) fn deployed_fields(machine: &Machine) -> Value {
     json!({
         "image": format!("{}/{}", machine.osystem, machine.distro_series),
@@ -262,11 +257,11 @@ pub(super) fn deployed_fields(machine: &Machine) -> Value {
     })
 }
 
-/// What a pool keeps on its machines.
+/// The disks whose contents a pool preserves across deployments.
 #[derive(Clone, Copy)]
 pub(super) struct PreservedDisks<'a> {
-    /// The tag of the pool's own machines.
+    /// The pool's tag.
     pub(super) tag: &'a str,
-    /// The disks as the document names them.
+    /// The disk names in `keep_disks`.
     pub(super) disks: &'a [String],
 }

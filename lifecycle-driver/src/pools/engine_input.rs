@@ -1,4 +1,4 @@
-//! What was seen of pools, as the world that the engine judges.
+//! Converts a snapshot to the engine's input. Performs no I/O.
 
 use std::collections::BTreeMap;
 
@@ -22,17 +22,14 @@ use crate::Problem;
 use crate::inventory::to_engine_machine;
 use crate::status::count;
 
-/// Why a machine leaves that an operator has removed from its pool.
 const REMOVED_BY_OPERATOR: &str = "an operator has removed it";
 
-/// Why a machine is noted to leave.
 fn removal_reason(notes: &BTreeMap<String, String>) -> String {
     notes
         .get(BROKEN)
         .map_or_else(|| REMOVED_BY_OPERATOR.to_owned(), Clone::clone)
 }
 
-/// Why a machine leaves that its host has waited for long enough.
 fn unready_reason(unready: &Unready) -> String {
     format!("it is not ready: {}", unready.reason)
 }
@@ -65,7 +62,7 @@ pub(super) fn build_world(
     let left_over = snapshot.workers.iter().flat_map(Workers::leftover_nodes);
     world.observed.nodes = nodes.chain(left_over).collect();
 
-    // Without any machine nothing was begun, and a resource pool may have none.
+    // Without any machine, provisioning has not started. The resource pool may be empty.
     record.initialized = !snapshot.machines.is_empty();
     record.provisioned_ms = record
         .provisioned_ms
@@ -82,7 +79,7 @@ pub(super) fn build_world(
     world
 }
 
-/// Why these pools do not take a machine again that is to leave them.
+/// Returns why the pools must not allocate a departing machine again, and until when.
 fn exclusion(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
     let exclusion = |why: String, since: Millis| Exclusion {
         why,
@@ -118,7 +115,7 @@ fn build_node(
     };
     node.revision = marks.get(REVISION).cloned();
     node.joined_ms = parse_timestamp(marks, JOINED);
-    // What has joined is replaced, not given up.
+    // A machine that has joined is replaced through `must_go`, not marked as failed.
     let is_new = node.joined_ms.is_none();
     node.failed = if !is_new {
         None
@@ -129,16 +126,16 @@ fn build_node(
             .filter(|it| it.is_overdue(snapshot.at_ms))
             .map(unready_reason)
     };
-    // Between the allocation and the deployment programs can have ended: that is no time in which a new machine should have been ready.
+    // A new machine's deadline starts at its deployment, because no controller may have run since its allocation.
     let since = node.joined_ms.map_or(STARTED, |_| CREATED);
     node.created_ms = parse_timestamp(marks, since).unwrap_or(snapshot.at_ms);
     node.zone = Some(shown.zone);
     let workers = snapshot.workers.as_ref();
     let has_node = || workers.is_some_and(|it| it.has_node(&machine.system_id));
-    // Without Kubernetes nothing of it is left to be deleted once its machine goes.
+    // Without Kubernetes, a released machine leaves no Node to delete.
     node.object = !shown.status.is_returning() || has_node();
     node.ready = Tri::from(is_running(machine) && unready.is_none());
-    // How long these may take is known here, not to the engine: an allocated machine waits for the next poll, not the other way round.
+    // The driver owns these deadlines, not the engine. For example, an allocated machine is waiting for the next tick.
     let waits = || "its deployment has not begun".to_owned();
     let is_allocated = shown.status.is_allocated();
     let is_off = machine.status == NodeStatus::Deployed && !is_running(machine);
@@ -171,7 +168,7 @@ fn build_node(
     Some(node)
 }
 
-/// The same pools, as large as they are at least, where their machines are: nothing but what is missing is to be done.
+/// Extends each pool to its current size and zones, so that the engine only replaces missing machines.
 pub(super) fn spec_for_repair(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
     let mut spec = desired.spec.clone();
     for pool in &mut spec.workers {

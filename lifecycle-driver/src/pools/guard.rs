@@ -20,7 +20,7 @@ use super::store::ownership::{Identity, RELEASE_STATUSES};
 use crate::ResourceKind;
 use crate::plan::agreement::{Agreement, Lost, plan_changed_error};
 
-/// What may be done with machines.
+/// The only way to make destructive MAAS calls. Clippy's `disallowed-methods` enforces this.
 #[derive(Clone, Copy)]
 pub(super) struct Guard<'a> {
     maas: &'a Client,
@@ -40,7 +40,8 @@ impl<'a> Guard<'a> {
 
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
-    /// A machine that was allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
+    /// A machine that was allocated under the plan is covered only until it has been ready: the plan lists no loss for
+    /// it.
     fn covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
         let Some(agreed) = self.agreed else {
             return true;
@@ -71,7 +72,7 @@ impl<'a> Guard<'a> {
         Err(Error::new(ErrorKind::StateConflict, message))
     }
 
-    /// The handle of a machine that the caller owns and the saved plan covers.
+    /// Returns the handle of a machine that the caller owns and the saved plan covers.
     async fn checked_handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
         let now = self.reload_owned(machine).await?;
         let has_joined = now.workload_annotations.contains_key(JOINED);
@@ -107,7 +108,7 @@ impl<'a> Guard<'a> {
         handle.override_failed_testing(None).await
     }
 
-    /// How many machines were agreed to is looked at when it is decided to take one.
+    /// Allocates without a check: [`AgreementOverrun::filter_actions`] limits the number of allocations.
     pub(super) async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
         self.maas.machines().allocate(options).await
     }
@@ -165,8 +166,8 @@ fn is_allocated_under(machine: &Machine, agreed: &Agreement) -> bool {
     machine.workload_annotations.get(AGREED) == Some(&agreed.id)
 }
 
-/// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may have been in use while no
-/// controller was running to record that.
+/// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may
+/// have been in use while no controller was running to record that.
 fn has_been_ready(machine: &Machine, snapshot: &Snapshot) -> bool {
     let unready = snapshot.unready.get(&machine.system_id);
     let is_failing = unready.is_some_and(|it| !it.is_pending());
@@ -174,7 +175,7 @@ fn has_been_ready(machine: &Machine, snapshot: &Snapshot) -> bool {
         || machine.status == NodeStatus::Deployed && !is_failing
 }
 
-/// Whether it does what it was taken for. One that is on its way in or out does not.
+/// Whether the machine is deployed, or has joined and is not being released.
 pub(super) fn is_in_service(machine: &Machine) -> bool {
     let has_served = machine.workload_annotations.contains_key(JOINED);
     machine.status == NodeStatus::Deployed
@@ -191,7 +192,7 @@ fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
     }
 }
 
-/// With the machines of pools: those that `goes` names may be lost, and all that do not serve yet may be installed or given back.
+/// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
 pub(super) fn with_affected_machines(
     mut agreement: Agreement,
     snapshot: &Snapshot,
@@ -200,7 +201,7 @@ pub(super) fn with_affected_machines(
     for (machine, owner) in snapshot.members() {
         let named = to_affected_resource(machine, owner.pool.as_ref());
         if !is_in_service(machine) {
-            // Its installation is still to come.
+            // The machine has no installation to identify yet.
             let installation = None;
             if !goes(machine) {
                 agreement.staying.push(machine.system_id.clone());
@@ -216,7 +217,7 @@ pub(super) fn with_affected_machines(
     agreement
 }
 
-/// With the machines that a plan takes.
+/// Adds the number of machines that a plan allocates for each pool.
 pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreement {
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
@@ -226,43 +227,45 @@ pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreeme
     agreement
 }
 
-/// What an operation would need beyond what was agreed to.
+/// The changes that an operation needs beyond its saved plan.
 #[derive(Default)]
 pub(super) struct AgreementOverrun {
-    /// As its preview has it, before anything is done.
+    /// According to the initial preview.
     before: Vec<String>,
-    /// What the last decision would have done.
+    /// According to the engine's last decision.
     now: BTreeSet<String>,
     has_acted: bool,
 }
 
-/// The machines of a pool, as an agreement counts them.
+/// The machines of one pool, compared with a saved plan.
 #[derive(Clone, Copy, Default)]
 struct PoolCounts {
-    /// That may be lost, and how many of them are still there.
+    /// The number of machines that the saved plan may release.
     named: u32,
+    /// How many of those are still members.
     left: u32,
-    /// That may be taken, and how many were.
+    /// The number of machines that the saved plan may allocate.
     may_take: u32,
+    /// How many of those have been allocated.
     taken: u32,
-    /// That it has, whoever took them.
+    /// The number of members, including those that other controllers allocated.
     present: u32,
 }
 
 impl PoolCounts {
-    /// Whether one has gone for which none has come yet, also none that somebody else has taken.
+    /// Whether a machine was released and no controller has allocated its replacement.
     const fn needs_replacement(self, size: u32) -> bool {
         self.taken + self.left < self.named && self.present < size
     }
 
-    /// Whether one has come for which none has gone yet.
+    /// Whether a replacement was allocated and the machine that it replaces has not been released.
     fn has_surplus(self) -> bool {
         self.taken + self.left > self.named.max(self.may_take)
     }
 }
 
 impl AgreementOverrun {
-    /// Compares an agreement with what is needed by now.
+    /// Compares the saved plan, if there is one, with the plan that is needed now.
     pub(super) fn compare(
         agreed: Option<&Agreement>,
         needed: &Agreement,
@@ -282,7 +285,8 @@ impl AgreementOverrun {
         }
     }
 
-    /// Leaves out of a decision what was not agreed to. If something is, no new turn begins, and those that were begun are finished.
+    /// Removes the actions that the saved plan does not cover. After an overrun, no new replacement starts, but those
+    /// in progress are finished.
     pub(super) fn filter_actions(
         &mut self,
         actions: &mut Vec<Action>,
@@ -351,7 +355,7 @@ impl AgreementOverrun {
         self.has_acted = true;
     }
 
-    /// Why an operation ends that has nothing left to finish.
+    /// Returns the error that ends the operation once the work in progress is finished.
     pub(super) fn to_error(&self, name: &str) -> Option<Error> {
         let new = self.now.iter().filter(|it| !self.before.contains(it));
         let more: Vec<String> = self.before.iter().chain(new).cloned().collect();
@@ -363,7 +367,7 @@ impl AgreementOverrun {
     }
 }
 
-/// By pool. Those that `leave` are not counted among the taken ones: others come in their place.
+/// Counts the machines of each pool. Machines in `releasing` do not count as allocated, because they will be replaced.
 fn count_by_pool(
     agreed: &Agreement,
     snapshot: &Snapshot,

@@ -1,4 +1,4 @@
-//! What a program does before a machine goes and after one has come, and whether a machine is ready.
+//! User hooks: their registration, their retries, and the channel that forwards them to Python and Node.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -16,13 +16,12 @@ use super::codes::HOOK_FAILED;
 use crate::reconcile::operation::Reporter;
 use crate::{Event, NodeSeen, Operation, Problem};
 
-/// The first pause after a hook has failed; each further one is twice as long, up to the longest.
+/// The delay after a hook's first failure. It doubles with each further failure.
 const INITIAL_BACKOFF_MS: Millis = 60_000;
 const MAX_BACKOFF_MS: Millis = 30 * 60_000;
 
 type HookFn = Arc<dyn Fn(NodeSeen) -> BoxFuture<'static, Result<bool, Error>> + Send + Sync>;
 
-/// What a program can ask to be called for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Hook {
     IsReady,
@@ -51,7 +50,7 @@ impl fmt::Display for Hook {
     }
 }
 
-/// The functions of a program. What they answer makes a difference for `is_ready` alone.
+/// The registered hooks. The boolean result matters only for `is_ready`.
 #[derive(Clone, Default)]
 pub(super) struct Hooks(BTreeMap<Hook, HookFn>);
 
@@ -74,7 +73,7 @@ impl Hooks {
         self.0.contains_key(&hook)
     }
 
-    /// Calls a function and waits for it, if the program has one for this.
+    /// Runs a hook to completion. An unregistered hook succeeds.
     pub(super) async fn call(&self, hook: Hook, machine: &NodeSeen) -> Result<bool, Error> {
         match self.0.get(&hook) {
             Some(ask) => ask(machine.clone()).await,
@@ -82,7 +81,7 @@ impl Hooks {
         }
     }
 
-    /// The same driver, whose hooks of these names ask questions.
+    /// Registers the named hooks so that each call sends a request to the returned channel.
     pub(super) fn forward_to_channel(
         &mut self,
         hooks: &[String],
@@ -114,7 +113,7 @@ impl Hooks {
     }
 }
 
-/// The methods by which a program gives its functions to what has `hooks_mut`.
+/// Defines public hook setters on a type that has a `hooks_mut` method.
 macro_rules! hook_setters {
     ($($(#[$doc:meta])* $name:ident: $hook:ident;)*) => {$(
         $(#[$doc])*
@@ -134,7 +133,6 @@ macro_rules! hook_setters {
 
 pub(super) use hook_setters;
 
-/// How far a hook is for one machine.
 #[derive(Clone, Copy, Debug)]
 enum HookState {
     Running { failures: u32 },
@@ -142,23 +140,23 @@ enum HookState {
     Failed { failures: u32, again_ms: Millis },
 }
 
-/// Its hook, and the machine's system id.
+/// A hook and a system ID.
 type HookKey = (Hook, String);
 
-/// Of which machine, by its name, and how.
+/// The key, the hostname and the outcome.
 type HookResult = (HookKey, String, Result<bool, Error>);
 
-/// The hooks of one operation, by machine. Whoever loses them calls a hook twice at worst.
+/// The hook calls of one operation. If this state is lost, a hook runs twice at worst.
 #[derive(Default)]
 pub(super) struct HookRuns {
     running: FuturesUnordered<BoxFuture<'static, HookResult>>,
     runs: BTreeMap<HookKey, HookState>,
-    /// Machines that may not go now: their turn is taken back.
+    /// System IDs of the machines whose `before_release` hook has failed. Their drains must be cancelled.
     refused: Vec<String>,
 }
 
 impl HookRuns {
-    /// Whether [`HookRuns::is_done`] would call the hook now.
+    /// Whether [`Self::ensure_succeeded`] would start the hook now.
     pub(super) fn is_due(&self, hook: Hook, hooks: &Hooks, system_id: &str, now: Millis) -> bool {
         hooks.has(hook)
             && match self.runs.get(&(hook, system_id.to_owned())) {
@@ -168,7 +166,8 @@ impl HookRuns {
             }
     }
 
-    /// Whether the hook has gone through for this machine. Begins it if it has not run, or failed some time ago.
+    /// Returns whether the hook has succeeded for this machine. Starts the hook if it has not run or its backoff is
+    /// over.
     pub(super) fn ensure_succeeded(
         &mut self,
         hook: Hook,
@@ -198,13 +197,13 @@ impl HookRuns {
         false
     }
 
-    /// Whether this machine was to go, and its hook has failed a short time ago.
+    /// Whether this machine's `before_release` hook has failed and is in its backoff.
     pub(super) fn is_release_refused(&self, system_id: &str, now: Millis) -> bool {
         let run = self.runs.get(&(Hook::BeforeRelease, system_id.to_owned()));
         matches!(run, Some(HookState::Failed { again_ms, .. }) if now < *again_ms)
     }
 
-    /// Whether a hook runs, or will be tried again.
+    /// Whether any hook is running or in its backoff.
     pub(super) fn is_waiting(&self, now: Millis) -> bool {
         self.runs.values().any(|run| match run {
             HookState::Running { .. } => true,
@@ -213,12 +212,12 @@ impl HookRuns {
         })
     }
 
-    /// The machine stays after all: whatever ran for it may run again.
+    /// Forgets a machine's hook results, so that its hooks can run again.
     pub(super) fn reset_machine(&mut self, system_id: &str) {
         self.runs.retain(|(_, id), _| id != system_id);
     }
 
-    /// Keeps what is known of these machines only.
+    /// Forgets the finished hooks of machines that are no longer members.
     pub(super) fn retain(&mut self, is_ours: impl Fn(&str) -> bool) {
         self.runs.retain(|(_, system_id), run| {
             is_ours(system_id) || matches!(run, HookState::Running { .. })
@@ -229,7 +228,7 @@ impl HookRuns {
         std::mem::take(&mut self.refused)
     }
 
-    /// Rests until the time is over or a hook has ended.
+    /// Drives the running hooks until `sleep` completes or a hook finishes.
     pub(super) async fn run_during(&mut self, time: impl Future<Output = ()>, report: &Reporter) {
         if self.running.is_empty() {
             return time.await;
@@ -277,27 +276,27 @@ impl HookRuns {
     }
 }
 
-/// What a program is asked for a machine.
+/// A request to run a hook for one machine, sent to the language bindings.
 #[derive(Clone, Debug, Serialize)]
 pub struct HookRequest {
-    /// The number that its answer bears.
+    /// The ID to pass to [`HookReplies::reply`].
     pub id: u32,
-    /// The hook: `is_ready`, `before_release` or `after_deploy`.
+    /// The name of the hook, such as `is_ready` or `before_release`.
     pub hook: &'static str,
-    /// The machine.
+    /// The machine to run the hook for.
     pub machine: NodeSeen,
 }
 
-/// What an operation tells next.
+/// The next output of a [`HookedOperation`].
 #[derive(Clone, Debug)]
 pub enum OperationItem {
-    /// Something happened.
+    /// A progress event.
     Event(Event),
-    /// Something is to be answered by [`HookReplies::give`]; the operation goes on meanwhile.
+    /// A hook to run. Send its result with [`HookReplies::reply`]. The operation continues in the meantime.
     Question(HookRequest),
 }
 
-/// Takes the answers to an operation's questions.
+/// Receives the results of an operation's hook requests.
 #[derive(Clone, Debug, Default)]
 pub struct HookReplies(Arc<Mutex<PendingReplies>>);
 
@@ -308,11 +307,11 @@ struct PendingReplies {
 }
 
 impl HookReplies {
-    /// Answers a question: whether the machine is ready, or why the hook failed. For other hooks than `is_ready` any answer that is no failure will do.
+    /// Sends the result of a hook, or its error message. The boolean matters only for `is_ready`.
     pub fn reply(&self, question: u32, answer: Result<bool, String>) {
         let mut expected = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(asked) = expected.open.remove(&question) {
-            // An operation that has ended does not wait for it.
+            // The receiver is gone if the operation has ended.
             let _ = asked.send(answer.map_err(|why| Error::refused(HOOK_FAILED, why)));
         }
     }
@@ -333,7 +332,7 @@ impl HookReplies {
     }
 }
 
-/// An operation that may ask questions.
+/// An operation that yields hook requests as well as events.
 #[derive(Debug)]
 pub struct HookedOperation {
     operation: Operation<String>,
@@ -354,18 +353,18 @@ impl HookedOperation {
         }
     }
 
-    /// The operation itself.
+    /// Returns the underlying operation.
     pub fn operation(&self) -> &Operation<String> {
         &self.operation
     }
 
-    /// Where its questions are answered.
+    /// Returns the handle for replying to hook requests.
     #[must_use]
     pub fn answers(&self) -> HookReplies {
         self.answers.clone()
     }
 
-    /// What is told next; nothing at the end.
+    /// Returns the next event or hook request, or `None` when the operation has ended.
     pub async fn next(&mut self) -> Option<OperationItem> {
         let Some(questions) = &mut self.questions else {
             return self.operation.next().await.map(OperationItem::Event);
@@ -377,10 +376,10 @@ impl HookedOperation {
         }
     }
 
-    /// Runs to the end and gives the result. Nobody answers questions any more.
+    /// Runs the operation to its end and returns its result as JSON. Any further hook request fails.
     ///
     /// # Errors
-    /// That of the operation.
+    /// The error of the operation.
     pub async fn finish(self) -> Result<String, Error> {
         drop(self.questions);
         self.operation.finish().await

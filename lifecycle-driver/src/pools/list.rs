@@ -1,4 +1,4 @@
-//! Which pools there are, and the document of those that nobody has one of any more. Both are read off the notes on machines.
+//! Read-only views of machine pools: status, list, describe and follow.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -34,7 +34,7 @@ pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error
     Ok(snapshot.or_foreign().to_status_with_pause())
 }
 
-/// What a machine can be doing while it belongs to a pool.
+/// The statuses that a member can have.
 const MEMBER_STATUSES: [NodeStatus; 11] = [
     NodeStatus::Allocated,
     NodeStatus::Deploying,
@@ -75,7 +75,7 @@ pub(super) async fn get_pools(ctx: &Context, name: &str) -> Result<Look, Error> 
 
 pub(super) async fn check_exists(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_snapshot(ctx, name, None).await?.or_foreign();
-    // Those of a deletion that was broken off have tags only.
+    // After an interrupted deletion, only the tags may remain.
     if snapshot.members().next().is_some() || !list_pool_tags(ctx, name).await?.is_empty() {
         return Ok(());
     }
@@ -129,7 +129,7 @@ pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDoc
     Ok(document)
 }
 
-/// Which disks a pool keeps on its machines; nothing if it takes any machine.
+/// Returns a pool's `keep_disks`, or `None` if it is not a `same_machine` pool.
 async fn preserved_disk_names(
     ctx: &Context,
     tag: &str,
@@ -146,7 +146,7 @@ async fn preserved_disk_names(
     Ok(Some(disks.into_iter().collect()))
 }
 
-/// A pool by what its machines say; `keeps` is for one whose machines stay the same ones.
+/// Reconstructs a pool's fields from its machines. `preserved` is present for a `same_machine` pool.
 fn pool_fields(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) -> Value {
     let notes = &machines[0].workload_annotations;
     let mut fields = deployed_fields(machines[0]);
@@ -164,7 +164,8 @@ fn pool_fields(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) ->
     fields
 }
 
-/// Spells an image as the first document did, or names a file for the user data that it had: otherwise the machine would be outdated.
+/// Spells the image as the original document did, or adds a `user_data` file name. Otherwise the machine would be
+/// outdated.
 fn match_annotated_revision(pool: &mut MachinePool, machine: &Machine) {
     let noted = machine.workload_annotations.get(REVISION);
     let found = pool.image.clone();
@@ -183,7 +184,6 @@ fn match_annotated_revision(pool: &mut MachinePool, machine: &Machine) {
     pool.user_data = Some(file);
 }
 
-/// What machines of this pool are made from without user data.
 fn revision_without_user_data(pool: &MachinePool) -> Rev {
     let alone = PoolsDocument::new("", vec![pool.clone()]);
     alone.plan(&BTreeMap::new()).workers[0].revision.clone()
@@ -211,9 +211,9 @@ struct StatusFollower<'a> {
     ctx: &'a Context,
     name: &'a str,
     last: Look,
-    /// The newest event of MAAS that was seen.
     newest: Option<i64>,
-    /// Whether the caller owned members at the first poll. The stream then ends with the last of them, whatever other users have.
+    /// Whether the caller owned members at the first poll. The stream then ends with the last of them, whatever other
+    /// users have.
     follows_own: Option<bool>,
     /// The messages of warnings that were reported.
     warned: BTreeSet<String>,
@@ -240,7 +240,7 @@ impl Reconciler for StatusFollower<'_> {
             Some(true) => snapshot.to_status_with_pause(),
             _ => snapshot.or_foreign().to_status_with_pause(),
         };
-        // Pools that are not paused have no word for their state.
+        // The status of pools that are not paused has no state.
         look.state.get_or_insert_with(|| "Active".to_owned());
         for change in look.changes(&self.last) {
             report.emit(change);
@@ -258,13 +258,13 @@ impl Reconciler for StatusFollower<'_> {
         match step {}
     }
 
-    /// Rests until MAAS has events of these machines, or it is time for a full poll.
+    /// Sleeps until a member has a new event, or a full poll is due.
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         for _ in 0..FULL_POLL_INTERVAL {
             clock.sleep(options.poll_interval()).await;
             let changed = machines_with_new_events(&self.ctx.maas, &mut self.newest).await;
             let is_ours = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
-            // The next poll tells why it failed.
+            // After an error, the next poll reports the cause.
             if changed.map_or(true, |changed| changed.iter().any(is_ours)) {
                 return;
             }

@@ -1,7 +1,7 @@
 //! Enforces `max_lost` on machine pools at every poll, before a machine is drained or released.
 //!
-//! The check of the plan at the start is not enough: a watch can read a document that cannot be planned yet, and machines can be unlocked or
-//! become ready during a run.
+//! The check of the plan at the start is not enough: a watch can read a document that cannot be planned yet, and
+//! machines can be unlocked or become ready during a run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,7 +43,8 @@ fn allocation(machine: &Machine) -> Allocation {
     (machine.system_id.clone(), allocated_ms)
 }
 
-/// A plan without the machines that are marked for replacement by a repair or an operator. Those do not count towards the limit.
+/// A plan without the machines that are marked for replacement by a repair or an operator. Those do not count towards
+/// the limit.
 pub(super) fn without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreement {
     let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
     let mut plan = plan.clone();
@@ -56,7 +57,7 @@ pub(super) fn without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreemen
 struct Member<'a> {
     allocation: Allocation,
     pool: &'a str,
-    /// It is ready or has been, or it was deployed when the change began.
+    /// The machine is or has been ready, or was deployed when the change began.
     is_in_use: bool,
     is_ready: bool,
     is_outdated: bool,
@@ -77,7 +78,8 @@ pub(super) struct Losses {
     baseline: BTreeSet<Allocation>,
     /// The machines that have been allowed to leave, each with whether it counts towards the limit.
     admitted: BTreeMap<Allocation, bool>,
-    /// Up-to-date members that have been unhealthy. If one recovers after its replacement was deployed, the surplus is part of that repair.
+    /// Up-to-date members that have been unhealthy. If one recovers after its replacement was deployed, the surplus is
+    /// part of that repair.
     were_unhealthy: BTreeSet<Allocation>,
     refusal: Option<Error>,
 }
@@ -97,8 +99,8 @@ impl Losses {
         self.refusal.is_some()
     }
 
-    /// Runs the engine. If the change as a whole exceeds the limit, `world` is changed so that the engine decides only about repairs and about
-    /// replacements that have started.
+    /// Runs the engine. If the change as a whole exceeds the limit, `world` is changed so that the engine decides only
+    /// about repairs and about replacements that have started.
     pub(super) fn decide(
         &mut self,
         limits: &OperationLimits,
@@ -339,7 +341,7 @@ struct Pending {
     full_pools: BTreeSet<String>,
 }
 
-/// The machine that an action drains or releases.
+/// Returns the machine that an action drains or releases.
 fn removal_target<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
     match action.verb {
         Verb::Drain { .. } | Verb::Release { .. } => snapshot.target_of(action),

@@ -42,10 +42,10 @@ impl<'a> Tick<'a> {
     }
 }
 
-/// A machine that was marked as broken and mended has lost its agent name, and still runs what was installed.
+/// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
 const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
 
-/// Asks MAAS; free machines are looked for only with a specification.
+/// Reads the members and, given a spec, the free machines.
 pub(super) async fn read_snapshot(
     ctx: &Context,
     name: &str,
@@ -54,7 +54,7 @@ pub(super) async fn read_snapshot(
     read_snapshot_with_fixed(ctx, name, spec, None).await
 }
 
-/// The same when it is known which machines were mended: MAAS finds those by their system ids only.
+/// Reads a snapshot. `fixed` restricts the search for members without an agent name to known system IDs.
 async fn read_snapshot_with_fixed(
     ctx: &Context,
     name: &str,
@@ -65,7 +65,7 @@ async fn read_snapshot_with_fixed(
     let began = ctx.clock.uncorrected();
     let machines = ctx.maas.machines();
     let ours = MachineFilter::new().agent_name([agent_name(name)]);
-    // As a condition an empty text is refused: it may be a variable that is not set.
+    // The typed filter rejects an empty string, which could be an unset variable.
     let without_agent = MachineFilter::new()
         .status(FIXED_STATUSES)
         .extra("agent_name", "");
@@ -79,13 +79,14 @@ async fn read_snapshot_with_fixed(
     pools.sort();
     pools.dedup();
     let mut free = MachineFilter::new().status([NodeStatus::Ready]);
-    // The empty text stands for all.
+    // An empty name means any resource pool.
     if pools.first().is_some_and(|pool| !pool.is_empty()) {
         free = free.pool(pools.clone());
     }
-    // One after the other, in the order in which a machine comes back: asked side by side, one on its way could be in none of the answers.
+    // The lists are read sequentially, in the order in which a released machine passes through them. Concurrent
+    // requests could miss the machine in every list.
     let mut claimed = machines.list(&ours).await?.complete()?;
-    // The first answer of all tells how wrong this host's clock is.
+    // The first response reveals the skew of the local clock.
     snapshot.at_ms = ctx.clock.put_right(began).as_millisecond();
     let fixed = match fixed {
         Some([]) => Vec::new(),
@@ -121,8 +122,8 @@ pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<
     Ok(snapshot)
 }
 
-/// Adds machines of pools to a snapshot that are in none of its lists: another program has taken them while MAAS was asked for one list after the
-/// other. Without them a machine of nobody would take their place.
+/// Adds members of `same_machine` pools that another controller allocated between the snapshot's list requests.
+/// Otherwise an unrelated free machine would take their place.
 pub(super) async fn add_missed_members(
     ctx: &Context,
     document: &PoolsDocument,
@@ -141,7 +142,7 @@ pub(super) async fn add_missed_members(
             .agent_name([agent_name(&document.name)])
             .tags([tag]);
         match ctx.maas.machines().list(&own).await {
-            // There is no such tag yet.
+            // The tag does not exist yet.
             Err(error) if error.kind() == ErrorKind::BadRequest => {}
             listed => {
                 let claimed = listed?.complete()?;
@@ -153,7 +154,7 @@ pub(super) async fn add_missed_members(
     Ok(())
 }
 
-/// The machines of the pools, with their Nodes.
+/// Reads the members, or a cluster's workers, with their Kubernetes Nodes.
 pub(super) async fn read_snapshot_with_nodes(
     ctx: &Context,
     desired: &DesiredState,
@@ -169,7 +170,7 @@ pub(super) async fn read_snapshot_with_nodes(
     Ok(snapshot)
 }
 
-/// The workers of a cluster, as machines of its pools.
+/// Reads the workers of a Palette or Cluster API cluster as if they were members of machine pools.
 async fn read_managed_workers(
     ctx: &Context,
     cluster: &str,
@@ -206,10 +207,10 @@ async fn read_managed_workers(
     Ok(snapshot)
 }
 
-/// After so many times all machines are looked at: not every change makes an event.
+/// The number of event polls after which the machines are read anyway, because some changes produce no event.
 pub(super) const FULL_POLL_INTERVAL: u32 = 10;
 
-/// The nodes of which there are events after the newest one that was seen.
+/// Returns the system IDs in the events after `last_event_id`, and advances that ID.
 pub(super) async fn machines_with_new_events(
     maas: &Client,
     newest: &mut Option<i64>,
@@ -225,10 +226,10 @@ pub(super) async fn machines_with_new_events(
     Ok(page.events.into_iter().map(|event| event.node).collect())
 }
 
-/// Machines by their system ids and host names.
+/// Pairs of system ID and hostname.
 pub(super) type Hosts = Vec<(String, String)>;
 
-/// As progress: percent, what is done, and how much there is.
+/// Returns `(percent, done, total)`.
 pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
     let percent = done.saturating_mul(100) / total.max(1);
     (u8::try_from(percent).unwrap_or(100), done, total)

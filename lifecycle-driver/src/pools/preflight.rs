@@ -1,4 +1,4 @@
-//! What a document needs of the region as a whole: an administrator's key, and settings that keep its promises about disks.
+//! Checks that run before any change: permissions, MAAS settings, images and test scripts.
 
 use std::borrow::Cow;
 
@@ -19,7 +19,7 @@ use crate::deletion::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::list_images;
 use crate::{Problem, inventory};
 
-/// Whether these pools may be changed at all.
+/// Checks that the region supports the document and that the pools are not paused. Returns the members.
 pub(super) async fn check_preconditions(
     ctx: &Context,
     file: &PoolsFile,
@@ -34,7 +34,7 @@ pub(super) async fn check_preconditions(
     Ok(snapshot)
 }
 
-/// The same document, as it is to be carried out on this region now.
+/// Returns the document with the image names that MAAS uses and the sizes that `scale` has set.
 pub(super) async fn resolve_document<'a>(
     ctx: &Context,
     file: &'a PoolsFile,
@@ -42,7 +42,7 @@ pub(super) async fn resolve_document<'a>(
     resolve_sizes(ctx, resolve_image_names(ctx, file).await?).await
 }
 
-/// The same document, with the names of releases in place of numbers: `22.04` is what MAAS calls `jammy` on the machines.
+/// Replaces release numbers with the names that MAAS reports for machines, such as `jammy` for `22.04`.
 async fn resolve_image_names<'a>(
     ctx: &Context,
     file: &'a PoolsFile,
@@ -69,7 +69,7 @@ async fn resolve_image_names<'a>(
     Ok(Cow::Owned(file))
 }
 
-/// Images that MAAS does not have: nothing begins then.
+/// Returns a problem for each pool whose image MAAS does not have.
 pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
     let known = list_images(&ctx.maas).await?;
     let pools = file.document.pools.iter().enumerate();
@@ -86,11 +86,11 @@ pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Ve
     Ok(problems.collect())
 }
 
-/// Before anything begins: whether MAAS allows what a document describes.
+/// Checks that MAAS supports a document's settings.
 ///
 /// # Errors
-/// [`Refused`](sdk_transport::ErrorKind::Refused) with what stands in the way, [`Forbidden`](sdk_transport::ErrorKind::Forbidden) where it takes an
-/// administrator.
+/// [`Refused`](ErrorKind::Refused) for an unsupported setting. [`Forbidden`](ErrorKind::Forbidden) if a setting
+/// requires an administrator.
 pub(super) async fn check_region(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     check_erase_settings(ctx, document).await?;
     check_in_memory(ctx, document).await?;
@@ -99,7 +99,7 @@ pub(super) async fn check_region(ctx: &Context, document: &PoolsDocument) -> Res
     check_admin_rights(ctx, document).await
 }
 
-/// The field of a pool for which only an administrator's key will do.
+/// Returns the first field of a pool that requires an administrator's API key.
 fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
     let fields = [
         ("same_machine", pool.same_machine),
@@ -113,14 +113,14 @@ fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
     used.next().map(|(field, _)| field)
 }
 
-/// How the region erases disks where it erases those of every released machine, whatever a request asks for: the setting, and what it has to be
-/// for a secure erasure.
+/// The settings that a secure erase requires if the region erases every released machine and ignores the request's
+/// options.
 const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
     ("disk_erase_with_secure_erase", true),
     ("disk_erase_with_quick_erase", false),
 ];
 
-/// What of the region stands in the way of a document, for previews.
+/// Runs [`check_region`] for a preview, which reports a refusal as a blocker.
 pub(super) async fn region_blocker(
     ctx: &Context,
     document: &PoolsDocument,
@@ -133,7 +133,6 @@ pub(super) async fn region_blocker(
     }
 }
 
-/// Whether machines can run from memory, if a document wants that.
 async fn check_in_memory(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
         return Ok(());
@@ -141,7 +140,7 @@ async fn check_in_memory(ctx: &Context, document: &PoolsDocument) -> Result<(), 
     inventory::check_in_memory_support(&ctx.maas.version().await?.version, &pool.name)
 }
 
-/// Whether the region erases disks as a document promises.
+/// Checks that the region's erase settings are compatible with `keep_disks` and `erase: secure`.
 async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     let pools = || document.pools.iter();
     let keeps = pools().find(|pool| !pool.keep_disks.is_empty());
@@ -154,7 +153,7 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
         return Err(erases_preserved_disks_error(&pool.name));
     }
     let version = ctx.maas.version().await?.major_minor();
-    // Before 3.5 a request had its own way, also there.
+    // Before MAAS 3.5, the options of a release request took precedence over these settings.
     let Some(pool) = promises.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
         return Ok(());
     };
@@ -172,7 +171,6 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
     Ok(())
 }
 
-/// Whether the key is an administrator's, if a document needs one.
 async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     let needs = |pool: &MachinePool| Some((pool.name.clone(), admin_only_field(pool)?));
     let Some((pool, field)) = document.pools.iter().find_map(needs) else {
@@ -186,7 +184,7 @@ async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(
         .with_hint("use the API key of an administrator, or leave it out"))
 }
 
-/// Whether the region erases the disks of every released machine, whatever a request asks for.
+/// Whether the region erases the disks of every released machine, regardless of the request.
 pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
     Ok(ctx
         .maas
@@ -196,7 +194,6 @@ pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
         != false)
 }
 
-/// No machine of this pool is given back then.
 pub(super) fn erases_preserved_disks_error(pool: &str) -> Error {
     let message =
         format!("MAAS erases the disks of every released machine, also those that {pool} keeps");
@@ -205,11 +202,7 @@ pub(super) fn erases_preserved_disks_error(pool: &str) -> Error {
     ))
 }
 
-/// Whether the tests of new machines can be run.
-///
-/// # Errors
-/// [`Refused`](ErrorKind::Refused) for scripts that there are not, or that would erase disks which are kept; [`Forbidden`](ErrorKind::Forbidden)
-/// where it takes an administrator.
+/// Checks that the scripts in `tests` exist, and that they do not erase preserved disks.
 async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     let tests = |pool: &&MachinePool| !pool.tests.is_empty();
     for pool in document.pools.iter().filter(tests) {
@@ -234,7 +227,7 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
     Ok(())
 }
 
-/// Whether pools without machines are paused.
+/// Fails if pools without machines are paused.
 pub(super) async fn check_pause_tag(ctx: &Context, name: &str) -> Result<(), Error> {
     match ctx.maas.tags().get(&pause_tag(name)).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
@@ -243,7 +236,8 @@ pub(super) async fn check_pause_tag(ctx: &Context, name: &str) -> Result<(), Err
     }
 }
 
-/// Pools in MAAS that the document does not mention: they may be those of another one with this name.
+/// Reports pools that have members but are missing from the document. They may belong to another document with the same
+/// name.
 pub(super) fn unlisted_pools_problem(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
     let is_mentioned = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);

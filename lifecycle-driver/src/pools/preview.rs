@@ -1,4 +1,4 @@
-//! What would become of pools.
+//! Previews and checks of a machine pools document.
 
 use std::fmt;
 
@@ -37,40 +37,41 @@ use crate::problem::problems_from_error;
 use crate::status::count;
 use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
 
-/// So many steps are written out; more are counted.
 const MAX_LISTED_STEPS: usize = 16;
 
-/// What [`PoolDriver::apply`] would do.
+/// The plan for applying a machine pools document.
 #[plain]
 pub struct PoolsPreview {
-    /// Whose the machines are.
+    /// The name of the document.
     pub name: String,
-    /// Whether it can be carried out: nothing is in `blockers`.
+    /// Whether the plan can be applied. If not, `blockers` has the reasons.
     pub feasible: bool,
-    /// The host names of the machines that are replaced or given back.
+    /// The hostnames of the machines that will be replaced or released.
     pub releases: Vec<String>,
-    /// Who got the machines that pools of this name have already, from which host, and when. Absent if there are none.
+    /// Describes which user allocated the existing machines, from which host and when. Absent if the pools have no
+    /// machines.
     pub got_by: Option<String>,
-    /// Why it cannot be carried out.
+    /// The problems that prevent the plan from being applied.
     pub blockers: Vec<Problem>,
-    /// Machines that stay as they are: they are locked or in maintenance, or nobody knows their pool.
+    /// Warnings, for example about machines that are skipped because they are locked or in maintenance.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub warnings: Vec<Problem>,
-    /// What happens when, in words: seconds after the beginning, and the steps.
+    /// The steps as text, each with its estimated start in seconds after the beginning.
     pub steps: Vec<(u32, String)>,
-    /// The same step by step, with its risks.
+    /// The engine's detailed plan, with its risks.
     pub plan: Plan,
-    /// How many machines are in use now.
+    /// The number of machines that are in use now.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub in_use: u32,
-    /// What may be taken and lost, to agree to; absent if it cannot be carried out.
+    /// The saved plan, which limits the machines that a later `apply` may allocate and release. Absent if the plan is
+    /// not feasible.
     pub agreement: Option<Agreement>,
 }
 
 impl PoolsPreview {
-    /// What will happen, in one sentence: first how many machines go.
+    /// Summarizes the plan in one sentence.
     pub(super) fn headline(&self) -> String {
         let name = &self.name;
         match (self.feasible, self.steps.is_empty()) {
@@ -80,7 +81,6 @@ impl PoolsPreview {
         }
     }
 
-    /// How many machines are replaced, go and come.
     fn describe_turnover(&self, turnover: &Turnover) -> String {
         let name = &self.name;
         let replaced = turnover.replaced().min(self.releases.len());
@@ -112,7 +112,7 @@ impl PoolsPreview {
     }
 }
 
-/// First how many machines go, how many at a time, and how long it takes. Names and steps follow if they are few, or with `{:#}`.
+/// Shows the totals and the estimated time. Long lists of machines and steps are shown only with `{:#}`.
 impl fmt::Display for PoolsPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{}", self.headline())?;
@@ -210,7 +210,7 @@ pub(super) fn preview_with_options<'a>(
             lost.into_iter().partition(Problem::is_error);
         let pods_end = unmanaged_pods_warning(&snapshot, &releases).await?;
         let unread = drain_permission_warnings(&snapshot, &releases).await?;
-        // Where nothing is to be done nothing can come in between.
+        // An empty plan releases no machine, so it has no such risk.
         let risk = redeployment_risk(&file.document);
         plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
         let hostnames = snapshot.machines.iter();
@@ -286,7 +286,7 @@ pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
     Preflight::from_checks(checks, None)
 }
 
-/// One warning for each of them, out of what the engine says of a decision.
+/// Returns a warning for each outdated machine that the engine skips because it is locked or in maintenance.
 pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     let said = decision.explain.iter().filter(|said| {
         said.verdict == Verdict::Blocked
@@ -300,7 +300,7 @@ pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     warnings.collect()
 }
 
-/// Who got the machines that these pools have, for those who did not know that there are any: the first of them tells.
+/// Describes who allocated the oldest member, in case the user does not know that pools with this name exist.
 fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
     let notes = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
     let created = |machine: &&Machine| parse_timestamp(&machine.workload_annotations, CREATED);
@@ -343,7 +343,7 @@ mod tests {
         }
     }
 
-    /// All machines get another image, so many at a time.
+    /// Returns the preview of a rolling update that replaces every machine.
     fn rollout(machines: u32, at_a_time: u32) -> PoolsPreview {
         let of_pool = |number: u32, verb| Action::new("lab", "workers", &number.to_string(), verb);
         let deploy = |number: u32| {

@@ -1,4 +1,4 @@
-//! Whether machines are ready, and what is called before one goes and after one has come.
+//! Ready checks of deployed machines, and the hooks that run before a release and after a deployment.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -34,7 +34,8 @@ impl Readiness {
             .any(|unready| !unready.is_overdue(now))
     }
 
-    /// Finds out which deployed machines are not ready.
+    /// Runs the ready checks, and returns the deployed machines that are not ready. `repairs` is not changed: it is
+    /// borrowed mutably because it is not `Sync`.
     pub(super) async fn check_members(
         &mut self,
         tick: Tick<'_>,
@@ -65,7 +66,7 @@ impl Readiness {
                 }
                 let ready = &template.ready;
                 let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
-                // Whoever looks after silent machines says when they are replaced.
+                // If the pool has a repair policy, that policy decides when the machine is replaced.
                 let is_repaired = repairs.looks_after(&machine.pool);
                 let is_installed = repairs.is_redeploying(&machine.uid);
                 let within_s = match is_installed {
@@ -98,10 +99,10 @@ impl Readiness {
     }
 }
 
-/// So long a port may take to answer.
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Starts a hook for a member if it is due, after checking again that the caller owns the machine. Returns whether the hook has succeeded.
+/// Starts a hook for a member if it is due, after checking again that the caller owns the machine. Returns whether the
+/// hook has succeeded.
 pub(super) async fn run_hook(
     tick: Tick<'_>,
     runs: &mut HookRuns,
@@ -131,7 +132,7 @@ pub(super) async fn run_hook(
     )
 }
 
-/// Why a deployed machine is not ready.
+/// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
 async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) -> Option<String> {
     if let Some(port) = port
         && !is_port_open(machine, port).await
@@ -146,7 +147,7 @@ async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) 
     }
 }
 
-/// Whether a port answers at any address of the machine.
+/// Whether the port accepts a connection at any address of the machine.
 async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
     let port = u16::try_from(port).unwrap_or_default();
     let connect = |address: &String| Box::pin(TcpStream::connect((address.clone(), port)));
@@ -158,7 +159,7 @@ async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
     matches!(answered, Ok(Ok(_)))
 }
 
-/// Why a server cannot be counted on now.
+/// Checks the machine's status, power state, ready checks and Node. Returns the reason if it is not ready.
 pub(super) async fn unready_reason_for(
     ctx: &Context,
     desired: &DesiredState,
@@ -184,7 +185,7 @@ pub(super) async fn unready_reason_for(
     })
 }
 
-/// Whether anything says when this server has started.
+/// Whether a port, a Node or a hook can show that this machine has booted.
 pub(super) fn has_ready_signal(
     ctx: &Context,
     desired: &DesiredState,

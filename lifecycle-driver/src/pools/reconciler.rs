@@ -28,13 +28,13 @@ use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::count;
 use crate::{Look, Resource, WatchOptions};
 
-/// So many looks without any movement end an operation that waits for something which does not come by itself.
+/// An operation fails as stuck after this many consecutive ticks without progress.
 const MAX_IDLE_TICKS: u32 = 3;
-/// After so many pauses without an event machines are looked at all the same.
+/// The machines are read after this many poll intervals, even without an event.
 const MAX_QUIET_INTERVALS: u32 = 6;
-/// While a server is to come back MAAS is asked so often for events between two polls.
+/// How often events are polled in one interval while a machine is returning to its `same_machine` pool.
 const EVENT_CHECKS_PER_INTERVAL: u32 = 20;
-/// After ready checks that took longer the machines are looked at again.
+/// MAAS is read again if the ready checks take longer than this.
 const STALE_SNAPSHOT_MS: Millis = 60_000;
 
 /// The engine's decision for one snapshot.
@@ -71,7 +71,8 @@ impl TickPlan {
     }
 }
 
-/// Starts a tick. Cancels the drains whose `before_release` hook has failed, so that the next read shows them as cancelled.
+/// Starts a tick. Cancels the drains whose `before_release` hook has failed, so that the next read shows them as
+/// cancelled.
 pub(super) async fn prepare_tick(
     ctx: &Context,
     desired: &DesiredState,
@@ -485,7 +486,7 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 }
 
-/// Whether MAAS goes on with a machine by itself. For others a program or a person has to do something.
+/// Whether MAAS moves a machine out of this status without any request.
 fn is_transitional(status: NodeStatus) -> bool {
     matches!(
         status,
@@ -499,7 +500,6 @@ fn is_transitional(status: NodeStatus) -> bool {
     )
 }
 
-/// What the engine waits for although nothing moves.
 fn stuck_error(name: &str, decision: &Decision, state: &ReconcileState) -> Error {
     let why = state.waiting_reasons(decision);
     let message = format!("{name} cannot go on: {}", why.join("; "));

@@ -1,4 +1,4 @@
-//! The size of a pool that somebody has scaled without its document. It is noted on the machines of the pools, with the bounds that the document sets.
+//! Pool sizes that override the document. They are stored in an annotation on each member, with the document's bounds.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,20 +16,20 @@ use super::store::annotations::SIZES;
 use super::store::ownership::is_stable_member;
 use super::store::{annotate_all, annotate_if_owned};
 
-/// How many machines a pool may have, and how many it shall have.
+/// The bounds of a pool, and the size that `scale` has set.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
 struct SizeOverride {
     min: u32,
     max: u32,
-    /// What its document says. Whoever writes another number there since means that one.
+    /// The `size` in the document. Changing it there cancels the override.
     said: u32,
-    /// Absent: as many as its document says.
+    /// Absent if the document's size applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     size: Option<u32>,
     at_ms: Millis,
 }
 
-/// By the names of the pools.
+/// By pool name.
 type SizeOverrides = BTreeMap<String, SizeOverride>;
 
 fn format_overrides(sizes: &SizeOverrides) -> String {
@@ -39,7 +39,7 @@ fn format_overrides(sizes: &SizeOverrides) -> String {
     }
 }
 
-/// What is noted of each pool: the latest note of all machines.
+/// Returns the most recent entry for each pool from the annotations of all members.
 fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
     let notes = snapshot.member_machines();
     let notes = notes.filter_map(|machine| machine.workload_annotations.get(SIZES));
@@ -54,13 +54,13 @@ fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
     latest
 }
 
-/// Fewest and most machines of a pool that can be scaled.
+/// Returns the minimum and maximum size of a scalable pool.
 pub(super) fn size_bounds(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
     let scaled = size_overrides(snapshot).remove(pool)?;
     Some((scaled.min, scaled.max))
 }
 
-/// Gives a document's pools the sizes that they were scaled to, within its bounds; whether that changes any. `said` is what it said first.
+/// Applies the stored sizes to a document, within its bounds. Returns whether any size has changed.
 pub(super) fn apply_size_overrides(
     snapshot: &Snapshot,
     document: &mut PoolsDocument,
@@ -114,7 +114,7 @@ pub(super) async fn write_size_override(
     Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply its document first"))
 }
 
-/// The same document, with the sizes that its pools were scaled to.
+/// Returns the document with the sizes that `scale` has set.
 pub(super) async fn resolve_sizes<'a>(
     ctx: &Context,
     file: Cow<'a, PoolsFile>,
@@ -130,7 +130,7 @@ pub(super) async fn resolve_sizes<'a>(
     Ok(Cow::Owned(file))
 }
 
-/// Notes on every machine that stays which sizes its pools may have, and which they were given.
+/// Writes the bounds and sizes to every stable member whose annotation is outdated.
 pub(super) async fn save_size_overrides(
     ctx: &Context,
     desired: &DesiredState,
@@ -172,7 +172,6 @@ pub(super) async fn save_size_overrides(
     Ok(())
 }
 
-/// The pool that is meant where none is named.
 fn only_scalable_pool(
     name: &str,
     sizes: &SizeOverrides,

@@ -1,4 +1,4 @@
-//! One look at MAAS, as the world that the engine judges.
+//! The members of machine pools and the free machines, as read from MAAS at one time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,29 +25,28 @@ use crate::inventory::to_engine_status;
 use crate::status::{Look, MachineSeen, NodeSeen};
 use crate::{Problem, inventory};
 
-/// The machines of some pools, and those that they could take.
+/// The members of one document's pools, and the free machines that those pools could allocate.
 #[derive(Default)]
 pub(super) struct Snapshot {
     pub(super) name: String,
     pub(super) at_ms: Millis,
     pub(super) machines: Vec<Machine>,
-    /// By system id; without a pool and a node where a process died in between.
+    /// The members, by system ID. Pool and node are absent if a controller stopped before annotating the machine.
     pub(super) owners: BTreeMap<String, Owner>,
-    /// Deployed machines that are not ready, by system id.
+    /// Deployed machines that are not ready, by system ID.
     pub(super) unready: BTreeMap<String, Unready>,
-    /// Their Nodes, if they are workers of a Kubernetes cluster.
+    /// The Kubernetes Nodes, if the machines are workers of a cluster.
     pub(super) workers: Option<Workers>,
-    /// Machines in use whose pool nobody knows any more, by system id: nothing is done with them.
+    /// In-use machines whose pool is unknown, by system ID. They are never changed.
     pub(super) unassigned: BTreeMap<String, Machine>,
-    /// The system ids of machines that were mended.
+    /// System IDs of members that were marked fixed.
     pub(super) fixed: Vec<String>,
-    /// What others say of the workers, if they keep the cluster.
+    /// The state reported by Palette or Cluster API, if one of them manages the machines.
     pub(super) cluster: ManagedWorkers,
-    /// Machines of other MAAS users that claim to be members. Nothing is done with them.
+    /// Machines of other MAAS users that claim to be members. They are never changed.
     pub(super) foreign: ForeignMachines,
     /// Whether the foreign machines are shown as members: see [`Snapshot::or_foreign`].
     pub(super) shows_foreign: bool,
-    /// The tag of machines that somebody works on.
     maintenance_tag: String,
 }
 
@@ -73,7 +72,8 @@ impl Snapshot {
     /// Checks that these machine pools are not entirely another user's.
     ///
     /// # Errors
-    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) names the machines and their owners. `consequence` says what is not done.
+    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) names the machines and their owners. `consequence` says what
+    /// is not done.
     pub(super) fn check_owner(&self, consequence: &str) -> Result<(), Error> {
         match self.is_foreign() {
             true => Err(self.foreign.forbidden_error(consequence)),
@@ -95,7 +95,6 @@ impl Snapshot {
         }
     }
 
-    /// Pools of which no machine is known yet.
     pub(super) fn empty(ctx: &Context, name: &str) -> Self {
         Self {
             name: name.to_owned(),
@@ -105,7 +104,7 @@ impl Snapshot {
         }
     }
 
-    /// Takes machines for outdated that do not run the image of their pool, whatever is noted on them.
+    /// Treats machines that do not run their pool's image as outdated, regardless of their revision annotation.
     pub(super) fn mark_wrong_images_outdated(&mut self, document: &PoolsDocument) {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
@@ -118,7 +117,7 @@ impl Snapshot {
         }
     }
 
-    /// Takes all machines for those that their pools want.
+    /// Treats all members as up to date, so that a repair starts no rolling update.
     pub(super) fn assume_up_to_date(&mut self, spec: &ClusterSpec) {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
@@ -130,7 +129,7 @@ impl Snapshot {
         }
     }
 
-    /// Gives machines the revision that a document has today for what theirs stands for. `revisions` are those of [`PoolsDocument::revisions`].
+    /// Replaces equivalent revisions with the current one. `revisions` comes from [`PoolsDocument::revisions`].
     pub(super) fn normalize_revisions(&mut self, revisions: &BTreeMap<Rev, Rev>) {
         let notes = self
             .machines
@@ -143,7 +142,7 @@ impl Snapshot {
         }
     }
 
-    /// Sets machines aside whose pool nobody knows. What is in use is not given back for that.
+    /// Hides in-use machines whose pool is unknown from the engine, which would release them.
     pub(super) fn separate_unassigned(&mut self) {
         self.machines.retain(|machine| {
             let owner = self.owners.get(&machine.system_id);
@@ -177,7 +176,7 @@ impl Snapshot {
         if is_under_way(&machine.workload_annotations) {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
-        // It may change its list between two requests.
+        // A machine whose status changes between two requests can be in both responses.
         if self.machine(&machine.system_id).is_none() {
             self.owners
                 .extend(owner.map(|owner| (machine.system_id.clone(), owner)));
@@ -189,36 +188,34 @@ impl Snapshot {
         self.machines.iter().find(|it| it.system_id == system_id)
     }
 
-    /// Those that are ours, with whose they are.
     pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {
         let machines = self.machines.iter();
         machines.filter_map(|machine| Some((machine, self.owners.get(&machine.system_id)?)))
     }
 
-    /// The machines of these pools, without whose they are.
     pub(super) fn member_machines(&self) -> impl Iterator<Item = &Machine> {
         self.members().map(|(machine, _)| machine)
     }
 
-    /// The one of them with this system id.
+    /// Returns the member with this system ID.
     pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
         self.machine(system_id).zip(self.owners.get(system_id))
     }
 
-    /// The moments that are noted on them under this name.
+    /// Returns the timestamps that members have in this annotation.
     pub(super) fn timestamps(&self, key: &str) -> impl Iterator<Item = Millis> {
         self.member_machines()
             .filter_map(move |it| parse_timestamp(&it.workload_annotations, key))
     }
 
-    /// The machine of a node, by the engine's name for it.
+    /// Returns the machine for one of the engine's node names.
     pub(super) fn machine_for_node(&self, node: &str) -> Option<&Machine> {
         let mut ours = self.members();
         let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
         found.map(|(machine, _)| machine)
     }
 
-    /// The machine that an action takes, installs, drains, keeps, switches on or gives back.
+    /// Returns the machine that an action applies to.
     pub(super) fn target_of(&self, action: &Action) -> Option<&Machine> {
         match &action.verb {
             Verb::Allocate { system_id, .. }
@@ -231,7 +228,7 @@ impl Snapshot {
         }
     }
 
-    /// The pools that its machines name, each of size 0.
+    /// Returns a spec with every pool that has members, each of size 0.
     pub(super) fn to_empty_spec(&self) -> ClusterSpec {
         let pools = self.members().filter_map(|(_, owner)| owner.pool.as_ref());
         let pools: BTreeSet<&String> = pools.collect();
@@ -240,13 +237,12 @@ impl Snapshot {
         spec
     }
 
-    /// The machines for people, with the state of their pools: `Paused` or absent.
+    /// Returns the public status, whose state is `Paused` or absent.
     pub(super) fn to_status_with_pause(&self) -> Look {
         let is_paused = self.check_pause().is_err();
         self.to_status(is_paused.then(|| "Paused".to_owned()))
     }
 
-    /// The machines for people; `state` in a word.
     pub(super) fn to_status(&self, state: Option<String>) -> Look {
         let mut look = Look {
             at_ms: self.at_ms,
@@ -268,12 +264,11 @@ impl Snapshot {
         look
     }
 
-    /// Whether somebody works on it.
     pub(super) fn is_in_maintenance(&self, machine: &Machine) -> bool {
         machine.tag_names.contains(&self.maintenance_tag)
     }
 
-    /// A machine of the pools for people and hooks.
+    /// Returns the public status of a member, which hooks receive too.
     pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
         let marks = &machine.workload_annotations;
         let is_ready = is_running(machine)
@@ -284,7 +279,7 @@ impl Snapshot {
             uid: machine.system_id.clone(),
             pool: owner.pool.clone().unwrap_or_default(),
             zone: machine.zone.as_ref().map(|zone| zone.name.clone()),
-            // The word that other nodes have for it.
+            // The cluster back ends use the same state for a ready node.
             state: if is_ready {
                 "Running".to_owned()
             } else {
@@ -299,7 +294,7 @@ impl Snapshot {
         }
     }
 
-    /// The host names of all machines of these pools.
+    /// Returns the hostnames of the members, or a `NotFound` error if there are none.
     pub(super) fn require_members(&self) -> Result<Vec<String>, Error> {
         let machines: Vec<String> = self.members().map(|(it, _)| it.hostname.clone()).collect();
         if machines.is_empty() {
@@ -329,7 +324,6 @@ impl Snapshot {
         }
     }
 
-    /// What to say of machines whose pool nobody knows.
     pub(super) fn unassigned_warnings(&self) -> impl Iterator<Item = Problem> {
         self.unassigned.values().map(|machine| {
             let (name, hostname, id) = (&self.name, &machine.hostname, &machine.system_id);
@@ -344,7 +338,7 @@ impl Snapshot {
         })
     }
 
-    /// The machines that an operator has let these pools take again, and when.
+    /// Returns when each machine was last readmitted, by system ID.
     pub(super) fn readmitted(&self) -> BTreeMap<String, Millis> {
         let marks = self
             .members()
@@ -361,7 +355,8 @@ impl Snapshot {
     /// The members that accept annotations. A setting for the whole document is read from any of them.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or belong to other users. `consequence` says what is not done.
+    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or belong to other users. `consequence` says what
+    /// is not done.
     pub(super) fn annotatable(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
         self.check_owner(consequence)?;
         let unlocked: Vec<&Machine> = self.member_machines().filter(|it| !it.locked).collect();
@@ -371,12 +366,9 @@ impl Snapshot {
         Ok(unlocked)
     }
 
-    /// Whether nobody works on a machine of these pools, before all of them are given back.
-    ///
-    /// # Errors
-    /// [`Refused`](ErrorKind::Refused) with their host names.
+    /// Fails if a member is in maintenance. Runs before a deletion.
     pub(super) fn check_maintenance(&self) -> Result<(), Error> {
-        // Servers that are restarted or tested count as such elsewhere.
+        // `add_machine` gives machines that are being serviced the maintenance tag, but they do not block a deletion.
         let is_serviced = |it: &&Machine| is_under_way(&it.workload_annotations);
         let held = self.member_machines().filter(|it| !is_serviced(it));
         let worked_on = held.filter(|it| self.is_in_maintenance(it));
@@ -384,7 +376,7 @@ impl Snapshot {
         inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
 
-    /// Whether somebody has paused these pools.
+    /// Fails if the pools are paused.
     pub(super) fn check_pause(&self) -> Result<(), Error> {
         let Some(since) = self.timestamps(PAUSED).next() else {
             return Ok(());
@@ -393,13 +385,12 @@ impl Snapshot {
         Err(paused_error(&self.name, &since))
     }
 
-    /// The system ids of the machines that run.
     pub(super) fn running_ids(&self) -> BTreeSet<String> {
         let running = self.members().filter(|(machine, _)| is_running(machine));
         running.map(|(it, _)| it.system_id.clone()).collect()
     }
 
-    /// New machines that have begun to run while the others were checked do not count before the next poll has checked them.
+    /// Treats new machines that finished deploying during the ready checks as unready until the next tick checks them.
     pub(super) fn mark_unchecked_unready(&mut self, checked: &BTreeSet<String>) {
         let has_joined = |machine: &Machine| machine.workload_annotations.contains_key(JOINED);
         let new = self.members().filter(|(machine, _)| {
@@ -412,7 +403,7 @@ impl Snapshot {
         }
     }
 
-    /// Whether Kubernetes still has the Node of a machine that was given back.
+    /// Whether Kubernetes still has the Node of a released machine.
     pub(super) fn has_leftover_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
             let is_left = |it: &Machine| {
@@ -433,13 +424,13 @@ pub(super) fn paused_error(name: &str, since: &str) -> Error {
 pub(super) struct Unready {
     pub(super) reason: String,
     pub(super) since_ms: Millis,
-    /// How long that may last.
+    /// How long the machine may stay unready.
     pub(super) within_ms: Millis,
-    /// What becomes of it then, if it was ready before.
+    /// Applies when that time is over, if the machine was ready before.
     pub(super) then: TimeoutAction,
 }
 
-/// What becomes of a machine in use that is not ready any more.
+/// The response to an in-use machine that stays unready for too long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TimeoutAction {
     Stays,
@@ -448,7 +439,7 @@ pub(super) enum TimeoutAction {
 }
 
 impl Unready {
-    /// One that is not to blame for it, and is never given up.
+    /// Creates the state of a machine that has failed no check, and therefore never times out.
     pub(super) fn pending(why: String, since_ms: Millis) -> Self {
         Self {
             reason: why,
@@ -458,7 +449,6 @@ impl Unready {
         }
     }
 
-    /// Whether the machine has failed no check: see [`Unready::blameless`].
     pub(super) fn is_pending(&self) -> bool {
         self.within_ms == Millis::MAX
     }
@@ -467,12 +457,11 @@ impl Unready {
         now.saturating_sub(self.since_ms) >= self.within_ms
     }
 
-    /// Whether a machine that was in use is to be replaced.
     pub(super) fn must_be_replaced(&self, now: Millis) -> bool {
         self.then != TimeoutAction::Stays && self.is_overdue(now)
     }
 
-    /// Whether another machine takes its place then.
+    /// Whether the pool must replace the machine with a different one.
     pub(super) fn must_be_excluded(&self, now: Millis) -> bool {
         self.then == TimeoutAction::IsExchanged && self.is_overdue(now)
     }

@@ -11,7 +11,7 @@ use crate::Problem;
 use crate::plan::render::has_action;
 use crate::problem::problems_to_error;
 
-/// The problems in each pool's user data, which is in `texts`. Unusable data is an error if a machine may be deployed with it.
+/// Returns the problems in each pool's user data. Unusable data is an error if a machine may be deployed with it.
 pub(super) fn check_user_data(
     file: &PoolsFile,
     texts: &BTreeMap<String, String>,
@@ -91,7 +91,8 @@ fn unlocated_problem(pool: &str, index: usize, what: &str) -> Problem {
     Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
 }
 
-/// Whether a pool has fewer up-to-date machines than its size. A watch deploys the rest later, even if no plan can do so now.
+/// Whether a pool has fewer up-to-date machines than its size. A watch deploys the rest later, even if no plan can do
+/// so now.
 fn is_unfinished(world: &World, pool: &str) -> bool {
     let mut specs = world.desired.clusters.iter().filter_map(|it| it.pool(pool));
     specs.any(|spec| {

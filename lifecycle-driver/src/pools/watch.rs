@@ -1,4 +1,4 @@
-//! Pools that are kept as described until the program stops.
+//! Continuous reconciliation of machine pools.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -32,20 +32,20 @@ use crate::reconcile::options::without_timeout;
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::{Problem, WatchOptions};
 
-/// At rest MAAS is asked once in this time whether anything has changed.
+/// The interval between event polls while the pools are idle.
 const IDLE_INTERVAL: Duration = Duration::from_secs(30);
-/// After so many of them servers are looked at that are to be repaired or scaled: MAAS has no events of a silent one, nor of notes on it or labels on nodes.
+/// The number of event polls between full reads, if a pool can be repaired or scaled. MAAS has no events for
+/// unreachable machines, annotations or Node labels.
 const ANNOTATION_POLL_INTERVAL: u32 = 2;
-/// The longest pause after failures.
 const MAX_BACKOFF: Duration = Duration::from_secs(300);
 
-/// Pools to be kept as described: a document, or a file that is read again when it has changed.
+/// The source of the document that [`PoolDriver::keep`](crate::PoolDriver::keep) reconciles towards.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum PoolsSource {
-    /// This document.
+    /// A fixed document.
     Document(Box<PoolsFile>),
-    /// What the file says by now.
+    /// A file, which is reloaded when it changes.
     File(PathBuf),
 }
 
@@ -61,7 +61,7 @@ impl From<PathBuf> for PoolsSource {
     }
 }
 
-/// A document with the texts of the files that it names.
+/// A document with its user data by pool name.
 type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
 
 impl PoolsSource {
@@ -76,7 +76,7 @@ impl PoolsSource {
     }
 }
 
-/// The same, with these repairs, which may be all that it does.
+/// Reconciles until the operation is stopped. `repairs` can restrict it to repairs.
 pub(super) async fn run_continuously(
     ctx: &Context,
     source: &PoolsSource,
@@ -103,13 +103,13 @@ pub(super) async fn run_continuously(
     Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, report)).await
 }
 
-/// Pools that are kept as described. It never ends by itself: what goes wrong is reported and tried again.
+/// A reconciler that never finishes. It reports errors itself and retries with a backoff.
 struct ContinuousReconciler<'a> {
     ctx: &'a Context,
     source: &'a PoolsSource,
     read: LoadedDocument,
     state: ReconcileState,
-    /// What was reported: everything is said once, until all is well again.
+    /// The errors and waiting reasons that have been reported since the last progress.
     reported: BTreeSet<String>,
     desired: Option<DesiredState>,
     /// The fingerprint of the document whose plan has passed the check against `max_lost`.
@@ -121,7 +121,7 @@ struct ContinuousReconciler<'a> {
 }
 
 impl ContinuousReconciler<'_> {
-    /// One poll, after what has to be checked once for each document.
+    /// Starts a tick, after validating the document if it is new or the last tick failed.
     async fn begin_tick(&mut self, report: &Reporter) -> Result<(), Error> {
         self.state
             .observer
@@ -143,7 +143,7 @@ impl ContinuousReconciler<'_> {
             .ok()
     }
 
-    /// What the document wants now, if nothing stands in the way.
+    /// Runs the preflight checks, and computes the desired state.
     async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
         let ctx = self.ctx;
         let file = &resolve_document(ctx, &self.read.0).await?.into_owned();
@@ -169,8 +169,8 @@ impl ContinuousReconciler<'_> {
         Ok(desired)
     }
 
-    /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned yet, are limited by
-    /// [`Losses`](super::losses::Losses) alone.
+    /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
+    /// yet, are limited by [`Losses`](super::losses::Losses) alone.
     async fn check_losses(
         &mut self,
         file: &PoolsFile,
@@ -195,7 +195,7 @@ impl ContinuousReconciler<'_> {
         Ok(())
     }
 
-    /// Rests until something has changed, in MAAS or in the document, or it is time for a full poll.
+    /// Sleeps until MAAS or the document changes, or a full poll is due.
     async fn wait_for_change(&mut self, plan: &TickPlan) {
         let is_noted = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
         let pauses = match self.read.0.document.pools.iter().any(is_noted) {
@@ -212,7 +212,7 @@ impl ContinuousReconciler<'_> {
             let concerns = |node: &String| !plan.is_done || ours.contains(&**node);
             match self.state.observer.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(concerns) => {}
-                // The next poll tells why it failed.
+                // After an error, the next tick reports the cause.
                 _ => return,
             }
             if self.source.read().map_or(true, |now| now != self.read) {
@@ -221,12 +221,11 @@ impl ContinuousReconciler<'_> {
         }
     }
 
-    /// Takes over a document that has changed.
     fn reload_document(&mut self, report: &Reporter) {
         match self.source.read() {
             Ok(now) if now != self.read => {
                 report.step(format!("{} is described anew", now.0.document.name));
-                // What is kept belongs to the pools that had this name.
+                // The state belongs to the pools with the previous name.
                 if now.0.document.name != self.read.0.document.name {
                     self.state = ReconcileState::with_repairs(self.state.repairs.anew());
                     self.within_limit = None;
@@ -243,13 +242,13 @@ impl ContinuousReconciler<'_> {
 
     fn record_failure(&mut self, error: &Error, report: &Reporter) {
         self.warn_once(error, "it is tried again", report);
-        // The files that the document names may be mended by then.
+        // Load the referenced files again, because they may have been corrected.
         self.desired = None;
         self.last = None;
         self.failures = (self.failures + 1).min(9);
     }
 
-    /// Reports an error that is new, with what follows from it.
+    /// Reports a new error with its consequence.
     fn warn_once(&mut self, error: &Error, then: &str, report: &Reporter) {
         if self.reported.insert(error.to_string()) {
             let mut problem = Problem::from_error(error);
@@ -258,7 +257,8 @@ impl ContinuousReconciler<'_> {
         }
     }
 
-    /// Says what is waited for, or that all is well.
+    /// Reports the reasons for waiting, or that the pools are up to date. In the latter case, also untags released
+    /// machines.
     async fn report_idle(&mut self, plan: &TickPlan, report: &Reporter) {
         if !plan.is_done {
             for why in self.state.waiting_reasons(&plan.decision) {
@@ -392,10 +392,7 @@ impl Reconciler for ContinuousReconciler<'_> {
     }
 }
 
-/// The errors among them, for those who make no plan before they begin.
-///
-/// # Errors
-/// Those of the client.
+/// Returns the errors in user data that block the plan. Computes the plan only if the user data has problems.
 async fn user_data_blockers(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
     let texts = file.user_data()?;
     if texts

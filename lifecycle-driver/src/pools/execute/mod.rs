@@ -43,7 +43,7 @@ impl<'a> Executor<'a> {
         Self { tick, state }
     }
 
-    /// At each poll.
+    /// Does the work of each tick that is not an action of the engine.
     pub(super) async fn maintain_members(&mut self) -> Result<(), Error> {
         self.retire_failed_machines().await?;
         Box::pin(self.reserve_released_addresses()).await?;
@@ -73,7 +73,8 @@ impl<'a> Executor<'a> {
         Ok(())
     }
 
-    /// Marks machines as broken that have failed before they were installed: nobody deploys them until somebody has marked them as fixed.
+    /// Marks machines broken that failed their tests before deployment, so that they are not deployed until marked
+    /// fixed.
     pub(super) async fn retire_failed_machines(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         for machine in snapshot
@@ -101,7 +102,7 @@ impl<'a> Executor<'a> {
         Ok(())
     }
 
-    /// Carries out what was decided; whether that was more than bookkeeping.
+    /// Executes the engine's actions. Returns whether any of them was more than bookkeeping.
     pub(super) async fn execute_actions(
         &mut self,
         decision: &Decision,
@@ -117,7 +118,7 @@ impl<'a> Executor<'a> {
                 continue;
             }
             if let Verb::Release { system_id, .. } = &action.verb {
-                // Another program prepares it, and gives it back itself.
+                // Another controller holds the lease, and will release the machine.
                 if is_leased_by_other(snapshot, system_id, self.state.lease.controller_id(report)) {
                     acted = true;
                     continue;
@@ -143,7 +144,7 @@ impl<'a> Executor<'a> {
         Ok(acted)
     }
 
-    /// Whether a machine may be given back: nobody has to be asked, or all has been prepared.
+    /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.
     pub(super) async fn run_before_release(&mut self, system_id: &str) -> bool {
         let snapshot = self.tick.snapshot;
         // The hook is only for machines that have been in use.
@@ -155,9 +156,9 @@ impl<'a> Executor<'a> {
         run_hook(self.tick, hooks, Hook::BeforeRelease, system_id).await
     }
 
-    /// Carries one action out under its guard, which was looked at before. What another machine or a later look may cure is told, not returned.
+    /// Executes one action. An error that another machine or a later tick may resolve becomes a warning.
     pub(super) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
-        // Boxed, since an operation would else hold all of them at once, also on the stack of builds that are not optimised.
+        // Without boxing, the future would contain every action's future and overflow the stack in unoptimised builds.
         let done = Box::pin(self.dispatch(action)).await;
         match done {
             Err(error) if may_succeed_later(&error) || is_deploy_rejected(&action.verb, &error) => {
@@ -235,7 +236,7 @@ impl<'a> Executor<'a> {
                 Some(workers) => workers.delete_node(node).await,
                 None => Ok(()),
             },
-            // Workers have nothing of the other actions, and a machine that is gone needs nothing.
+            // The other actions do not apply to workers, and a machine that is gone needs no action.
             _ => Ok(()),
         }
     }
@@ -257,7 +258,7 @@ impl<'a> Executor<'a> {
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
 
-    /// Notes a moment that the engine wants to know later.
+    /// Stores a timestamp that the engine needs later.
     async fn record_timestamp(
         &mut self,
         field: &RecordField,
@@ -294,7 +295,7 @@ impl<'a> Executor<'a> {
         Ok(())
     }
 
-    /// Allocates a free machine, which is the lock, and writes on it whose it is.
+    /// Allocates a free machine and annotates it as a member. The allocation acts as the lock between controllers.
     async fn allocate(
         &mut self,
         action: &Action,
@@ -309,7 +310,7 @@ impl<'a> Executor<'a> {
         let mut marks = vec![
             (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),
             (CREATED, report.now_ms().to_string()),
-            // Of an earlier time.
+            // Clear the value from an earlier allocation.
             (TESTED, String::new()),
         ];
         marks.extend(self.state.lease.annotations(report));
@@ -320,7 +321,7 @@ impl<'a> Executor<'a> {
             Some(Erase::Secure) => marks.push((ERASE, "secure".to_owned())),
             Some(Erase::None) | None => {}
         }
-        // MAAS forgets disks only while the machine is Ready. Whoever allocates it then is the one who installs it.
+        // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
         let forgotten = match template.and_then(Template::preserved_disks) {
             Some(keeps) => Some(hide_preserved_disks(ctx, system_id, keeps).await?),
             None => None,
@@ -350,10 +351,11 @@ impl<'a> Executor<'a> {
         ctx.annotate(system_id, marks).await
     }
 
-    /// Deploys an allocated machine, and notes what it is made from once MAAS has agreed: another program may install it from another document.
+    /// Deploys an allocated machine. Writes its revision only after MAAS accepts the request, because another
+    /// controller may deploy it from a different document.
     async fn deploy(&mut self, machine: &Machine, template: &Template) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        // If it is not allocated any more, another program has begun.
+        // If the machine is no longer Allocated, another controller has started its deployment.
         let is_allocated = |now: &Machine| now.status == NodeStatus::Allocated;
         let now = reload_if_owned(ctx, snapshot, machine)
             .await?
@@ -366,7 +368,7 @@ impl<'a> Executor<'a> {
             .report
             .announce(format!("deploying {}", now.hostname))
             .await;
-        // Whoever hears that may take long, and somebody else the machine.
+        // The event consumer may block, so check ownership again.
         let now = reload_if_owned(ctx, snapshot, machine)
             .await?
             .filter(is_allocated);
@@ -377,7 +379,7 @@ impl<'a> Executor<'a> {
             node: node.cloned().unwrap_or_default(),
             revision: template.revision.clone(),
         };
-        // Should it be given back at this very moment, MAAS takes it anew: then for these pools, and they find it.
+        // If the machine has just been released, MAAS allocates it again. The agent name lets these pools find it.
         let options = template
             .deploy_options()
             .agent_name(agent_name(&snapshot.name))
@@ -389,7 +391,7 @@ impl<'a> Executor<'a> {
     }
 }
 
-/// Whether a machine was allocated although the answer was lost. Somebody else may have been faster, also a program with the same pools.
+/// Whether an allocation with an unknown outcome succeeded. Another user or controller may have been faster.
 async fn was_allocated(
     ctx: &Context,
     system_id: &str,
@@ -408,13 +410,13 @@ async fn was_allocated(
     Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
 }
 
-/// Right before its installation: nothing is written to its disks yet.
+/// Runs immediately before a deployment, while the disks are still untouched.
 async fn prepare_deployment(
     tick: Tick<'_>,
     machine: &Machine,
     template: &Template,
 ) -> Result<(), Error> {
-    // It has to come back to this pool.
+    // The tag makes the machine return to this pool after a release.
     if let Some(tag) = &template.sticky_tag
         && !machine.tag_names.contains(tag)
     {
@@ -426,7 +428,7 @@ async fn prepare_deployment(
     }
 }
 
-/// What an action does, with the names that people know; nothing for mere bookkeeping.
+/// Returns the progress message for an action, or `None` if the action needs none here.
 fn describe_action(snapshot: &Snapshot, action: &Action) -> Option<String> {
     let pool = action.pool().unwrap_or("-");
     let of_node = |node: &str| {

@@ -1,4 +1,4 @@
-//! Machines leave their pools: what is written on them, what is asked right before MAAS gets them back, and what becomes of those that it does not take.
+//! Drain leases, releases, and retries of releases that MAAS refuses.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,18 +56,17 @@ impl Releases {
         self.pending.retain(|id, _| is_member(id));
     }
 
-    /// Whether a machine is to be given back now, or again.
+    /// Whether a release of this machine may be attempted now.
     pub(crate) fn is_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
         let tried = self.pending.get(system_id);
         tried.is_none_or(|it| it.is_due(ctx.is_continuous(), now))
     }
 
-    /// Whether one that MAAS has refused is tried again soon.
     pub(crate) fn has_pending_retry(&self, now: Millis) -> bool {
         self.pending.values().any(|it| it.will_retry(now))
     }
 
-    /// Notes that a machine was given back, or why MAAS has not taken it. The latter is reported once.
+    /// Records a release request, with the error if MAAS refused it.
     pub(crate) fn record_attempt(
         &mut self,
         machine: &Machine,
@@ -79,27 +78,27 @@ impl Releases {
         tried.record_attempt(machine, refusal, now);
     }
 
-    /// What MAAS says of machines that it does not take back.
+    /// Returns a sentence for each machine that MAAS refuses to release.
     pub(crate) fn refusals(&self) -> impl Iterator<Item = String> {
         self.pending.values().filter_map(PendingRelease::refusal)
     }
 }
 
-/// The pause after the first failure; doubled for each further one.
+/// The delay after the first failure. It doubles with each further failure.
 const INITIAL_BACKOFF_MS: Millis = 30_000;
 const MAX_BACKOFF_MS: Millis = 300_000;
-/// An operation gives a machine up after this time, if it has tried that often: a power controller that restarts answers again by then.
+/// Retries end after this time and [`MIN_ATTEMPTS`]. A BMC that restarts responds again by then.
 const GIVE_UP_AFTER_MS: Millis = 600_000;
 const MIN_ATTEMPTS: u32 = 3;
 
-/// A machine that was given back and is still there.
+/// A machine that is still a member after a release request.
 pub(crate) struct PendingRelease {
     hostname: String,
-    /// When it was first given back.
+    /// The time of the first attempt.
     since_ms: Millis,
     tries: u32,
     next_ms: Millis,
-    /// Why MAAS has refused it the last time.
+    /// The reason why the last attempt failed.
     refusal: Option<String>,
 }
 
@@ -114,7 +113,6 @@ impl PendingRelease {
         }
     }
 
-    /// Notes that it was given back once more, or why MAAS has not taken it.
     pub(crate) fn record_attempt(
         &mut self,
         machine: &Machine,
@@ -124,7 +122,7 @@ impl PendingRelease {
         self.tries += 1;
         self.refusal = match refusal {
             Some(error) => Some(error.message().to_owned()),
-            // MAAS has agreed to it before, and the server did not switch off.
+            // MAAS accepted an earlier request, but the machine did not power off.
             None if self.tries > 1 => Some(format!("it is {} again", machine.status_name)),
             None => None,
         };
@@ -134,17 +132,15 @@ impl PendingRelease {
         }
     }
 
-    /// Whether it is to be given back now; without an end it is never given up.
+    /// A continuous operation never gives up.
     pub(crate) const fn is_due(&self, is_endless: bool, now: Millis) -> bool {
         now >= self.next_ms && (is_endless || !self.is_given_up(now))
     }
 
-    /// Whether MAAS has refused it, and it is tried again soon.
     pub(crate) const fn will_retry(&self, now: Millis) -> bool {
         self.refusal.is_some() && !self.is_given_up(now)
     }
 
-    /// What MAAS says of it, if it does not take it back.
     pub(crate) fn refusal(&self) -> Option<String> {
         let refusal = self.refusal.as_ref()?;
         Some(format!(
@@ -158,10 +154,11 @@ impl PendingRelease {
     }
 }
 
-/// Writes on a machine that this program lets it go, so that no other one gives it back meanwhile. Whether it does.
+/// Takes or renews the lease on a departing machine, so that no other controller releases it. Returns whether this
+/// controller holds the lease.
 ///
 /// # Errors
-/// [`Refused`](ErrorKind::Refused) if somebody works on the machine.
+/// [`Refused`](ErrorKind::Refused) if the machine is in maintenance.
 pub(super) async fn begin_drain(
     tick: Tick<'_>,
     lease: &mut Lease,
@@ -197,7 +194,6 @@ pub(super) async fn begin_drain(
     Ok(true)
 }
 
-/// Renews what this program has written on machines that it lets go.
 pub(crate) async fn renew_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<(), Error> {
     let own = lease.controller_id(tick.report).clone();
     for machine in tick.snapshot.member_machines() {
@@ -224,7 +220,7 @@ pub(super) async fn cancel_drain(
         return Ok(());
     }
     let mut marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-    // It may have been prepared to go already: it comes again, as far as hooks know.
+    // `before_release` may have run already, so hooks treat the machine as newly deployed.
     hooks.reset_machine(&machine.system_id);
     if tick.ctx.hooks.has(Hook::AfterDeploy) {
         marks.push((JOINED, String::new()));
@@ -232,7 +228,7 @@ pub(super) async fn cancel_drain(
     tick.ctx.annotate(&machine.system_id, marks).await
 }
 
-/// Gives a machine back. Nothing describes pools any more that are deleted, or gone from the document.
+/// Releases a member. `described` is absent if its pool is being deleted or is not in the document.
 pub(super) async fn release_machine(
     tick: Tick<'_>,
     lease: &mut Lease,
@@ -243,7 +239,7 @@ pub(super) async fn release_machine(
 ) -> Result<(), Error> {
     let (ctx, report) = (tick.ctx, tick.report);
     let notes = &machine.workload_annotations;
-    // A program that has allocated a machine writes on it right afterwards whose it is.
+    // Another controller may have just allocated the machine, and be about to annotate it.
     if !notes.contains_key(NODE_ANNOTATION)
         && lease.is_just_allocated(&machine.system_id, report.now_ms())
     {
@@ -279,7 +275,7 @@ pub(super) async fn release_machine(
     let keeps_disks =
         !is_new && erase == Erase::None && preserves_disks(tick, machine, template).await?;
     let pool = annotated_pool(machine);
-    // An administrator can have switched that on since the pools were looked at.
+    // An administrator may have enabled erasing since the preflight checks.
     if keeps_disks && region_erases_disks(ctx).await? {
         return Err(erases_preserved_disks_error(&pool));
     }
@@ -293,16 +289,16 @@ pub(super) async fn release_machine(
         Erase::Secure => ReleaseOptions::new()
             .erase(true)
             .secure_erase(true)
-            // Before MAAS 3.5 a setting decides about what a request leaves open.
+            // Before MAAS 3.5, a setting supplies any option that the request omits.
             .quick_erase(false),
     };
-    // The notes end with the release, its comment stays.
+    // A release removes the annotations, but its comment stays in the event log.
     let mut notes = lease.annotations(report).to_vec();
     notes.extend(remembered(machine, report.now_ms()));
     let options = options.comment(format_comment(&notes));
     let released = Guard::new(ctx).release(machine, &options).await?;
     if keeps_disks && released.status == NodeStatus::DiskErasing {
-        // It was switched on at this very moment. The server starts first, which takes minutes.
+        // Erasing was enabled just now. The machine takes minutes to boot, so there is time to abort.
         let handle = ctx.maas.machine(&machine.system_id);
         handle.abort(None).await?;
         return Err(erases_preserved_disks_error(&pool));
@@ -313,8 +309,7 @@ pub(super) async fn release_machine(
     Ok(())
 }
 
-/// Whether the content of disks is to survive that this machine is given back: its pool says so, or, once nothing describes that any more, what was
-/// noted when they were first kept.
+/// Whether disk contents must survive the release. Without a template, the disk record in the pool's tag decides.
 async fn preserves_disks(
     tick: Tick<'_>,
     machine: &Machine,
@@ -332,7 +327,7 @@ async fn preserves_disks(
     Ok(notes.any(|note| note.machine == machine.system_id && !note.keeps.is_empty()))
 }
 
-/// Lets a machine stay that this program was about to let go.
+/// Cancels the drain of a machine if this controller holds its lease.
 pub(crate) async fn drop_lease(
     ctx: &Context,
     system_id: &str,
@@ -348,7 +343,7 @@ pub(crate) async fn drop_lease(
     ctx.annotate(system_id, marks).await
 }
 
-/// Whether MAAS is at work to have it back. After a failure it has to be asked again.
+/// Whether MAAS is releasing the machine. A failed release needs a new request.
 fn is_releasing(machine: &Machine) -> bool {
     matches!(
         machine.status,
@@ -356,7 +351,8 @@ fn is_releasing(machine: &Machine) -> bool {
     )
 }
 
-/// Gives back what this operation has taken after another program had given all machines back: that one has ended, and nobody else looks for them.
+/// Releases the machines that this operation allocated while another controller deleted the pools. That controller may
+/// have finished, and no other process would find them.
 pub(crate) async fn release_own_allocations(
     ctx: &Context,
     desired: &DesiredState,

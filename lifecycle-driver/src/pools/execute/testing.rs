@@ -1,4 +1,4 @@
-//! Testing scripts of MAAS, and whether machines have passed them.
+//! Hardware tests that a machine must pass before its deployment, and their results in MAAS.
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Millis, Plan};
@@ -18,10 +18,10 @@ use crate::pools::observe::Tick;
 use crate::pools::store::annotations::{STARTED, TESTED, parse_timestamp};
 use crate::pools::store::ownership::is_same_node;
 
-/// So long another program may take to begin tests that it has announced.
+/// How long another controller may take to start tests after writing the annotation.
 const TEST_START_TIMEOUT_MS: Millis = 120_000;
 
-/// Whether a machine failed the tests of its pool before it was installed.
+/// Whether a machine failed its pool's tests before it was deployed.
 pub(super) fn failed_initial_tests(machine: &Machine) -> bool {
     let notes = &machine.workload_annotations;
     machine.status == NodeStatus::FailedTesting
@@ -29,7 +29,7 @@ pub(super) fn failed_initial_tests(machine: &Machine) -> bool {
         && !notes.contains_key(STARTED)
 }
 
-/// That new machines of a plan are tested first.
+/// Warns that the plan's estimates exclude the tests of new machines.
 pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Option<Problem> {
     let mut pools = document.pools.iter().enumerate();
     let is_tested =
@@ -40,7 +40,7 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
     Some(Problem::warning(TESTED_FIRST, message).at(format!("/pools/{index}/tests")))
 }
 
-/// Whether an allocated machine may be installed. Otherwise its tests are under way, or begin now.
+/// Returns whether an allocated machine has passed its tests. Starts them if they are not running.
 pub(super) async fn ensure_tested(
     tick: Tick<'_>,
     machine: &Machine,
@@ -62,7 +62,7 @@ pub(super) async fn ensure_tested(
     }
     let words = format!("testing {}: {}", machine.hostname, tests.join(", "));
     tick.report.announce(words).await;
-    // Somebody else may have taken it meanwhile.
+    // The machine may have changed its owner in the meantime.
     let now = ctx.maas.machine(id).get().await?;
     if now.status != NodeStatus::Allocated || !is_same_node(machine, &now) {
         return Ok(false);
@@ -73,7 +73,7 @@ pub(super) async fn ensure_tested(
     Ok(false)
 }
 
-/// Whether MAAS lets a machine go on after this result. A script is skipped where a machine lacks what it tests.
+/// Whether MAAS accepts this result. It skips a script if the machine lacks the hardware to test.
 pub(crate) fn is_passing(status: ScriptStatus) -> bool {
     matches!(
         status,
@@ -85,7 +85,7 @@ fn has_name_or_tag(script: &Script, test: &str) -> bool {
     script.name == test || script.tags.iter().any(|tag| tag == test)
 }
 
-/// The tests that are neither the name nor a tag of one of these scripts.
+/// Returns the tests that are neither the name nor a tag of any script.
 pub(crate) fn unknown_tests<'t>(
     tests: &'t [String],
     scripts: &[Script],
@@ -94,7 +94,7 @@ pub(crate) fn unknown_tests<'t>(
     tests.iter().filter(move |test| !is_known(test))
 }
 
-/// The scripts that MAAS would run.
+/// Returns the scripts that MAAS would run for these names and tags.
 pub(crate) async fn list_test_scripts(
     ctx: &Context,
     tests: &[String],
@@ -108,7 +108,7 @@ pub(crate) async fn list_test_scripts(
     Ok(scripts)
 }
 
-/// Whether tests that ended since then were passed.
+/// Whether a test run that ended at or after `since_ms` passed.
 pub(crate) async fn has_passed_since(
     ctx: &Context,
     system_id: &str,
@@ -127,7 +127,7 @@ pub(crate) async fn test_results(ctx: &Context, system_id: &str) -> Result<Vec<S
     machine.script_results(&filter).await?.complete()
 }
 
-/// The last lines of the tests that a machine has failed.
+/// Returns the last lines of output of the tests that a machine failed.
 pub(crate) async fn describe_test_failure(
     ctx: &Context,
     machine: &Machine,

@@ -1,7 +1,4 @@
-//! Pools whose machines are workers of a Kubernetes cluster: their Nodes say when they are ready, and are drained before they go.
-//!
-//! Kubernetes remembers what belongs together: a Node is annotated with the machine's place in its pool, and with the moment at which it was cordoned here.
-//! Each poll compares that with what MAAS says, so that whatever an interrupted program left is put right.
+//! Cordons and drains the Nodes of machines that are released or serviced, and warns about the effects in previews.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,7 +62,8 @@ impl Drains {
         Ok(Some(workers))
     }
 
-    /// Cordons and drains the nodes that are to go, and uncordons those that stay after all. Says whether it is worth waiting for a drain.
+    /// Cordons and drains departing Nodes, and uncordons Nodes whose drain was cancelled. Returns whether any drain is
+    /// worth waiting for.
     pub(crate) async fn drain_workers(
         &mut self,
         tick: Tick<'_>,
@@ -137,14 +135,14 @@ impl Drains {
     }
 }
 
-/// What keeps a server in service.
+/// The reason why a drain for service is not finished.
 pub(crate) struct DrainWait {
     pub(crate) reason: String,
-    /// Whether the time to leave is over.
+    /// Whether the drain deadline has passed.
     pub(crate) is_late: bool,
 }
 
-/// What Cluster API's rules say of the pods on a machine; they have to be read before.
+/// Loads the Cluster API `MachineDrainRule`s that apply to a machine.
 async fn load_pod_rules(
     snapshot: &Snapshot,
     workers: &Workers,
@@ -154,8 +152,9 @@ async fn load_pod_rules(
     PodRules::load(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
 }
 
-/// Has the pods leave a server that is out of service since then, and says what stays. `found` has the uids of the pods that were there first: those that
-/// come to a cordoned node are not waited for.
+/// Evicts pods from a machine whose service began at `since_ms`. Returns `None` when it is drained.
+///
+/// `initial_pods` has the UIDs of the pods at the first call. Pods that arrive after the cordon are ignored.
 pub(crate) async fn drain_for_service(
     snapshot: &Snapshot,
     desired: &DesiredState,
@@ -189,7 +188,7 @@ pub(crate) async fn drain_for_service(
     let is_over = snapshot.at_ms.saturating_sub(since_ms) >= deadline_ms;
     let count = pods.len();
     if count == 0 {
-        // A volume that does not come off is no reason to keep a server in service.
+        // A volume that stays attached does not cancel the service.
         let volumes = match is_over {
             true => 0,
             false => drain::count_volumes_to_detach(&workers.api, &worker.node, &staying).await?,
@@ -218,10 +217,9 @@ pub(crate) async fn drain_for_service(
     }))
 }
 
-/// So many are named.
 const MAX_LISTED_PODS: usize = 10;
 
-/// Names those on the machines with these host names, before anything is drained.
+/// Warns about pods without a controller on these machines. Nothing recreates them after the drain.
 pub(crate) async fn unmanaged_pods_warning(
     snapshot: &Snapshot,
     hostnames: &[String],
@@ -273,17 +271,18 @@ fn describe_pod(pod: &Pod) -> String {
     format!("{}{data}", pod.metadata.full_name())
 }
 
-/// By which it is known that a volume is still attached, and that a budget lets no pod go.
+/// The resources that show attached volumes and blocking disruption budgets.
 const DRAIN_RESOURCES: [&str; 3] = [
     "volumeattachments.storage.k8s.io",
     "persistentvolumes",
     "poddisruptionbudgets.policy",
 ];
 
-/// By whose labels rules choose pods.
+/// Drain rules select pods by namespace labels.
 const NAMESPACES: &str = "namespaces";
 
-/// Warns before the machines with these host names are drained.
+/// Warns about resources that the Kubernetes user cannot list. These machines are then drained without that
+/// information.
 pub(crate) async fn drain_permission_warnings(
     snapshot: &Snapshot,
     hostnames: &[String],

@@ -1,7 +1,7 @@
-//! Pools whose machines are workers of a Kubernetes cluster: their Nodes say when they are ready, and are drained before they go.
+//! Reads the Kubernetes Nodes of pool members, and matches them to machines.
 //!
-//! Kubernetes remembers what belongs together: a Node is annotated with the machine's place in its pool, and with the moment at which it was cordoned here.
-//! Each poll compares that with what MAAS says, so that whatever an interrupted program left is put right.
+//! The driver annotates each Node with its pool and with the time when it cordoned the Node. Every tick compares these
+//! annotations with MAAS, and corrects whatever an interrupted controller has left.
 
 pub(super) mod drain;
 pub(super) mod workers;
@@ -30,7 +30,7 @@ use crate::kubernetes::ApiServer;
 use crate::kubernetes::core_v1::{Node, Pod};
 use crate::kubernetes::drain::{PodRules, count_volumes_to_detach};
 
-/// What is done to workers. Deleting pods is for `on_drain_deadline: force` only.
+/// Verbs and resources. The last entry is needed only for `on_drain_deadline: force`.
 const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("list", "nodes"),
     ("patch", "nodes"),
@@ -40,17 +40,14 @@ const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("delete", "pods"),
 ];
 
-/// What helps where some of them are missing.
 pub(super) const GRANT_HINT: &str =
     "bind a ClusterRole with these rights to it; `kubectl auth can-i` asks for each";
 
-/// Labels of nodes that run a control plane.
 const CONTROL_PLANE_LABELS: [&str; 2] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
 ];
 
-/// The pool of a node as the document has it.
 fn document_pool<'d>(
     document: Option<&'d PoolsDocument>,
     owner: &Owner,
@@ -59,7 +56,7 @@ fn document_pool<'d>(
     pools.find(|pool| Some(&pool.name) == owner.pool.as_ref())
 }
 
-/// Whether the pods of this node are deleted when their time to leave is over.
+/// Whether this member's pods are deleted when the drain deadline passes.
 pub(super) fn forces_drain(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
     document_pool(document, owner)
         .is_some_and(|pool| pool.on_drain_deadline == OnDrainDeadline::Force)
@@ -105,7 +102,7 @@ pub(super) async fn read_workers(
             } else {
                 Vec::new()
             };
-            // Where the kubelet is silent nobody will confirm that a pod has ended.
+            // An unreachable kubelet never confirms that a pod has terminated.
             let is_patient = node.is_ready() != Tri::Unknown && !forces_drain(document, owner);
             let rules = PodRules::default();
             let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
@@ -137,7 +134,7 @@ pub(super) async fn read_workers(
         let mut foreign = snapshot.foreign.machines();
         let is_ours = owner.cluster == snapshot.name
             && !foreign.any(|it| it.workload_annotations.get(NODE_ANNOTATION) == annotation);
-        // One that reports runs on a machine that somebody else has by now.
+        // A Ready Node without a known machine runs on a machine that has a new owner.
         let is_over = system_id.is_some() || !node.is_ready().is_true();
         let mut shown = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
         shown.system_id = system_id;
@@ -151,7 +148,8 @@ pub(super) async fn read_workers(
     })
 }
 
-/// Looks at the Nodes of the machines, if the document names a cluster. Says what this user may not do there; then nothing begins.
+/// Adds the Nodes to a snapshot, if the document has a kubeconfig. Returns a blocker if permissions are missing or the
+/// cluster is unsuitable.
 pub(super) async fn check_cluster_access(
     file: &PoolsFile,
     snapshot: &mut Snapshot,
@@ -187,10 +185,10 @@ pub(super) async fn check_cluster_access(
     Ok(Some(problem.located(&file.positions)))
 }
 
-/// How the provider id begins that MAAS's provider gives a Node: `maas:///default/p77gwg`.
+/// The prefix of a provider ID such as `maas:///default/p77gwg`.
 const PROVIDER_ID_PREFIX: &str = "maas://";
 
-/// The machine's system id. What other providers say has nothing to do with machines in MAAS.
+/// Returns the system ID in a Node's provider ID. IDs of other providers are ignored.
 fn provider_system_id(node: &Node) -> Option<&str> {
     let id = node
         .spec
@@ -209,7 +207,7 @@ fn has_machine_name(node: &Node, machine: &Machine) -> bool {
     [&machine.hostname, &machine.fqdn].contains(&&node.metadata.name)
 }
 
-/// What tells it from a machine of its name.
+/// Describes what distinguishes a Node from a machine with the same name.
 fn describe_node_identity(node: &Node) -> String {
     let provider_id = &node.spec.provider_id;
     if provider_id.starts_with(PROVIDER_ID_PREFIX) {
@@ -224,15 +222,15 @@ fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
     addresses.filter_map(|it| it.parse().ok()).collect()
 }
 
-/// The Nodes of a cluster, as far as machines are known on which they run.
+/// The Nodes of a cluster, split by whether their machine is known.
 pub(super) struct NodeMatches {
-    /// By system id.
+    /// By system ID.
     pub(super) by_machine: BTreeMap<String, Node>,
     pub(super) others: Vec<Node>,
 }
 
 impl NodeMatches {
-    /// A provider id of MAAS decides. Without one an address does that both have, and without addresses the name.
+    /// Matches by MAAS provider ID, otherwise by IP address, and by name only if one side has no address.
     pub(super) fn new(machines: &[Machine], nodes: Vec<Node>) -> Self {
         let mut matched = Self {
             by_machine: BTreeMap::new(),
@@ -246,7 +244,7 @@ impl NodeMatches {
             };
             let earlier = matched.by_machine.get(&id);
             let is_known = machines.iter().any(|it| it.system_id == id);
-            // A machine that was renamed can have two.
+            // A renamed machine can have two Nodes.
             if is_known && earlier.is_none_or(|it| !it.is_ready().is_true()) {
                 let earlier = matched.by_machine.insert(id, node);
                 matched.others.extend(earlier);
@@ -282,10 +280,10 @@ impl NodeMatches {
         }
     }
 
-    /// Whether this is the cluster that the machines have joined.
+    /// Checks that the kubeconfig points to the cluster that the members have joined.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) if it has a Node of the same name on another machine, or none for any of them.
+    /// [`Refused`](ErrorKind::Refused) if a Node with a member's name runs on another machine, or no member has a Node.
     pub(super) fn check_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
         let has_joined = |it: &&Machine| {
             let notes = &it.workload_annotations;

@@ -1,4 +1,4 @@
-//! The Nodes of machines that are workers of a Kubernetes cluster, as they were seen.
+//! The Kubernetes Nodes of pool members, and the requests that change them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,40 +15,39 @@ use crate::kubernetes::{ApiServer, core_v1};
 use crate::pools::store::annotations::{LEAVING, NODE_ANNOTATION};
 use crate::problem::tolerate;
 
-/// What keeps a node from being drained, and which pods that concerns.
+/// The cause of a blocked drain, and the pods that it affects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DrainBlocker {
-    /// `pdb namespace/name`, or what went wrong.
+    /// `pdb namespace/name`, or an error message.
     pub(super) blocker: String,
     pub(super) pods: Vec<String>,
-    /// The kubelet does not answer: nobody confirms that a pod has ended.
+    /// Whether the kubelet is unreachable, so that pod termination is never confirmed.
     pub(crate) is_unreachable: bool,
 }
 
-/// The Nodes of some pools' machines.
+/// The Nodes of one snapshot.
 pub(crate) struct Workers {
     pub(super) api: ApiServer,
-    /// By system id.
+    /// By system ID.
     pub(super) by_machine: BTreeMap<String, Worker>,
-    /// Nodes whose machines have been given back, as the engine sees them.
+    /// Nodes whose machines have been released, in the engine's form and in that of Kubernetes.
     pub(crate) left_over: Vec<(Node, core_v1::Node)>,
 }
 
 pub(super) struct Worker {
-    /// The engine's name for it.
+    /// The engine's name for the node.
     pub(super) id: String,
     pub(super) node: core_v1::Node,
-    /// Whether its machine is noted to go. Only then its pods were read.
+    /// Whether the machine is being drained. Pods are read only then.
     pub(super) is_leaving: bool,
-    /// What has to leave before the machine goes.
+    /// The pods that must leave before the release.
     pub(super) pods: Vec<Pod>,
     pub(super) rules: PodRules,
-    /// So many volumes have to be detached then.
+    /// The number of volumes that must then be detached.
     pub(super) volumes: usize,
 }
 
 impl DrainBlocker {
-    /// `the disruption budget shop/web keeps shop/web-0`.
     pub(super) fn describe(&self) -> String {
         let pods = self.pods.join(", ");
         match self.blocker.strip_prefix("pdb ") {
@@ -58,12 +57,12 @@ impl DrainBlocker {
     }
 }
 
-/// Cordoned by this program or another of its kind, not by a person.
+/// Whether any controller cordoned the Node, as opposed to a user.
 pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
     node.spec.unschedulable && node.metadata.annotations.contains_key(LEAVING)
 }
 
-/// Whose it is, and whether it takes pods, as far as that has to change.
+/// Returns the patch that updates a Node's owner annotation and cordon, or `None` if both are correct.
 pub(super) fn cordon_patch(
     node: &core_v1::Node,
     owner: &str,
@@ -94,8 +93,7 @@ pub(super) fn cordon_patch(
 }
 
 impl Workers {
-    /// Leaves out pods that have come to a node after it was cordoned: those tolerate that, and would come again and again. `draining` has the uids of the
-    /// pods that each node had first.
+    /// Ignores pods that were scheduled after the cordon. They tolerate it, so they would return after every eviction.
     pub(super) fn ignore_new_pods(&mut self, draining: &mut BTreeMap<String, BTreeSet<String>>) {
         for (system_id, worker) in &mut self.by_machine {
             if !(is_cordoned_by_driver(&worker.node) && worker.is_leaving) {
@@ -110,7 +108,6 @@ impl Workers {
         }
     }
 
-    /// Why Kubernetes does not count on a deployed machine yet, or any more.
     pub(crate) fn not_ready_reason(&self, system_id: &str) -> Option<String> {
         let Some(worker) = self.by_machine.get(system_id) else {
             return Some("Kubernetes has no node for it".to_owned());
@@ -131,13 +128,13 @@ impl Workers {
         self.by_machine.contains_key(system_id)
     }
 
-    /// Whether a person took the node out of service.
+    /// Whether a user has cordoned the Node.
     pub(crate) fn is_cordoned(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
         worker.is_some_and(|it| it.node.spec.unschedulable && !is_cordoned_by_driver(&it.node))
     }
 
-    /// How far a machine is drained that is to go since then.
+    /// Returns the state of a drain that started at `since`.
     pub(crate) fn drain_status(
         &self,
         system_id: &str,
@@ -146,7 +143,7 @@ impl Workers {
     ) -> Drain {
         let worker = self.by_machine.get(system_id);
         let pods = worker.map_or(0, |it| it.pods.len());
-        // Before it is cordoned, the next pod may come at any time.
+        // Until the Node is cordoned, new pods can arrive.
         let is_empty =
             worker.is_none_or(|it| it.node.spec.unschedulable && pods == 0 && it.volumes == 0);
         let drain = Drain {
@@ -170,7 +167,7 @@ impl Workers {
         }
     }
 
-    /// Nodes without a machine of these pools, which the engine has deleted once nothing can run there.
+    /// Returns the Nodes without a member. The engine deletes them once nothing can run there.
     pub(crate) fn leftover_nodes(&self) -> impl Iterator<Item = Node> {
         self.left_over.iter().map(|(shown, _)| shown.clone())
     }
@@ -182,12 +179,11 @@ impl Workers {
         all.find(|(its, _)| *its == id).map(|(_, node)| node)
     }
 
-    /// What Kubernetes calls a node of the engine.
+    /// Returns the Kubernetes name for one of the engine's node names.
     pub(crate) fn node_name_for(&self, id: &str) -> Option<&str> {
         self.find(id).map(|node| &*node.metadata.name)
     }
 
-    /// Deletes the Node of a machine that was given back.
     pub(crate) async fn delete_node(&self, id: &str) -> Result<(), Error> {
         match self.find(id) {
             Some(node) => self.api.delete_node(node).await,
@@ -195,7 +191,7 @@ impl Workers {
         }
     }
 
-    /// Evicts what has to leave a node, or deletes it; what keeps some of it there.
+    /// Evicts the next batch of pods, or deletes them if `is_forced`. Returns the first blocker.
     pub(super) async fn evict_pods(
         &self,
         worker: &Worker,
@@ -235,19 +231,19 @@ impl Workers {
         Ok(held_up)
     }
 
-    /// The disruption budgets that let no pod go now.
+    /// Returns the disruption budgets that currently allow no eviction.
     pub(crate) async fn blocking_budgets(&self) -> Result<Vec<String>, Error> {
         self.api.list_blocking_budgets().await
     }
 
-    /// What Kubernetes knows the last start of a machine by.
+    /// Returns the Node's boot ID, which changes with every restart.
     pub(crate) fn boot_id(&self, system_id: &str) -> Option<String> {
         let worker = self.by_machine.get(system_id)?;
         let boot_id = &worker.node.status.node_info.boot_id;
         Some(boot_id.clone()).filter(|it| !it.is_empty())
     }
 
-    /// Cordons a node and notes that under `key`, or ends that. One that a person has cordoned stays so.
+    /// Cordons a Node and marks it with the annotation `key`, or reverts that. A cordon set by a user is never removed.
     pub(crate) async fn set_service_cordon(
         &self,
         system_id: &str,
@@ -275,7 +271,7 @@ impl Workers {
         self.api.patch_node(node, &change).await
     }
 
-    /// Has the autoscaler leave the server's Node alone while it is away, and go on with it afterwards as before.
+    /// Stops the cluster autoscaler from removing a drained Node during service, or restores the previous setting.
     pub(crate) async fn set_scale_down_disabled(
         &self,
         system_id: &str,
@@ -298,7 +294,6 @@ impl Workers {
         self.api.patch("kubernetes.annotate", &path, &change).await
     }
 
-    /// The value of a label on the node of a machine.
     pub(crate) fn label(&self, system_id: &str, key: &str) -> Option<&str> {
         let worker = self.by_machine.get(system_id)?;
         worker.node.metadata.labels.get(key).map(|value| &**value)
@@ -313,7 +308,7 @@ impl Workers {
         self.api.patch_node(node, &change).await
     }
 
-    /// Writes an event of the node of a machine, if this user may: `kubectl describe node` shows it.
+    /// Creates an event that `kubectl describe node` shows. Does nothing without the permission.
     pub(crate) async fn create_event(
         &self,
         system_id: &str,
@@ -350,12 +345,12 @@ impl Workers {
     }
 }
 
-/// With the value `true`, it leaves a Node alone.
+/// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
-/// What the Node had there before, which may be nothing. Without it, a person has set the other one.
+/// The previous value of [`SCALE_DOWN_DISABLED`], possibly empty. If this annotation is absent, a user set that one.
 const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
 
-/// The annotations that have to change.
+/// Returns the annotations to patch, if any.
 fn autoscaler_annotations(metadata: &Metadata, is_away: bool) -> Option<Value> {
     let now = metadata
         .annotations
@@ -374,5 +369,5 @@ fn autoscaler_annotations(metadata: &Metadata, is_away: bool) -> Option<Value> {
     }
 }
 
-/// Events of nodes, which belong to no namespace, stand in this one.
+/// Nodes have no namespace, so their events are in `default`.
 const EVENTS_PATH: &str = "/api/v1/namespaces/default/events";

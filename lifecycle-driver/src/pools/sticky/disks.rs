@@ -1,8 +1,11 @@
-//! Disks whose content survives when their machine is installed anew.
+//! Preserves the contents of disks across deployments (`keep_disks`).
 //!
-//! A deployment clears every disk that MAAS knows, and touches no other. So MAAS is made to forget the disks that stay, which it allows only
-//! while the machine is Ready. Each commissioning finds them again and names all disks as the kernel does then: which ones are meant is noted
-//! when they are first kept.
+//! A deployment wipes every disk that MAAS lists, and no other. The driver therefore hides preserved disks by deleting
+//! them from MAAS, which is possible only while the machine is Ready. Commissioning finds them again, possibly under
+//! other names, so their identities are recorded when they are first preserved.
+//!
+//! The records are in the comment of the pool's tag, which outlives disks and annotations. Users can edit that comment
+//! too: each record is a JSON object, and the surrounding text is never changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -20,35 +23,35 @@ use crate::pools::store::annotations::{NOTHING_KEPT, POOL_COMMENT};
 use crate::pools::store::read_tag_comment;
 use crate::problem::{if_found, tolerate};
 
-/// How a note begins; its first field is the machine.
+/// The start of a serialized record.
 const RECORD_PREFIX: &str = "{\"machine\":";
 
-/// Which disks of one machine a pool keeps.
+/// The disks that a pool preserves on one machine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct DiskRecord {
-    /// The machine's system id.
+    /// The system ID.
     pub(crate) machine: String,
     /// The tag of the pool.
     pub(crate) pool: String,
-    /// The disks by the names that the document has for them.
+    /// The preserved disks, by their names in the document.
     pub(crate) keeps: BTreeMap<String, DiskId>,
-    /// The numbers of the entries that MAAS had of the machine's other disks.
+    /// The block device IDs of the machine's other disks.
     pub(crate) others: BTreeSet<i64>,
 }
 
-/// What is known of a disk that is kept.
+/// The identification of a preserved disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum DiskId {
-    /// What tells it from all others, such as its serial number.
+    /// A unique attribute, such as the serial number.
     Identity(String),
-    /// It says nothing of itself: the number of its entry, until MAAS forgets it.
+    /// The block device ID of a disk without a unique attribute. It is valid until the disk is hidden.
     Entry(i64),
-    /// MAAS had forgotten it before anybody noted what it is.
+    /// The disk was hidden before its identity was recorded.
     Forgotten,
 }
 
-/// The notes in a text, with their places.
+/// Returns the records in a text, with their byte ranges.
 fn locate_records(text: &str) -> Vec<(Range<usize>, DiskRecord)> {
     let beginnings = text.match_indices(RECORD_PREFIX);
     let notes = beginnings.filter_map(|(start, _)| {
@@ -59,13 +62,11 @@ fn locate_records(text: &str) -> Vec<(Range<usize>, DiskRecord)> {
     notes.collect()
 }
 
-/// What a text says of a machine's disks in a pool.
 fn find_record(text: &str, pool: &str, machine: &str) -> Option<DiskRecord> {
     let mut notes = locate_records(text).into_iter().map(|(_, note)| note);
     notes.find(|note| note.pool == pool && note.machine == machine)
 }
 
-/// All notes in a text.
 pub(crate) fn parse_records(text: &str) -> Vec<DiskRecord> {
     locate_records(text)
         .into_iter()
@@ -73,10 +74,9 @@ pub(crate) fn parse_records(text: &str) -> Vec<DiskRecord> {
         .collect()
 }
 
-/// The text without what it says of a machine's disks in a pool.
 fn without_record(text: &str, pool: &str, machine: &str) -> String {
     let mut rest = text.to_owned();
-    // From the end, so that the places before stay right.
+    // Work backwards, so that the earlier ranges stay valid.
     for (place, note) in locate_records(text).into_iter().rev() {
         if note.pool == pool && note.machine == machine {
             let own_line = usize::from(text[..place.start].ends_with('\n'));
@@ -86,7 +86,7 @@ fn without_record(text: &str, pool: &str, machine: &str) -> String {
     rest
 }
 
-/// The text with this note instead of what it said of the machine's disks in the pool.
+/// Returns the text with this record in place of any earlier record for the same machine and pool.
 fn with_record(text: &str, note: &DiskRecord) -> String {
     let rest = without_record(text, &note.pool, &note.machine);
     let line = serde_json::to_string(note).unwrap_or_default();
@@ -94,25 +94,24 @@ fn with_record(text: &str, note: &DiskRecord) -> String {
     format!("{rest}{gap}{line}")
 }
 
-/// So often a note is written again that another program has overwritten.
+/// How often to write a record that other controllers overwrite.
 const MAX_WRITE_ATTEMPTS: u32 = 10;
 
-/// The disks of one machine that stay as they are.
+/// The disks to preserve on one machine.
 #[derive(Debug)]
 pub(crate) struct DiskSelection {
-    /// Those that MAAS lists, and so would clear.
+    /// Preserved disks that MAAS lists, and would therefore wipe.
     pub(crate) listed: Vec<BlockDevice>,
-    /// Names that nothing explains: they are taken for disks that MAAS has forgotten.
+    /// Names that match no disk and no record. They are assumed to be hidden already.
     pub(crate) unknown: Vec<String>,
-    /// What is to be noted.
+    /// The record to store.
     pub(crate) note: DiskRecord,
 }
 
-/// Which disks of a machine a pool keeps, from what MAAS shows of the machine and what was noted when they were first kept.
-/// `comment` is that of the pool's tag.
+/// Identifies a machine's preserved disks from its block devices and the record in the tag's `comment`.
 ///
 /// # Errors
-/// [`InvalidInput`](ErrorKind::InvalidInput) if the machine has no such disk, cannot do without it, or nobody can tell which one it is.
+/// [`InvalidInput`](ErrorKind::InvalidInput) if a disk is missing, is needed for the deployment, or is ambiguous.
 pub(crate) fn select_disks(
     machine: &Machine,
     keeps: PreservedDisks<'_>,
@@ -122,7 +121,7 @@ pub(crate) fn select_disks(
     let note = note.as_ref();
     let disks = &machine.physicalblockdevice_set;
     let is_member = machine.tag_names.iter().any(|tag| tag == keeps.tag);
-    // Without a note it was taken by a program that wrote none, unless there was nothing to note.
+    // A member without a record was allocated by a release that wrote none, unless it had no disks to preserve.
     let may_have_forgotten =
         is_member && note.is_none() && !machine.workload_annotations.contains_key(NOTHING_KEPT);
     let mut chosen = DiskSelection {
@@ -167,13 +166,13 @@ pub(crate) fn select_disks(
     }
     let is_listed = |disk: &&BlockDevice| chosen.listed.iter().any(|it| it.id == disk.id);
     let mut others: Vec<&BlockDevice> = disks.iter().filter(|disk| !is_listed(disk)).collect();
-    // What was not there when the missing ones were first kept may be one of them.
+    // A disk that appeared after the record was written may be one of the missing disks.
     let is_new = |disk: &&BlockDevice| note.is_some_and(|note| !note.others.contains(&disk.id));
     let new: Vec<BlockDevice> = others.iter().copied().filter(is_new).cloned().collect();
     if !missing.is_empty() && !new.is_empty() {
         let is_forgotten =
             |name: &&String| chosen.note.keeps.get(*name) == Some(&DiskId::Forgotten);
-        // MAAS knows the others of old, so that these are all that it had forgotten.
+        // All other disks are in the record, so the new disks are exactly the hidden ones.
         let are_they = new.len() == missing.len()
             && missing.iter().all(is_forgotten)
             && new.iter().all(|disk| disk.identity().is_some());
@@ -191,7 +190,6 @@ pub(crate) fn select_disks(
 }
 
 impl DiskId {
-    /// What tells a disk from the others of its machine.
     fn from_disk(disk: &BlockDevice, machine: &Machine) -> Result<Self, Error> {
         let Some(identity) = disk.identity() else {
             return Ok(Self::Entry(disk.id));
@@ -237,7 +235,7 @@ fn missing_disk_error(machine: &Machine, name: &str) -> Error {
     ))
 }
 
-/// MAAS lists disks that it did not have when others were first kept, and not all of those.
+/// Returns the error for new disks that may or may not be the missing preserved disks.
 fn ambiguous_disks_error(
     machine: &Machine,
     keeps: PreservedDisks<'_>,
@@ -257,7 +255,6 @@ fn ambiguous_disks_error(
     ))
 }
 
-/// An empty text is none.
 fn set_or_clear(text: String) -> Patch<String> {
     if text.is_empty() {
         Patch::Clear
@@ -266,11 +263,11 @@ fn set_or_clear(text: String) -> Patch<String> {
     }
 }
 
-/// Has MAAS forget the disks of a Ready machine that a pool keeps, before the machine is allocated. Wherever a program ends in here, the next
-/// one finds out which disks are meant.
+/// Deletes a Ready machine's preserved disks from MAAS before its allocation. After an interruption at any point, the
+/// next controller can still identify them.
 ///
 /// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) if somebody has taken the machine, or it is not for this pool, as [`choose`] says.
+/// [`StateConflict`](ErrorKind::StateConflict) if the machine is no longer Ready, or [`select_disks`] fails.
 pub(crate) async fn hide_preserved_disks(
     ctx: &Context,
     system_id: &str,
@@ -283,7 +280,7 @@ pub(crate) async fn hide_preserved_disks(
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
     let chosen = read_disk_selection(ctx, &machine, keeps).await?;
-    // The next poll leaves a machine out that is not for this pool.
+    // The next tick excludes a machine that this pool cannot use.
     let chosen = chosen.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
     write_record(ctx, &chosen.note).await?;
     let description = without_record(&machine.description, keeps.tag, system_id);
@@ -293,13 +290,13 @@ pub(crate) async fn hide_preserved_disks(
         handle.update(&options).await?;
     }
     handle.forget_disks(&chosen.listed).await?;
-    // From now on nothing else says which disks they are, and a slow program may have written what it read before.
+    // The record is now the only identification of the disks, and a slow controller may have overwritten it.
     write_record(ctx, &chosen.note).await?;
     Ok(chosen)
 }
 
-/// What is to be done with forgotten disks when the machine could not be allocated with this agent name. One of the pool's own machines is left as it is:
-/// nobody clears a disk that MAAS does not know. On others MAAS lists the disks again, whoever has the machine by now.
+/// Adds hidden disks to MAAS again after a failed allocation, and returns the error to report. The disks of the pool's
+/// own machines stay hidden, which protects them from being wiped.
 pub(crate) async fn restore_hidden_disks(
     ctx: &Context,
     chosen: &DiskSelection,
@@ -317,7 +314,7 @@ pub(crate) async fn restore_hidden_disks(
     let Ok(caller) = ctx.identity.caller(&ours).await else {
         return error;
     };
-    // Another program of these pools may have been faster.
+    // Another controller of these pools may have allocated the machine.
     let is_ours = ours.iter().any(|machine| caller.owns(machine));
     if is_member || is_ours || erase_record(ctx, note).await.is_err() {
         return error;
@@ -329,11 +326,11 @@ pub(crate) async fn restore_hidden_disks(
     handle.list_disks_again(&chosen.listed, error).await
 }
 
-/// Whether MAAS still does not know the disks that a pool keeps, right before a machine is deployed: between the pool's allocation and the
-/// moment when they were forgotten somebody may have commissioned it.
+/// Checks that the preserved disks are still hidden, immediately before a deployment. The machine may have been
+/// commissioned between hiding and allocation.
 ///
 /// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) if the deployment would clear one.
+/// [`StateConflict`](ErrorKind::StateConflict) if the deployment would wipe a preserved disk.
 pub(crate) async fn check_disks_hidden(
     ctx: &Context,
     machine: &Machine,
@@ -354,7 +351,7 @@ pub(crate) async fn check_disks_hidden(
     )))
 }
 
-/// Which disks of a machine a pool keeps, as its tag says now; inside, why [`choose`] finds none.
+/// Runs [`select_disks`] with the tag's current comment. The outer error is that of the request.
 pub(super) async fn read_disk_selection(
     ctx: &Context,
     machine: &Machine,
@@ -364,7 +361,7 @@ pub(super) async fn read_disk_selection(
     Ok(select_disks(machine, keeps, &comment))
 }
 
-/// Before a tag is deleted, what it says of disks is written into the descriptions of the machines, which last.
+/// Copies the records to the machines' descriptions, before the tag is deleted.
 pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result<(), Error> {
     let comment = read_tag_comment(ctx, tag).await?.unwrap_or_default();
     for note in parse_records(&comment)
@@ -384,7 +381,7 @@ pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result
     Ok(())
 }
 
-/// Writes a note into the comment of its tag, and reads it again: two programs may write at once, and the last one wins.
+/// Writes a record to the tag's comment and verifies it, because the last of two concurrent writes wins.
 async fn write_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
     let tags = ctx.maas.tags();
     for _ in 0..MAX_WRITE_ATTEMPTS {
@@ -417,7 +414,7 @@ async fn erase_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
     Ok(())
 }
 
-/// What is noted of a machine's disks: in the comment of the pool's tag, or, if the pool was deleted since, in the machine's description.
+/// Finds a machine's record in the tag's comment or, if the pool was deleted in between, in the machine's description.
 fn record_for_machine(
     machine: &Machine,
     comment: &str,
@@ -447,7 +444,7 @@ mod tests {
         let text = with_record(&with_record("Ask Ada {first}", &one), &other);
         assert!(text.starts_with("Ask Ada {first}\n{\"machine\":"), "{text}");
         let pool = &one.pool;
-        // Some forms make one line of the text.
+        // Some web forms join the lines of a comment.
         for text in [text.clone(), text.replace('\n', " ") + " before you"] {
             assert_eq!(find_record(&text, pool, "p77gwg"), Some(one.clone()));
             assert_eq!(find_record(&text, pool, "fpy8qd"), Some(other.clone()));

@@ -1,6 +1,6 @@
-//! Pools whose machines stay the same ones.
+//! `same_machine` pools, which redeploy their own machines.
 //!
-//! MAAS forgets what is written on a machine once it is Ready. A tag outlives that: it says which machines belong to the pool.
+//! MAAS clears the annotations of a Ready machine, so a tag records which machines belong to the pool.
 
 pub(super) mod disks;
 
@@ -23,8 +23,8 @@ use crate::Problem;
 use crate::inventory::to_engine_status;
 use crate::problem::tolerate;
 
-/// Has the engine plan as the document says. A pool's own machines are reserved for it, and it takes no others, once it has enough of them, or `now` one of
-/// them is free again.
+/// Reserves tagged machines for their pool, and restricts the pool to them if it has enough. With `prefer_free`, one
+/// free tagged machine is enough. Also sets the document's limit on concurrent deployments.
 pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, now: bool) {
     world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
@@ -56,7 +56,7 @@ pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, now: 
     }
 }
 
-/// Whether a server is on its way back to its pool, or about to be given back for that.
+/// Whether a machine of a `same_machine` pool is being released, or is about to be.
 pub(super) fn is_member_returning(
     document: &PoolsDocument,
     snapshot: &Snapshot,
@@ -71,7 +71,6 @@ pub(super) fn is_member_returning(
     })
 }
 
-/// Makes a machine one of the pool's own.
 pub(super) async fn add_to_pool_tag(
     ctx: &Context,
     tag: &str,
@@ -81,7 +80,7 @@ pub(super) async fn add_to_pool_tag(
     update_tag(ctx, tag, POOL_COMMENT, &options).await
 }
 
-/// Lets go of machines that a pool has given back for good.
+/// Removes the pool tags from machines that were released and are no longer needed.
 pub(super) async fn untag_released_machines(
     ctx: &Context,
     desired: &DesiredState,
@@ -104,7 +103,6 @@ pub(super) async fn untag_released_machines(
     Ok(())
 }
 
-/// A machine is not one of its pool's own any more, if it was.
 pub(super) async fn remove_from_pool_tag(
     ctx: &Context,
     name: &str,
@@ -117,7 +115,7 @@ pub(super) async fn remove_from_pool_tag(
     Ok(())
 }
 
-/// The tags of all pools of this name, also of those whose machines are free by now: they reserve these.
+/// Returns the tags of a document's pools, including pools whose machines are all free.
 pub(super) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<String>, Error> {
     let tags = ctx.maas.tags().list().await?.complete()?;
     let names = tags.into_iter().map(|it| it.name);
@@ -126,7 +124,7 @@ pub(super) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<Stri
         .collect())
 }
 
-/// Removes the tags of pools that are gone. Whether there were any.
+/// Deletes the tags of deleted pools, and returns whether there were any.
 pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, Error> {
     let mut has_any = false;
     let mut tags = list_pool_tags(ctx, name).await?;
@@ -140,13 +138,13 @@ pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, 
             Ok(()) => ctx.maas.tags().delete(&tag).await.map(drop),
             failed => failed,
         };
-        // Others could not have made one.
+        // Only an administrator could have created the tag.
         has_any |= tolerate(&[ErrorKind::Forbidden], deleted)?.is_some();
     }
     Ok(has_any)
 }
 
-/// What every plan of pools says whose machines stay the same ones.
+/// Returns the risk that every plan with a `same_machine` pool reports.
 pub(super) fn redeployment_risk(document: &PoolsDocument) -> Option<Finding> {
     let mut pools = document.pools.iter().enumerate();
     let (index, _) = pools.find(|(_, pool)| pool.same_machine)?;
@@ -156,7 +154,7 @@ pub(super) fn redeployment_risk(document: &PoolsDocument) -> Option<Finding> {
     Some(Finding::new(Code::FreeForAMoment, path, message).hint(hint))
 }
 
-/// A name that is taken for that of a forgotten disk can as well be a mistake: then the disk that was meant is cleared.
+/// Warns about names that are assumed to be hidden disks. If such a name is a typo, the intended disk is wiped.
 fn unknown_disks_warning(machine: &Machine, chosen: &DiskSelection, path: &str) -> Option<Problem> {
     if chosen.unknown.is_empty() {
         return None;
@@ -172,11 +170,8 @@ fn unknown_disks_warning(machine: &Machine, chosen: &DiskSelection, path: &str) 
     Some(problem.hint("correct the name if one of them is meant"))
 }
 
-/// Machines among `releases` that would not come back to their pool, because nobody can tell which of their disks are to be kept; and warnings
-/// of disks that may be misspelt.
-///
-/// # Errors
-/// Those of the client.
+/// Checks the preserved disks of the outdated machines in `releases`. Returns an error if they cannot be identified,
+/// and a warning if a name may be misspelled.
 pub(super) async fn check_preserved_disks(
     ctx: &Context,
     file: &PoolsFile,
@@ -217,10 +212,7 @@ pub(super) async fn check_preserved_disks(
     Ok(problems)
 }
 
-/// Whether a machine that is outdated can be installed anew as its pool wants it, right before it begins to leave.
-///
-/// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) if nobody can tell which of its disks are to be kept.
+/// Checks that an outdated machine's preserved disks can be identified, immediately before its drain.
 pub(super) async fn check_redeployable(
     ctx: &Context,
     machine: &Machine,

@@ -1,4 +1,4 @@
-//! What is written on a machine in MAAS: whose it is, and what has become of it.
+//! The keys and formats of the workload annotations, tags and event comments that store the state of machine pools.
 
 use std::collections::BTreeMap;
 
@@ -10,61 +10,60 @@ use crate::status::resources::Holder;
 
 pub(crate) use crate::status::resources::NODE_ANNOTATION;
 
-/// How the names of all notes begin.
+/// The prefix of all annotation keys.
 pub(super) const PREFIX: &str = "palette-maas.";
-/// What it was made from.
+/// The revision of the pool's template that was deployed.
 pub(crate) const REVISION: &str = "palette-maas.revision";
-/// When it was allocated.
+/// When the machine was allocated.
 pub(crate) const CREATED: &str = "palette-maas.created";
-/// Since when it is tested before its deployment.
+/// When its tests before deployment started.
 pub(crate) const TESTED: &str = "palette-maas.tested";
-/// When its deployment began.
+/// When its deployment started.
 pub(crate) const STARTED: &str = "palette-maas.started";
-/// When it was first deployed.
+/// When it first became ready.
 pub(crate) const JOINED: &str = "palette-maas.joined";
-/// It has joined as a worker of a Kubernetes cluster.
+/// Present if it joined a Kubernetes cluster.
 pub(crate) const WORKER: &str = "palette-maas.worker";
-/// It was never one of the pool's own before, so that nothing on it is worth coming back to until it is deployed.
+/// Present if it has not belonged to its `same_machine` pool before, so it has no data to preserve until it is ready.
 pub(crate) const NEW: &str = "palette-maas.new";
-/// Its pool kept no disk when it took it: MAAS lists all that it has.
+/// Present if its pool preserved no disks at its allocation, so MAAS lists all of its disks.
 pub(crate) const NOTHING_KEPT: &str = "palette-maas.nothing-kept";
-/// How its disks are erased when nothing describes its pool any more.
+/// How to erase its disks if no document describes its pool at its release.
 pub(crate) const ERASE: &str = "palette-maas.erase";
-/// Since when it is on its way out.
+/// When its drain started.
 pub(crate) const LEAVING: &str = "palette-maas.leaving";
-/// When all pools were complete for the first time.
+/// When all pools were first complete.
 pub(crate) const COMPLETE: &str = "palette-maas.complete";
-/// Since when an operator wants it to leave.
+/// When an operator or a repair marked it for replacement.
 pub(crate) const REMOVED: &str = "palette-maas.removed";
-/// Which machines an operator has let its pools take again, and when.
+/// The machines that an operator has readmitted, as `system_id=timestamp` separated by spaces.
 pub(crate) const READMITTED: &str = "palette-maas.readmitted";
-/// Since when nobody changes anything of its pools.
+/// When its pools were paused.
 pub(crate) const PAUSED: &str = "palette-maas.paused";
-/// When an operator had its pools go on.
+/// When its pools were resumed.
 pub(crate) const RESUMED: &str = "palette-maas.resumed";
-/// Which program took it, or lets it go.
+/// The controller that allocated it or is draining it.
 pub(crate) const BY: &str = "palette-maas.by";
-/// When that program last said that it still lets the machine go.
+/// When that controller last renewed its lease.
 pub(crate) const RENEWED: &str = "palette-maas.renewed";
-/// What that program carries out: a short text that only an equal document has.
+/// The fingerprint of that controller's document.
 pub(super) const DOCUMENT: &str = "palette-maas.document";
-/// The agreement under which it was taken.
+/// The ID of the saved plan under which it was allocated.
 pub(crate) const AGREED: &str = "palette-maas.agreed";
-/// Which sizes the pools may have, and which they were given without their document.
+/// The bounds and size overrides of the pools, as JSON.
 pub(crate) const SIZES: &str = "palette-maas.sizes";
 /// The automatic IP addresses that the installed system uses, separated by spaces.
 pub(crate) const ADDRESSES: &str = "palette-maas.addresses";
 /// IP addresses that are reserved in MAAS because the installed system still uses them, separated by spaces.
 pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
-/// What the engine has to remember.
+/// A timestamp and the engine's memory as JSON.
 pub(super) const MEMORY: &str = "palette-maas.memory";
 
-/// The name by which MAAS finds the machines of these pools.
+/// Returns the MAAS agent name of a document's machines.
 pub(crate) fn agent_name(name: &str) -> String {
     format!("palette-maas.{name}")
 }
 
-/// Whose a machine is.
 pub(crate) fn parse_owner(annotations: &BTreeMap<String, String>) -> Option<Owner> {
     let mut parts = annotations
         .get(NODE_ANNOTATION)?
@@ -77,7 +76,9 @@ pub(crate) fn parse_owner(annotations: &BTreeMap<String, String>) -> Option<Owne
     })
 }
 
-/// What is noted on a machine of machine pools, with other names for documents, pools and nodes, and without anything else but moments.
+/// Returns a machine pool member's annotations with the document, pool and node names passed through `rename`.
+///
+/// Timestamps are copied. All other annotations are dropped.
 #[must_use]
 pub fn rename_annotations(
     notes: &BTreeMap<String, String>,
@@ -99,7 +100,6 @@ pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str)
     annotations.get(key)?.parse().ok()
 }
 
-/// The same as others read it off the machine.
 pub(crate) fn to_holder(owner: &Owner) -> Holder {
     let parts = [
         Some(&owner.cluster),
@@ -113,33 +113,34 @@ pub(crate) fn to_holder(owner: &Owner) -> Holder {
     }
 }
 
-/// What the tag of a pool's machines says, until somebody writes something else.
+/// The initial comment of a pool's tag.
 pub(crate) const POOL_COMMENT: &str = "These machines belong to a pool, and come back to it";
 
-/// The tag of a pool's machines.
+/// Returns the tag that reserves machines for a `same_machine` pool.
 pub(crate) fn pool_tag(name: &str, pool: &str) -> String {
     format!("palette-maas_{name}_{pool}")
 }
 
-/// The pool that is noted on a machine; empty if there is none.
+/// Returns the pool in a machine's annotations, or an empty string.
 pub(crate) fn annotated_pool(machine: &Machine) -> String {
     let owner = parse_owner(&machine.workload_annotations);
     owner.and_then(|owner| owner.pool).unwrap_or_default()
 }
 
-/// The key of the note. The comment of a release has it, too: MAAS keeps that when the notes are gone.
+/// The repair history, as JSON. The comment of a release repeats it, because that outlives the annotations.
 pub(crate) const REPAIR: &str = "palette-maas.repair";
-/// Why a machine is marked as broken once it has left its pool.
+/// The reason for marking the machine broken once it has left its pool.
 pub(crate) const BROKEN: &str = "palette-maas.broken";
-/// So long a machine that was removed is not taken again.
+/// How long the pools do not allocate a removed machine again.
 pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 
-/// The tag of pools that are paused and have no machines on which that could be written.
+/// Returns the tag that pauses pools which have no machine to annotate.
 pub(crate) fn pause_tag(name: &str) -> String {
     format!("palette-maas-paused_{name}")
 }
 
-/// Notes as the comment of a call, which MAAS keeps among its events when the notes are gone.
+/// Encodes annotations as the comment of a request. MAAS keeps comments in its event log after the annotations are
+/// gone.
 pub(crate) fn format_comment(notes: &[(&str, String)]) -> String {
     let notes = notes.iter().map(|(key, value)| {
         let value = value.replace(' ', "@");
@@ -164,18 +165,17 @@ impl DeploymentRecord {
     }
 }
 
-/// One of these notes, read off the description of the event: `(user) - comment`.
+/// Reads one annotation from an event description of the form `(user) - comment`.
 pub(crate) fn parse_comment(description: &str, key: &str) -> Option<String> {
     let mut words = description.split(' ');
     let value = words.find_map(|word| word.strip_prefix(key)?.strip_prefix('='))?;
     Some(value.replace('@', " "))
 }
 
-/// What a machine was deployed as. It goes with the deployment as its comment, so that the notes can be written again if a program ends before it wrote
-/// them, or somebody takes them away.
+/// The comment of a deployment. It restores annotations that a controller did not get to write, or that were removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DeploymentRecord {
-    /// As in the note: `document/pool/node`.
+    /// `document/pool/node`.
     pub(crate) node: String,
     pub(crate) revision: String,
 }

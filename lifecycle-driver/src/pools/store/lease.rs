@@ -1,4 +1,4 @@
-//! Other programs that work on the same pools, and other documents of the same name.
+//! Controller identities, leases on departing machines, and detection of concurrent controllers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -23,26 +23,26 @@ use crate::pools::observe::Hosts;
 use crate::pools::snapshot::Snapshot;
 use crate::reconcile::operation::Reporter;
 
-/// A program that lets a machine go says so again after this time,
+/// How often a controller renews its leases.
 pub(crate) const RENEW_INTERVAL_MS: Millis = 60_000;
-/// and after this one it is taken for dead.
+/// A lease expires this long after its last renewal.
 pub(crate) const LEASE_MS: Millis = 300_000;
-/// So long a program may take to write on a machine that it has allocated it.
+/// How long a controller may take to annotate a machine that it has allocated.
 const ANNOTATION_GRACE_MS: Millis = 120_000;
-/// The fingerprint of a program that gives all machines back.
+/// The fingerprint of a controller that deletes the pools.
 pub(crate) const DELETION_FINGERPRINT: &str = "none";
 
-/// An operation that changes pools: since when, and where it runs.
+/// Identifies an operation that changes pools, by its start time and `host/process.operation`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ControllerId {
     pub(crate) since_ms: Millis,
     pub(crate) place: String,
 }
 
-/// Operations of this process that are at work.
+/// The numbers of this process's running operations.
 static ACTIVE: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
 
-/// Keeps an operation among those at work until it is dropped.
+/// Keeps an operation in [`ACTIVE`] until it is dropped.
 #[derive(Debug)]
 struct Registration(u32);
 
@@ -53,14 +53,14 @@ impl Drop for Registration {
     }
 }
 
-/// This operation, for as long as it works.
+/// The identity of a running operation of this process.
 #[derive(Clone, Debug)]
 pub(crate) struct ActiveController {
     pub(crate) program: ControllerId,
     _at_work: Arc<Registration>,
 }
 
-/// Host and process. Containers may have both in common, so that each process also draws a number.
+/// Returns the host, the process ID and a random number, because containers can share the first two.
 fn process_name() -> String {
     static DRAWN: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
     let file = std::fs::read_to_string("/etc/hostname").ok();
@@ -92,7 +92,7 @@ impl ControllerId {
         })
     }
 
-    /// Whether it surely does nothing any more. Of other processes only time tells.
+    /// Whether this is a finished operation of the current process. For other processes, only lease expiry shows that.
     pub(crate) fn has_ended(&self) -> bool {
         let Some((place, number)) = self.place.rsplit_once('.') else {
             return false;
@@ -103,14 +103,15 @@ impl ControllerId {
     }
 }
 
-/// As it is written on machines.
+/// Formats the ID as an annotation value.
 impl fmt::Display for ControllerId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.since_ms, self.place)
     }
 }
 
-/// The other program that lets this machine go at present: nobody else gives it back, or keeps it.
+/// Returns the other controller that holds a lease on this machine. Only that controller may release it or cancel its
+/// drain.
 pub(crate) fn other_lease_holder(
     machine: &Machine,
     own: &ControllerId,
@@ -129,15 +130,14 @@ pub(crate) fn is_leased_by_other(snapshot: &Snapshot, system_id: &str, own: &Con
     machine.is_some_and(|it| other_lease_holder(it, own, snapshot.at_ms).is_some())
 }
 
-/// What another program has left on a machine of the pools.
+/// Evidence of another controller's work on a machine.
 pub(crate) struct ForeignWrite {
     pub(crate) program: ControllerId,
-    /// Where it was found.
     pub(crate) hostname: String,
     pub(crate) at_ms: Millis,
-    /// What it carries out; older programs do not tell.
+    /// The fingerprint of its document. Older releases do not write it.
     pub(crate) wanted: Option<String>,
-    /// Whether the machine was made from something else than is described here.
+    /// Whether the machine's revision differs from the desired one.
     pub(crate) differs: bool,
 }
 
@@ -149,7 +149,7 @@ impl ForeignWrite {
             parse_timestamp(notes, LEAVING),
         );
         let template = desired.template_for(owner);
-        // One that goes is made from something else, whoever lets it go.
+        // A departing machine's revision says nothing about the controller that drains it.
         let made_of = notes.get(REVISION).filter(|_| leaving.is_none());
         let compared = template.zip(made_of);
         Some(Self {
@@ -162,7 +162,7 @@ impl ForeignWrite {
     }
 }
 
-/// Which other programs have given machines of the pools back since the last poll: of those that are Ready again nothing else tells.
+/// Finds the controllers that released the `departed` machines. For a Ready machine, only the event log shows that.
 pub(crate) async fn find_foreign_releases(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -224,24 +224,23 @@ impl Lease {
         ids.any(|id| self.is_just_allocated(id, now))
     }
 
-    /// Tells others that work on the same pools since when this operation does.
+    /// Sets the start time by which concurrent controllers are ordered.
     pub(crate) fn start(&mut self, since_ms: Millis) {
         self.controller = Some(ActiveController::register(since_ms));
     }
 
-    /// Who this is, for others that work on the same pools.
     pub(crate) fn controller_id(&mut self, report: &Reporter) -> &ControllerId {
         let began = || ActiveController::register(report.now_ms());
         &self.controller.get_or_insert_with(began).program
     }
 
-    /// Which program takes a machine or lets it go, and what it carries out.
+    /// Returns the annotations that identify this controller and its document.
     pub(crate) fn annotations(&mut self, report: &Reporter) -> [(&'static str, String); 2] {
         let by = self.controller_id(report).to_string();
         [(BY, by), (DOCUMENT, self.fingerprint.clone())]
     }
 
-    /// Whether another program may be about to write on this machine whose it is.
+    /// Whether another controller may be about to annotate this machine.
     pub(crate) fn is_just_allocated(&self, system_id: &str, now: Millis) -> bool {
         let since = self.just_allocated.get(system_id);
         since.is_none_or(|since| now.saturating_sub(*since) < ANNOTATION_GRACE_MS)
@@ -258,7 +257,7 @@ impl Lease {
         self.just_allocated = since.collect();
     }
 
-    /// Says once of each other program that it works on these pools, too. The one that began first gives way to one that wants something else.
+    /// Warns once about each other controller. Fails if a controller that started later applies a different document.
     pub(crate) fn detect_other_controllers(
         &mut self,
         desired: &DesiredState,
@@ -281,7 +280,8 @@ impl Lease {
             };
             let (place, hostname) = (&trace.program.place, &trace.hostname);
             let deletes = trace.wanted.as_deref() == Some(DELETION_FINGERPRINT);
-            // Of two that begin at one moment a deletion counts as the later one; else any will do, if both agree on it.
+            // If the start times are equal, a deletion counts as later. Otherwise any order works if both controllers
+            // use it.
             let is_later = (trace.program.since_ms, deletes, place)
                 > (
                     own.since_ms,

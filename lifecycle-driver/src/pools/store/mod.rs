@@ -14,7 +14,8 @@ use super::context::Context;
 use super::snapshot::Snapshot;
 use crate::problem::{if_found, tolerate};
 
-/// The machine as it is now, if it is still held for the same node as when it was seen: others use the same key of MAAS.
+/// Reads a machine again, and returns it if it is still allocated for the same node. Other processes may use the same
+/// API key.
 pub(super) async fn reload_if_owned(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -31,7 +32,7 @@ pub(super) async fn reload_if_owned(
     if now.workload_annotations.contains_key(NODE_ANNOTATION) {
         return Ok(Some(now));
     }
-    // Nothing is written on it: only its agent name tells, which MAAS never shows.
+    // Without annotations only the agent name identifies the pools. MAAS filters by it but never returns it.
     let filter = MachineFilter::new()
         .system_id([system_id.clone()])
         .agent_name([agent_name(&snapshot.name)]);
@@ -39,7 +40,7 @@ pub(super) async fn reload_if_owned(
     Ok(found.find(|it| it.owner == now.owner))
 }
 
-/// Writes on a machine unless it has changed hands since it was seen. A locked one takes no notes, and is left as it is.
+/// Annotates a machine unless it is locked, or has been reallocated since the snapshot.
 pub(super) async fn annotate_if_owned(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -52,7 +53,7 @@ pub(super) async fn annotate_if_owned(
     }
 }
 
-/// Takes all notes of pools off a machine that leaves them without a release.
+/// Removes the driver's annotations from a machine that leaves its pool without a release.
 pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Result<(), Error> {
     let keys = machine.workload_annotations.keys();
     let ours = keys.filter(|key| key.starts_with(PREFIX));
@@ -60,7 +61,7 @@ pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Resu
     ctx.annotate(&machine.system_id, emptied).await
 }
 
-/// Writes the same notes on these machines; whether one of them stays, so that others can read it.
+/// Annotates several machines. Returns whether at least one of them will keep the annotations.
 pub(super) async fn annotate_all(
     ctx: &Context,
     machines: &[&Machine],
@@ -69,14 +70,14 @@ pub(super) async fn annotate_all(
     let mut is_noted = false;
     for machine in machines {
         let marked = ctx.annotate(&machine.system_id, marks.to_vec()).await;
-        // It may have been given back since.
+        // The machine may have been released since the snapshot.
         let is_marked = tolerate(&[ErrorKind::StateConflict], marked)?.is_some();
         is_noted |= is_marked && !RELEASE_STATUSES.contains(&machine.status);
     }
     Ok(is_noted)
 }
 
-/// Changes who has a tag, which is created if there is none.
+/// Adds machines to a tag or removes them. Creates the tag if it does not exist.
 pub(super) async fn update_tag(
     ctx: &Context,
     tag: &str,
@@ -92,7 +93,6 @@ pub(super) async fn update_tag(
     Ok(())
 }
 
-/// These machines are not the pool's own any more.
 pub(super) async fn remove_from_tag(
     ctx: &Context,
     tag: &str,
@@ -103,17 +103,17 @@ pub(super) async fn remove_from_tag(
     left.map(drop)
 }
 
-/// The comment of a tag, if there is one.
+/// Returns the comment of a tag, or `None` if the tag does not exist.
 pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<String>, Error> {
     let found = if_found(ctx.maas.tags().get(tag).await)?;
     Ok(found.map(|tag| tag.comment))
 }
 
 pub(super) const RELEASE_EVENT: &str = "User releasing node";
-/// MAAS's types of the events in which the comments of these calls stand.
+/// The type of the MAAS event that contains the comment of a deployment.
 pub(super) const DEPLOYMENT_EVENT: &str = "User starting deployment";
 
-/// The latest event of this type, if the caller caused it.
+/// Returns a machine's latest event of this type, if the caller caused it.
 pub(super) async fn last_own_event(
     ctx: &Context,
     system_id: &str,

@@ -1,7 +1,9 @@
-//! Which machines the caller may manage.
+//! Rules for which machines are members of the caller's machine pools.
 //!
-//! Any MAAS user can give their own machines the agent name and annotations of another user's machine pools. Those only claim membership:
-//! a machine is a member if the caller's MAAS user also owns it.
+//! Any MAAS user can give their own machines the agent name and annotations of another user's pools. Those only claim
+//! membership: a machine is a member if the caller's MAAS user also owns it.
+//!
+//! Allocation is the only lock that MAAS offers. Every later write is preceded by reading the machine again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -47,7 +49,8 @@ impl Identity {
 
     /// Returns the caller, for checking these machines.
     ///
-    /// The cached username is used only if it owns all of them. Otherwise MAAS is asked again, because a user can be renamed during a watch.
+    /// The cached username is used only if it owns all of them. Otherwise MAAS is asked again, because a user can be
+    /// renamed during a watch.
     pub(crate) async fn caller(&self, machines: &[Machine]) -> Result<Caller, Error> {
         let cached = self.cached();
         if machines.iter().all(|machine| cached.owns(machine)) {
@@ -149,7 +152,7 @@ impl ForeignMachines {
     }
 }
 
-/// On their way back. MAAS forgets the agent name when a release begins, and the annotations when it has ended.
+/// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
 pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
     NodeStatus::Releasing,
     NodeStatus::DiskErasing,
@@ -157,12 +160,12 @@ pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
     NodeStatus::FailedDiskErasing,
 ];
 
-/// Deployed and switched on.
+/// Whether the machine is deployed and not powered off.
 pub(crate) fn is_running(machine: &Machine) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
 }
 
-/// Whether a machine is held for the same node as when it was seen: it can have been given back since, and taken by anybody.
+/// Whether two reads of a machine show the same allocation. It may have been released and allocated again in between.
 pub(crate) fn is_same_node(before: &Machine, now: &Machine) -> bool {
     let of = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
     [NODE_ANNOTATION, CREATED]
@@ -171,7 +174,7 @@ pub(crate) fn is_same_node(before: &Machine, now: &Machine) -> bool {
         && before.owner == now.owner
 }
 
-/// Whether it is in use, or about to be: what runs on it would be lost.
+/// Whether the machine has or is about to have an installed system that a release would destroy.
 pub(crate) fn is_in_use(machine: &Machine) -> bool {
     !matches!(
         machine.status,
@@ -179,20 +182,20 @@ pub(crate) fn is_in_use(machine: &Machine) -> bool {
     )
 }
 
-/// Whether a deployed machine runs something else than this image: two programs with two documents may have installed it at once. Of a machine that was
-/// mended MAAS does not know it.
+/// Whether a deployed machine runs a different image, which can happen if controllers with different documents deploy
+/// it at once. MAAS does not know the image of a machine that was marked fixed.
 pub(crate) fn runs_other_image(machine: &Machine, image: &str) -> bool {
     let series = image.rsplit('/').next().unwrap_or(image);
     let found = &machine.distro_series;
     machine.status == NodeStatus::Deployed && !found.is_empty() && found != series
 }
 
-/// The engine's name for the node of a machine: no second machine gets the same one, whichever program takes it.
+/// Returns the engine's name for a machine's node. It is unique even with concurrent controllers.
 pub(crate) fn node_name(pool: &str, system_id: &str) -> String {
     format!("{pool}-{system_id}")
 }
 
-/// Tells machines apart that two programs gave one name: the one that was taken first keeps it.
+/// Renames nodes to which two controllers gave the same name. The machine that was allocated first keeps it.
 pub(crate) fn deduplicate_node_names(machines: &[Machine], owners: &mut BTreeMap<String, Owner>) {
     let mut order: Vec<&Machine> = machines.iter().collect();
     order.sort_by_key(|machine| {
@@ -211,7 +214,7 @@ pub(crate) fn deduplicate_node_names(machines: &[Machine], owners: &mut BTreeMap
     }
 }
 
-/// Whose a machine is that was allocated for the pools `name`.
+/// Returns the annotated owner, or an owner without a pool if the machine has only the agent name.
 pub(crate) fn claimed_owner(name: &str, machine: &Machine) -> Owner {
     parse_owner(&machine.workload_annotations).unwrap_or_else(|| Owner {
         cluster: name.to_owned(),
@@ -220,7 +223,7 @@ pub(crate) fn claimed_owner(name: &str, machine: &Machine) -> Owner {
     })
 }
 
-/// Whether a machine that MAAS still finds by the name of its pools has been set aside, or is free again: a release alone would have MAAS forget that name.
+/// Whether a machine that still has the agent name is free or was retired. Only a release clears the agent name.
 pub(crate) fn has_left_pool(machine: &Machine) -> bool {
     match machine.status {
         NodeStatus::New | NodeStatus::Ready => true,
@@ -229,7 +232,7 @@ pub(crate) fn has_left_pool(machine: &Machine) -> bool {
     }
 }
 
-/// Whether it stays for some time, and takes notes.
+/// Whether a member accepts annotations and is not about to leave.
 pub(crate) fn is_stable_member(machine: &Machine) -> bool {
     let marks: &BTreeMap<String, String> = &machine.workload_annotations;
     let is_held = matches!(
@@ -261,13 +264,13 @@ pub(crate) fn check_unlocked<'a>(
     Err(Error::new(ErrorKind::Forbidden, message).with_hint(hint))
 }
 
-/// Whose a machine is that belongs to machine pools: `cluster` is the name of their document.
+/// Returns the document, pool and node of a machine pool member. `cluster` is the name of the document.
 #[must_use]
 pub fn owner_of(machine: &Machine) -> Option<Owner> {
     parse_owner(&machine.workload_annotations)
 }
 
-/// The name by which MAAS finds a machine of machine pools. It shows that name nowhere, and forgets it when a release begins.
+/// Returns the MAAS agent name of a machine pool member. MAAS never returns it, and clears it when a release starts.
 #[must_use]
 pub fn agent_name_of(machine: &Machine) -> Option<String> {
     let is_kept = !RELEASE_STATUSES.contains(&machine.status);

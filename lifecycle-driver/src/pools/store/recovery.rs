@@ -1,4 +1,4 @@
-//! What the engine remembers and MAAS does not show: it is written on a machine of the pools, briefly, and only when it has changed.
+//! State that outlives a controller: restores lost annotations, and stores the engine's memory in an annotation.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ pub(crate) struct Recovery {
     deployments: BTreeMap<String, Option<DeploymentRecord>>,
 }
 
-/// What has to be written on a machine so that its notes are whole again.
+/// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.
 fn missing_annotations(
     machine: &Machine,
     origin: Option<&DeploymentRecord>,
@@ -36,7 +36,8 @@ fn missing_annotations(
     let origin = origin.filter(|it| it.node.starts_with(&own));
     let mut found = Vec::new();
     if !notes.contains_key(NODE_ANNOTATION) {
-        // Its agent name says that it belongs to these pools. If there is one only, that is it; if all are given back, any will do.
+        // The agent name shows membership. The pool is unambiguous if there is only one, and irrelevant if all have
+        // size 0.
         let pools = &spec.workers;
         let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
         let only = pools.first().filter(|_| is_clear).map(|pool| {
@@ -53,8 +54,8 @@ fn missing_annotations(
 }
 
 impl Recovery {
-    /// Completes the notes of machines in use, from the comments of their deployments, and sets those aside of which nobody knows the pool. They are
-    /// written in MAAS as well if `writes`.
+    /// Restores the annotations of in-use machines from their deployment comments, and separates machines whose pool
+    /// stays unknown. Updates MAAS too if `writes` is set.
     pub(crate) async fn restore_annotations(
         &mut self,
         ctx: &Context,
@@ -91,7 +92,7 @@ impl Recovery {
     }
 }
 
-/// What a machine was deployed as, if a program of this kind did it.
+/// Reads the comment of a machine's last deployment, if the driver wrote it.
 async fn read_deployment_record(
     ctx: &Context,
     system_id: &str,
@@ -145,13 +146,13 @@ impl EngineMemory {
             || pools.any(|pool| pool.last_cancel_ms.is_some_and(|at| now - at < hold_ms))
     }
 
-    /// Takes over what this or another program has noted since the last poll, and what operators want forgotten.
+    /// Merges the memory that any controller has stored, and clears the failures of readmitted machines.
     pub(crate) fn load(&mut self, snapshot: &Snapshot) {
         self.merge_stored(snapshot);
         for (id, at_ms) in snapshot.readmitted() {
             if let Some(it) = self.memory.machines.get_mut(&id) {
                 it.failures.retain(|failed_ms| *failed_ms > at_ms);
-                // What kept it away may have happened since.
+                // Keep a quarantine that started after the readmission.
                 let later = at_ms.saturating_add(EXCLUSION_MS);
                 let is_later = |until: &Millis| !it.failures.is_empty() || *until > later;
                 it.quarantined_until_ms = it.quarantined_until_ms.filter(is_later);
@@ -185,7 +186,7 @@ impl EngineMemory {
             let is_news = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
             if let Some(rollout) = theirs.rollout.filter(is_news) {
                 own.rollout = Some(RolloutMemory {
-                    // While nobody looked, nobody waited.
+                    // Time without a running controller does not count as a lack of progress.
                     last_progress_ms: snapshot.at_ms,
                     ..rollout
                 });
@@ -193,7 +194,7 @@ impl EngineMemory {
         }
     }
 
-    /// Notes what the next program has to know, if MAAS does not have it yet on a machine that stays.
+    /// Writes the memory to the oldest stable member, unless a stable member already has it.
     pub(crate) async fn save(&mut self, ctx: &Context, snapshot: &Snapshot) -> Result<(), Error> {
         let essence = persistent_part(&self.memory);
         let text = serde_json::to_string(&essence).unwrap_or_default();
@@ -230,7 +231,7 @@ impl EngineMemory {
     }
 }
 
-/// Machines that have failed and rollouts that fail. All else follows from what MAAS shows.
+/// Returns the failures of machines and rolling updates. The engine can derive the rest of its memory from MAAS.
 fn persistent_part(memory: &Memory) -> Memory {
     let machines = memory.machines.iter().filter_map(|(id, it)| {
         let essence = MachineMemory {
@@ -261,7 +262,7 @@ fn persistent_part(memory: &Memory) -> Memory {
     }
 }
 
-/// When a note was written, and what it says.
+/// Returns the timestamp and the JSON text.
 fn read_memory_annotation(machine: &Machine) -> Option<(Millis, &str)> {
     let (at, text) = machine.workload_annotations.get(MEMORY)?.split_once(' ')?;
     Some((at.parse().ok()?, text))
