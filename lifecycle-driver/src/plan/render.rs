@@ -253,9 +253,9 @@ impl Turnover {
 }
 
 /// Returns whether the plan has an action with the verb, such as `deploy`, for a pool.
-pub(crate) fn has_action(plan: &Plan, verb: &str, pool: &str) -> bool {
+pub(crate) fn has_action(plan: &Plan, is_verb: fn(&Verb) -> bool, pool: &str) -> bool {
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
-    actions.any(|action| action.verb.name() == verb && action.pool() == Some(pool))
+    actions.any(|action| is_verb(&action.verb) && action.pool() == Some(pool))
 }
 
 /// Verbs that only matter to the engine.

@@ -79,10 +79,10 @@ pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
     if automatic_links(machine).all(|link| link.ip_address.is_some()) {
         return Vec::new();
     }
-    let held = addresses_of(machine);
+    let current = addresses_of(machine);
     let tracked = read_annotation(machine, ADDRESSES).into_iter();
     tracked
-        .filter(|address| !held.iter().any(|it| it == address))
+        .filter(|address| !current.iter().any(|it| it == address))
         .collect()
 }
 

@@ -19,8 +19,7 @@ use super::store::ownership::check_unlocked;
 use super::store::{annotate_all, remove_from_tag, update_tag};
 use crate::problem::tolerate;
 
-/// The comment of the maintenance tag, and the reason for marking free machines broken. It identifies both as the
-/// driver's work.
+/// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
 /// The agent name under which a free machine is allocated until it is marked broken.
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
@@ -28,22 +27,22 @@ const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
     let snapshot = read_snapshot_and_warn(ctx, name).await?;
     snapshot.check_owner("it stays")?;
-    let is_it = |it: &Machine| it.system_id == machine || it.hostname == machine;
-    let Some(found) = snapshot.member_machines().find(|it| is_it(it)) else {
+    let is_match = |it: &Machine| it.system_id == machine || it.hostname == machine;
+    let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
         let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
         let message = format!("{name} has no machine {machine}");
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint(format!("it has {}", names.join(", "))));
     };
     check_unlocked([found], "it stays")?;
-    let marks = vec![(REMOVED, ctx.now_ms().to_string())];
-    ctx.annotate(&found.system_id, marks).await?;
+    let updates = vec![(REMOVED, ctx.now_ms().to_string())];
+    ctx.annotate(&found.system_id, updates).await?;
     remove_from_pool_tag(ctx, name, found).await
 }
 
 pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
-    let set = MachineSet::Machine(machine.to_owned());
-    let found = select_machines(ctx, &set).await?;
+    let selector = MachineSet::Machine(machine.to_owned());
+    let found = select_machines(ctx, &selector).await?;
     let snapshot = read_snapshot_and_warn(ctx, name).await?;
     snapshot.check_owner("nothing is readmitted")?;
     snapshot.require_members()?;
@@ -52,17 +51,16 @@ pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     };
     let leaving: Vec<&Machine> = snapshot.member_machines().filter(is_leaving).collect();
     check_unlocked(leaving.iter().copied(), "it is still to leave")?;
-    let takers = snapshot.annotatable("nothing is readmitted")?;
+    let targets = snapshot.annotatable("nothing is readmitted")?;
     let now = ctx.now_ms();
     let mut readmitted = snapshot.readmitted();
     readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(EXCLUSION_MS));
     readmitted.extend(found.iter().map(|it| (it.system_id.clone(), now)));
     let entries = readmitted.iter().map(|(id, at_ms)| format!("{id}={at_ms}"));
-    let marks = [(READMITTED, entries.collect::<Vec<_>>().join(" "))];
-    annotate_all(ctx, &takers, &marks).await?;
-    annotate_all(ctx, &leaving, &[(REMOVED, String::new())])
-        .await
-        .map(drop)
+    let updates = [(READMITTED, entries.collect::<Vec<_>>().join(" "))];
+    annotate_all(ctx, &targets, &updates).await?;
+    annotate_all(ctx, &leaving, &[(REMOVED, String::new())]).await?;
+    Ok(())
 }
 
 pub(super) async fn begin_maintenance(
@@ -74,11 +72,10 @@ pub(super) async fn begin_maintenance(
     let ids = found.iter().map(|machine| machine.system_id.clone());
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
     update_tag(ctx, tag, MAINTENANCE_COMMENT, &options).await?;
-    let half_done = allocated_for_maintenance(ctx, &found).await?;
+    let interrupted = allocated_for_maintenance(ctx, &found).await?;
     let free = found.iter().filter(|it| it.status == NodeStatus::Ready);
-    let state = half_done.iter().chain(free);
-    try_join_all(state.map(|machine| mark_free_machine_broken(ctx, machine, MAINTENANCE_COMMENT)))
-        .await?;
+    let mark_broken = |machine| mark_free_machine_broken(ctx, machine, MAINTENANCE_COMMENT);
+    try_join_all(interrupted.iter().chain(free).map(mark_broken)).await?;
     Ok(found.into_iter().map(|machine| machine.hostname).collect())
 }
 
@@ -90,25 +87,24 @@ pub(super) async fn end_maintenance(
     let mut found = select_machines(ctx, machines).await?;
     found.retain(|machine| machine.tag_names.contains(tag));
     // Remove the tag last, so that a repeated call finds the machines after an interruption.
-    let is_broken_here = |it: &&Machine| {
+    let is_marked = |it: &&Machine| {
         it.status == NodeStatus::Broken && it.error_description == MAINTENANCE_COMMENT
     };
-    let fixed = found.iter().filter(is_broken_here).map(async |machine| {
+    let fixed = found.iter().filter(is_marked).map(async |machine| {
         let handle = ctx.maas.machine(&machine.system_id);
         handle.mark_fixed(None).await
     });
     try_join_all(fixed).await?;
     for machine in allocated_for_maintenance(ctx, &found).await? {
-        Guard::new(ctx)
-            .release(&machine, &ReleaseOptions::new())
-            .await?;
+        let options = ReleaseOptions::new();
+        Guard::new(ctx).release(&machine, &options).await?;
     }
     if !found.is_empty() {
         let ids = found.iter().map(|machine| machine.system_id.clone());
         remove_from_tag(ctx, tag, ids.collect()).await?;
         let tags = ctx.maas.tags();
-        let is_ours = tags.get(tag).await?.comment == MAINTENANCE_COMMENT;
-        if is_ours && tags.machines(tag).await?.complete()?.is_empty() {
+        let is_own_tag = tags.get(tag).await?.comment == MAINTENANCE_COMMENT;
+        if is_own_tag && tags.machines(tag).await?.complete()?.is_empty() {
             tags.delete(tag).await?;
         }
     }
@@ -122,7 +118,7 @@ pub(super) async fn end_maintenance(
 pub(super) async fn mark_free_machine_broken(
     ctx: &Context,
     machine: &Machine,
-    why: &str,
+    reason: &str,
 ) -> Result<(), Error> {
     if machine.power_state != PowerState::Off {
         return Ok(());
@@ -134,10 +130,10 @@ pub(super) async fn mark_free_machine_broken(
         match Guard::new(ctx).allocate(&options).await {
             // Another user has allocated the machine.
             Err(error) if error.kind() == ErrorKind::NoMatchingMachine => return Ok(()),
-            taken => drop(taken?),
+            allocation => drop(allocation?),
         }
     }
-    let marked = Guard::new(ctx).mark_broken(machine, why).await;
+    let marked = Guard::new(ctx).mark_broken(machine, reason).await;
     marked.map(drop)
 }
 
@@ -146,18 +142,18 @@ async fn allocated_for_maintenance(
     ctx: &Context,
     machines: &[Machine],
 ) -> Result<Vec<Machine>, Error> {
-    let is_held = |it: &Machine| it.status == NodeStatus::Allocated;
-    if !machines.iter().any(is_held) {
+    let is_allocated = |it: &Machine| it.status == NodeStatus::Allocated;
+    if !machines.iter().any(is_allocated) {
         return Ok(Vec::new());
     }
-    let held = MachineFilter::new()
+    let allocated = MachineFilter::new()
         .agent_name([MAINTENANCE_AGENT])
         .status([NodeStatus::Allocated]);
-    let mut held = ctx.list_machines(&held).await?;
-    held.retain(|it| machines.iter().any(|one| one.system_id == it.system_id));
-    let caller = ctx.identity.caller(&held).await?;
-    held.retain(|machine| caller.owns(machine));
-    Ok(held)
+    let mut allocated = ctx.list_machines(&allocated).await?;
+    allocated.retain(|it| machines.iter().any(|other| other.system_id == it.system_id));
+    let caller = ctx.identity.caller(&allocated).await?;
+    allocated.retain(|machine| caller.owns(machine));
+    Ok(allocated)
 }
 
 async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Machine>, Error> {
@@ -180,9 +176,9 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
 
 pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_snapshot_and_warn(ctx, name).await?;
-    let takers = snapshot.annotatable("nothing is paused")?;
-    let marks = [(PAUSED, ctx.now_ms().to_string())];
-    if annotate_all(ctx, &takers, &marks).await? {
+    let targets = snapshot.annotatable("nothing is paused")?;
+    let updates = [(PAUSED, ctx.now_ms().to_string())];
+    if annotate_all(ctx, &targets, &updates).await? {
         return Ok(());
     }
     // No machine can hold the annotation, so a tag records the pause.
@@ -197,13 +193,13 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
     let paused = snapshot.member_machines().filter(is_paused);
     check_unlocked(paused, "the pause goes on")?;
-    let takers = snapshot.annotatable("nothing is resumed")?;
+    let targets = snapshot.annotatable("nothing is resumed")?;
     let deleted = ctx.maas.tags().delete(&pause_tag(name)).await;
     // Only an administrator could have created the tag.
     tolerate(&[ErrorKind::Forbidden], deleted)?;
     let now = ctx.now_ms();
-    let marks = [(PAUSED, String::new()), (RESUMED, now.to_string())];
-    annotate_all(ctx, &takers, &marks).await.map(drop)
+    let updates = [(PAUSED, String::new()), (RESUMED, now.to_string())];
+    annotate_all(ctx, &targets, &updates).await.map(drop)
 }
 
 pub(super) async fn scale_pool(

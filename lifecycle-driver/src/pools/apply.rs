@@ -63,21 +63,20 @@ pub(super) async fn run_apply(
     let name = &desired.spec.id;
     report.step(format!("looking at the machines of {name}"));
     // A controller that starts after this time with a different document takes precedence.
-    let began = report.local_timestamp();
+    let started = report.local_timestamp();
     let mut state = ReconcileState::default();
     let (preview, snapshot) = initial_preview(ctx, file, report).await?;
-    state.lease.start(report.corrected_ms(began));
+    state.lease.start(report.corrected_ms(started));
     state.observer.set_initial_machines(&snapshot);
     let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
         return Err(problems_to_error(&preview.blockers));
     };
     let needed = &needed.with_purpose(purpose);
     // A deletion releases all machines, so the document's limit does not apply.
-    let of_document = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
+    let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
     ctx.limits.check_saved_plan(needed)?;
     let counted = without_repairs(needed, &snapshot);
-    ctx.limits
-        .check_limit(&counted, preview.in_use, of_document)?;
+    ctx.limits.check_limit(&counted, preview.in_use, limit)?;
     state.overrun = AgreementOverrun::compare(ctx.limits.agreement.as_deref(), needed, &snapshot);
     if purpose != Purpose::Apply {
         state.losses.ignore_document_limit();
@@ -91,15 +90,14 @@ pub(super) async fn run_apply(
     report.set_resume_hint(format!(
         "machines of {name} may be on their way: the same call goes on"
     ));
-    let ended = PoolsReconciler::new(ctx, &desired, state)
-        .run(report)
-        .await?;
+    let reconciler = PoolsReconciler::new(ctx, &desired, state);
+    let last = reconciler.run(report).await?;
     untag_released_machines(ctx, &desired).await?;
     Ok(AppliedPools {
         name: name.clone(),
         duration_s: report.duration_s(),
-        look: ended.status,
-        warnings: skipped_machine_warnings(&ended.decision),
+        look: last.status,
+        warnings: skipped_machine_warnings(&last.decision),
     })
 }
 
@@ -114,21 +112,23 @@ async fn initial_preview(
         alternatives: false,
         ..PreviewOptions::default()
     };
-    let is_away = |begun: &Result<_, Error>| {
-        let error = begun.as_ref().err();
+    let is_unavailable = |result: &Result<_, Error>| {
+        let error = result.as_ref().err();
         error.is_some_and(|error: &Error| error.kind() == ErrorKind::Unavailable)
     };
-    let begin = || check_and_preview(ctx, file, options.clone());
-    retry(&ctx.clock, &ctx.watch, Some(report), is_away, begin).await
-}
-
-fn check_and_preview<'a>(
-    ctx: &'a Context,
-    file: &'a PoolsFile,
-    options: PreviewOptions,
-) -> BoxFuture<'a, Result<(PoolsPreview, Snapshot), Error>> {
-    Box::pin(async move {
-        let snapshot = check_preconditions(ctx, file).await?;
-        Ok((preview_with_options(ctx, file, options).await?, snapshot))
-    })
+    let attempt = || -> BoxFuture<'_, _> {
+        Box::pin(async {
+            let snapshot = check_preconditions(ctx, file).await?;
+            let preview = preview_with_options(ctx, file, options.clone());
+            Ok((preview.await?, snapshot))
+        })
+    };
+    retry(
+        &ctx.clock,
+        &ctx.watch,
+        Some(report),
+        is_unavailable,
+        attempt,
+    )
+    .await
 }

@@ -1,8 +1,7 @@
 //! Determines which machines each pool can use.
 //!
 //! A pool cannot use a machine that is reserved for another pool, that MAAS would refuse to deploy, or that lacks a
-//! disk in `keep_disks`. Outdated members are checked too, so that the engine releases no machine that must return and
-//! cannot.
+//! disk in `keep_disks`. Outdated members are checked too, so that none is released that must return and cannot.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,20 +34,20 @@ pub(super) struct Candidates {
 impl Candidates {
     /// Returns one sentence for each reason why machines are unusable.
     pub(super) fn reasons(&self) -> impl Iterator<Item = String> {
-        self.unusable.iter().map(|(why, hostnames)| {
+        self.unusable.iter().map(|(reason, hostnames)| {
             let mut names: Vec<&str> = hostnames.iter().map(|name| &**name).collect();
             let more = names.len().saturating_sub(MAX_LISTED_NAMES);
             names.truncate(MAX_LISTED_NAMES);
             match more {
-                0 => format!("{}: {why}", names.join(", ")),
-                more => format!("{} and {more} more: {why}", names.join(", ")),
+                0 => format!("{}: {reason}", names.join(", ")),
+                more => format!("{} and {more} more: {reason}", names.join(", ")),
             }
         })
     }
 
     /// Adds the unusable machines and their reasons to a capacity problem.
     pub(super) fn explain_blockers(&self, blockers: &mut [Problem]) {
-        let lacks = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
+        let capacity_codes = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
             if let Some(message) = without_tag(&problem.message) {
                 problem.message = message;
@@ -56,8 +55,8 @@ impl Candidates {
                     .clone_into(&mut problem.hint);
             }
         }
-        let mut lacking = blockers.iter_mut();
-        if let Some(problem) = lacking.find(|problem| lacks.contains(&&*problem.code)) {
+        let mut problems = blockers.iter_mut();
+        if let Some(problem) = problems.find(|problem| capacity_codes.contains(&&*problem.code)) {
             for reason in self.reasons() {
                 problem.message = format!("{}; {reason}", problem.message);
             }
@@ -184,9 +183,8 @@ fn candidate_machines<'a>(
             machine.workload_annotations.get(REVISION) != desired_revision(pool, spec);
         (machine.status == NodeStatus::Deployed && is_outdated).then_some((machine, Some(pool)))
     });
-    free.map(|machine| (machine, None))
-        .chain(outdated)
-        .collect()
+    let free = free.map(|machine| (machine, None));
+    free.chain(outdated).collect()
 }
 
 /// How long images and free addresses are cached.
@@ -217,45 +215,45 @@ struct Candidate<'a> {
 
 impl Candidate<'_> {
     /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
-    fn refusal(&mut self, wanted: &PoolRequirements<'_>) -> Option<String> {
-        let facts = self.facts.filter(|it| it.has_image(&wanted.pool.image))?;
+    fn refusal(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
+        let facts = self
+            .facts
+            .filter(|it| it.has_image(&requirements.pool.image))?;
         let check = || {
-            let check = facts.check(self.machine, &wanted.deployment);
-            let passes =
+            let check = facts.check(self.machine, &requirements.deployment);
+            let is_cleared =
                 |code: &str| self.leaving_pool.is_some() && CLEARED_BY_RELEASE.contains(&code);
             let problems = check.problems.into_iter();
-            let fatal = problems.filter(|problem| problem.fatal && !passes(&problem.code));
+            let fatal = problems.filter(|problem| problem.fatal && !is_cleared(&problem.code));
             let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
             (!fatal.is_empty()).then(|| fatal.join("; "))
         };
-        self.cache
-            .entry(wanted.cache_key)
-            .or_insert_with(check)
-            .clone()
+        let entry = self.cache.entry(requirements.cache_key);
+        entry.or_insert_with(check).clone()
     }
 }
 
 impl PoolRequirements<'_> {
     /// Returns why this pool cannot use the machine once it is free.
-    fn refusal(&self, deployable: &mut Candidate<'_>) -> Option<String> {
-        let machine = deployable.machine;
-        match deployable.leaving_pool {
+    fn refusal(&self, candidate: &mut Candidate<'_>) -> Option<String> {
+        let machine = candidate.machine;
+        match candidate.leaving_pool {
             // Its preserved disks are checked immediately before its drain.
-            Some(pool) if pool == self.pool.name => return deployable.refusal(self),
+            Some(pool) if pool == self.pool.name => return candidate.refusal(self),
             Some(_) => return None,
             None => {}
         }
         if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
             return Some(format!("reserved for another pool by the tag {other}"));
         }
-        if let Some(refusal) = deployable.refusal(self) {
+        if let Some(refusal) = candidate.refusal(self) {
             return Some(refusal);
         }
-        let keeps = PreservedDisks {
+        let preserved = PreservedDisks {
             tag: &self.tag,
             disks: &self.pool.keep_disks,
         };
-        let error = select_disks(machine, keeps, self.comment.as_deref()?).err()?;
+        let error = select_disks(machine, preserved, self.comment.as_deref()?).err()?;
         Some(match error.hint() {
             Some(hint) => format!("{} ({hint})", error.message()),
             None => error.message().to_owned(),
@@ -270,39 +268,37 @@ fn desired_revision<'a>(pool: &str, spec: &'a ClusterSpec) -> Option<&'a Rev> {
 fn needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) -> bool {
     let revision = desired_revision(&pool.name, spec);
     let is_settled = |machine: &Machine| {
-        let marks = &machine.workload_annotations;
+        let annotations = &machine.workload_annotations;
         machine.status == NodeStatus::Deployed
-            && marks.get(REVISION) == revision
-            && !marks.contains_key(LEAVING)
-            && !marks.contains_key(REMOVED)
+            && annotations.get(REVISION) == revision
+            && !annotations.contains_key(LEAVING)
+            && !annotations.contains_key(REMOVED)
             && !snapshot.unready.contains_key(&machine.system_id)
     };
-    let own = snapshot
-        .members()
-        .filter(|(machine, owner)| owner.pool.as_ref() == Some(&pool.name) && is_settled(machine));
-    own.count() < pool.size as usize
+    let members = snapshot.pool_members(&pool.name);
+    members.filter(|machine| is_settled(machine)).count() < pool.size as usize
 }
 
 /// Tells the engine which machines each pool cannot use. Returns their hostnames by reason.
 fn exclude_unusable(
-    wanted: &[PoolRequirements<'_>],
+    requirements: &[PoolRequirements<'_>],
     mut machines: BTreeMap<&str, Candidate<'_>>,
     world: &mut World,
 ) -> BTreeMap<String, BTreeSet<String>> {
     let mut reasons: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     let mut refused: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for observed in &world.observed.machines {
-        let Some(mut deployable) = machines.remove(&*observed.system_id) else {
+        let Some(mut candidate) = machines.remove(&*observed.system_id) else {
             continue;
         };
-        let machine = deployable.machine;
+        let machine = candidate.machine;
         let specs = world.desired.clusters.iter().flat_map(|it| &it.workers);
-        let fitting = wanted.iter().zip(specs);
-        for (wanted, _) in fitting.filter(|(_, spec)| observed.fits(spec)) {
-            if let Some(why) = wanted.refusal(&mut deployable) {
-                let hostnames = reasons.entry(why).or_default();
+        let fitting = requirements.iter().zip(specs);
+        for (requirements, _) in fitting.filter(|(_, spec)| observed.fits(spec)) {
+            if let Some(reason) = requirements.refusal(&mut candidate) {
+                let hostnames = reasons.entry(reason).or_default();
                 hostnames.insert(machine.hostname.clone());
-                let of_pool = refused.entry(&*wanted.pool.name).or_default();
+                let of_pool = refused.entry(&*requirements.pool.name).or_default();
                 of_pool.insert(&*machine.system_id);
             }
         }

@@ -41,19 +41,19 @@ impl Context {
     /// Creates a context with default settings, and the clock of the MAAS client.
     pub(super) fn new(maas: Client) -> Self {
         // Without Kubernetes, a machine is ready as soon as it is deployed.
-        let at_once = |deadline_s| StepTime {
+        let instant = |deadline_s| StepTime {
             p50_s: 0,
             p90_s: 0,
             deadline_s,
         };
-        let usual = Timings::default();
+        let defaults = Timings::default();
         let policy = Policy {
             settle_s: 0,
             timings: Timings {
-                join: at_once(usual.join.deadline_s),
-                settle: at_once(usual.settle.deadline_s),
-                drain: at_once(usual.drain.deadline_s),
-                ..usual
+                join: instant(defaults.join.deadline_s),
+                settle: instant(defaults.settle.deadline_s),
+                drain: instant(defaults.drain.deadline_s),
+                ..defaults
             },
             ..Policy::default()
         };
@@ -87,16 +87,12 @@ impl Context {
     pub(super) async fn annotate(
         &self,
         system_id: &str,
-        marks: Vec<(&str, String)>,
+        updates: Vec<(&str, String)>,
     ) -> Result<(), Error> {
-        let marks = marks
-            .into_iter()
-            .map(|(key, value)| (key.to_owned(), value));
+        let pairs = updates.into_iter().map(|(key, value)| (key.into(), value));
         let machine = self.maas.machine(system_id);
-        machine
-            .set_workload_annotations(&marks.collect())
-            .await
-            .map(drop)
+        machine.set_workload_annotations(&pairs.collect()).await?;
+        Ok(())
     }
 }
 
@@ -129,10 +125,10 @@ impl ReportOnce {
     }
 
     /// Reports a progress message once, and returns whether it was new.
-    pub(super) fn step(&mut self, words: String, report: &Reporter) -> bool {
-        let is_new = self.messages.insert(words.clone());
+    pub(super) fn step(&mut self, message: String, report: &Reporter) -> bool {
+        let is_new = self.is_new(message.clone());
         if is_new {
-            report.step(words);
+            report.step(message);
         }
         is_new
     }

@@ -72,13 +72,9 @@ pub(super) async fn preview_delete(
     file: Option<&PoolsFile>,
 ) -> Result<DeletionPreview, Error> {
     let snapshot = read_snapshot(ctx, name, None).await?.or_foreign();
-    let mut blockers = match snapshot
-        .require_members()
-        .and_then(|_| snapshot.check_maintenance())
-    {
-        Ok(()) => Vec::new(),
-        Err(error) => vec![Problem::from_error(&error)],
-    };
+    let members = snapshot.require_members();
+    let releasable = members.and_then(|_| snapshot.check_maintenance());
+    let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
     let owned = snapshot.check_owner(NOT_RELEASED);
     let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
     blockers.extend(unlocked.err().iter().map(Problem::from_error));
@@ -90,12 +86,8 @@ pub(super) async fn preview_delete(
 }
 
 fn deletion_agreement(ctx: &Context, snapshot: &Snapshot) -> Agreement {
-    let agreement = Agreement::new(
-        Purpose::Delete,
-        &snapshot.name,
-        ctx.endpoints(),
-        String::new(),
-    );
+    let (name, endpoints) = (&snapshot.name, ctx.endpoints());
+    let agreement = Agreement::new(Purpose::Delete, name, endpoints, String::new());
     with_affected_machines(agreement, snapshot, |_| true)
 }
 
@@ -104,9 +96,9 @@ pub(super) async fn release_all(
     name: &str,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
-    let began = report.local_timestamp();
+    let started = report.local_timestamp();
     let snapshot = read_snapshot(ctx, name, None).await?;
-    let began = report.corrected_ms(began);
+    let started = report.corrected_ms(started);
     let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
         return Ok(ReleasedPools::without_machines(name));
     };
@@ -115,25 +107,23 @@ pub(super) async fn release_all(
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
     let overrun = AgreementOverrun::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
     let mut spec = snapshot.to_empty_spec();
-    spec.delete_requested_ms = Some(began);
-    report
-        .announce(format!("giving back the machines of {name}"))
-        .await;
+    spec.delete_requested_ms = Some(started);
+    let step = format!("giving back the machines of {name}");
+    report.announce(step).await;
     report.set_resume_hint(format!(
         "machines of {name} may be left: the same call goes on"
     ));
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
-    state.memory.set_provisioned(began);
+    state.memory.set_provisioned(started);
     state.overrun = overrun;
     state.losses.ignore_document_limit();
     let desired = DesiredState {
         fingerprint: DELETION_FINGERPRINT.to_owned(),
         ..DesiredState::without_document(spec)
     };
-    PoolsReconciler::new(ctx, &desired, state)
-        .run(report)
-        .await?;
+    let reconciler = PoolsReconciler::new(ctx, &desired, state);
+    reconciler.run(report).await?;
     delete_pool_tags(ctx, name).await?;
     Ok(ReleasedPools {
         name: name.to_owned(),
@@ -155,7 +145,7 @@ async fn machines_to_release(
     snapshot.check_owner(NOT_RELEASED)?;
     let machines = match snapshot.require_members() {
         Err(_) if delete_pool_tags(ctx, name).await? => return Ok(None),
-        held => held?,
+        members => members?,
     };
     snapshot.check_maintenance()?;
     Ok(Some(machines))
@@ -173,15 +163,15 @@ async fn drain_and_release(
         return Ok(ReleasedPools::without_machines(name));
     };
     let hint = "the same call goes on once what runs on them can move or has ended";
-    let emptied = match run_apply(ctx, file, Purpose::Delete, report).await {
+    let applied = match run_apply(ctx, file, Purpose::Delete, report).await {
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
-        emptied => emptied?,
+        applied => applied?,
     };
     delete_pool_tags(ctx, name).await?;
     Ok(ReleasedPools {
-        name: emptied.name,
+        name: applied.name,
         machines,
-        duration_s: emptied.duration_s,
+        duration_s: applied.duration_s,
     })
 }
 
@@ -197,9 +187,8 @@ impl ReleasedPools {
 
 fn scaled_to_zero(file: &PoolsFile) -> PoolsFile {
     let mut file = file.clone();
-    file.document
-        .pools
-        .iter_mut()
-        .for_each(|pool| pool.size = 0);
+    for pool in &mut file.document.pools {
+        pool.size = 0;
+    }
     file
 }

@@ -69,26 +69,24 @@ impl PoolsFile {
     /// Wraps a document that was read from `file` and may have been modified since.
     #[must_use]
     pub fn new(document: PoolsDocument, positions: Positions, file: &str) -> Self {
+        let folder = Path::new(file).parent().map(PathBuf::from);
         Self {
             document,
             positions,
             warnings: Vec::new(),
             document_sizes: DocumentSizes::new(),
-            folder: Path::new(file)
-                .parent()
-                .map(PathBuf::from)
-                .unwrap_or_default(),
+            folder: folder.unwrap_or_default(),
         }
     }
 
     /// Returns each pool's user data by pool name, read from its file if necessary and normalized for cloud-init.
     pub(super) fn user_data(&self) -> Result<BTreeMap<String, String>, Error> {
-        let given = self.document.pools.iter().filter_map(|pool| {
+        let sources = self.document.pools.iter().filter_map(|pool| {
             let text = pool.user_data.as_ref()?;
             Some((pool.name.clone(), text))
         });
         let mut files = ReferencedFiles::in_folder(&self.folder);
-        given
+        sources
             .map(|(pool, text)| {
                 if text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n') {
                     return Ok((pool, user_data(text)));
@@ -228,14 +226,12 @@ impl Template {
         (!disks.is_empty()).then_some(PreservedDisks { tag, disks })
     }
 
-    /// Returns the tests that an allocated machine must pass. A machine that returns to its pool has passed them
-    /// before.
+    /// Returns the tests that an allocated machine must pass. A returning member has passed them before.
     pub(super) fn tests_for(&self, machine: &Machine) -> &[String] {
-        let is_back = |tag: &String| machine.tag_names.contains(tag);
-        if self.sticky_tag.as_ref().is_some_and(is_back) {
-            &[]
-        } else {
-            &self.tests
+        let is_returning = |tag: &String| machine.tag_names.contains(tag);
+        match self.sticky_tag.as_ref().is_some_and(is_returning) {
+            true => &[],
+            false => &self.tests,
         }
     }
 }

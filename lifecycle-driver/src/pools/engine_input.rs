@@ -24,10 +24,9 @@ use crate::status::count;
 
 const REMOVED_BY_OPERATOR: &str = "an operator has removed it";
 
-fn removal_reason(notes: &BTreeMap<String, String>) -> String {
-    notes
-        .get(BROKEN)
-        .map_or_else(|| REMOVED_BY_OPERATOR.to_owned(), Clone::clone)
+fn removal_reason(annotations: &BTreeMap<String, String>) -> String {
+    let reason = annotations.get(BROKEN).cloned();
+    reason.unwrap_or_else(|| REMOVED_BY_OPERATOR.to_owned())
 }
 
 fn unready_reason(unready: &Unready) -> String {
@@ -43,30 +42,28 @@ pub(super) fn build_world(
     let mut world = World::new(snapshot.at_ms);
     world.policy = ctx.policy.clone();
     if snapshot.workers.is_some() {
-        let (timings, usual) = (&mut world.policy.timings, Timings::default());
-        (timings.join, timings.drain) = (usual.join, usual.drain);
+        let (timings, defaults) = (&mut world.policy.timings, Timings::default());
+        (timings.join, timings.drain) = (defaults.join, defaults.drain);
     }
     let (memory, mut record) = state.memory.to_engine_input();
     world.memory = memory;
     for machine in &snapshot.machines {
-        let mut shown = to_engine_machine(machine);
-        shown.owner = snapshot.owners.get(&machine.system_id).cloned();
-        if shown.owner.is_some() {
-            shown.excluded = exclusion(snapshot, machine);
+        let mut observed = to_engine_machine(machine);
+        observed.owner = snapshot.owners.get(&machine.system_id).cloned();
+        if observed.owner.is_some() {
+            observed.excluded = exclusion(snapshot, machine);
         }
-        world.observed.machines.push(shown);
+        world.observed.machines.push(observed);
     }
-    let nodes = snapshot
-        .members()
-        .filter_map(|(machine, owner)| build_node(snapshot, machine, owner, state));
-    let left_over = snapshot.workers.iter().flat_map(Workers::leftover_nodes);
-    world.observed.nodes = nodes.chain(left_over).collect();
+    let members = snapshot.members();
+    let nodes = members.filter_map(|(machine, owner)| build_node(snapshot, machine, owner, state));
+    let leftover = snapshot.workers.iter().flat_map(Workers::leftover_nodes);
+    world.observed.nodes = nodes.chain(leftover).collect();
 
     // Without any machine, provisioning has not started. The resource pool may be empty.
     record.initialized = !snapshot.machines.is_empty();
-    record.provisioned_ms = record
-        .provisioned_ms
-        .or(snapshot.timestamps(COMPLETE).min());
+    let completed_ms = snapshot.timestamps(COMPLETE).min();
+    record.provisioned_ms = record.provisioned_ms.or(completed_ms);
     world.observed.clusters.insert(spec.id.clone(), record);
     let spec = ClusterSpec {
         resumed_ms: snapshot.timestamps(RESUMED).max(),
@@ -81,15 +78,13 @@ pub(super) fn build_world(
 
 /// Returns why the pools must not allocate a departing machine again, and until when.
 fn exclusion(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
-    let exclusion = |why: String, since: Millis| Exclusion {
-        why,
+    let exclusion = |reason: String, since: Millis| Exclusion {
+        why: reason,
         until_ms: since.saturating_add(EXCLUSION_MS),
     };
-    if let Some(since) = parse_timestamp(&machine.workload_annotations, REMOVED) {
-        return Some(exclusion(
-            removal_reason(&machine.workload_annotations),
-            since,
-        ));
+    let annotations = &machine.workload_annotations;
+    if let Some(since) = parse_timestamp(annotations, REMOVED) {
+        return Some(exclusion(removal_reason(annotations), since));
     }
     let unready = snapshot.unready.get(&machine.system_id);
     let unready = unready.filter(|it| it.must_be_excluded(snapshot.at_ms))?;
@@ -102,19 +97,19 @@ fn build_node(
     owner: &Owner,
     state: &ReconcileState,
 ) -> Option<Node> {
-    let marks = &machine.workload_annotations;
+    let annotations = &machine.workload_annotations;
     let mut node = Node::new(&snapshot.name, owner.pool.as_ref()?, owner.node.as_ref()?);
-    let shown = to_engine_machine(machine);
+    let observed = to_engine_machine(machine);
     node.system_id = Some(machine.system_id.clone());
     let unready = snapshot.unready.get(&machine.system_id);
-    let given_up = unready.filter(|it| it.must_be_replaced(snapshot.at_ms));
-    node.must_go = if marks.contains_key(REMOVED) {
-        Some(removal_reason(marks))
+    let overdue = unready.filter(|it| it.must_be_replaced(snapshot.at_ms));
+    node.must_go = if annotations.contains_key(REMOVED) {
+        Some(removal_reason(annotations))
     } else {
-        given_up.map(unready_reason)
+        overdue.map(unready_reason)
     };
-    node.revision = marks.get(REVISION).cloned();
-    node.joined_ms = parse_timestamp(marks, JOINED);
+    node.revision = annotations.get(REVISION).cloned();
+    node.joined_ms = parse_timestamp(annotations, JOINED);
     // A machine that has joined is replaced through `must_go`, not marked as failed.
     let is_new = node.joined_ms.is_none();
     node.failed = if !is_new {
@@ -122,36 +117,33 @@ fn build_node(
     } else if state.candidates.is_refused(&machine.system_id) {
         Some("MAAS refuses to deploy it".to_owned())
     } else {
-        unready
-            .filter(|it| it.is_overdue(snapshot.at_ms))
-            .map(unready_reason)
+        let overdue = unready.filter(|it| it.is_overdue(snapshot.at_ms));
+        overdue.map(unready_reason)
     };
     // A new machine's deadline starts at its deployment, because no controller may have run since its allocation.
     let since = node.joined_ms.map_or(STARTED, |_| CREATED);
-    node.created_ms = parse_timestamp(marks, since).unwrap_or(snapshot.at_ms);
-    node.zone = Some(shown.zone);
+    node.created_ms = parse_timestamp(annotations, since).unwrap_or(snapshot.at_ms);
+    node.zone = Some(observed.zone);
     let workers = snapshot.workers.as_ref();
     let has_node = || workers.is_some_and(|it| it.has_node(&machine.system_id));
     // Without Kubernetes, a released machine leaves no Node to delete.
-    node.object = !shown.status.is_returning() || has_node();
+    node.object = !observed.status.is_returning() || has_node();
     node.ready = Tri::from(is_running(machine) && unready.is_none());
     // The driver owns these deadlines, not the engine. For example, an allocated machine is waiting for the next tick.
-    let waits = || "its deployment has not begun".to_owned();
-    let is_allocated = shown.status.is_allocated();
+    let not_started = || "its deployment has not begun".to_owned();
+    let is_allocated = observed.status.is_allocated();
     let is_off = machine.status == NodeStatus::Deployed && !is_running(machine);
     let is_repaired = is_off && !is_new && state.repairs.decides_about_power(&node.pool);
     node.unready = unready
         .map(|it| it.reason.clone())
-        .or_else(|| is_allocated.then(waits))
+        .or_else(|| is_allocated.then(not_started))
         .or_else(|| is_repaired.then(|| "it is off".to_owned()));
     let since = unready.map(|it| it.since_ms).or(node.joined_ms);
     node.ready_since_ms = Some(since.unwrap_or(node.created_ms));
-    if state
-        .hooks
-        .is_release_refused(&machine.system_id, snapshot.at_ms)
-    {
+    let hooks = &state.hooks;
+    if hooks.is_release_refused(&machine.system_id, snapshot.at_ms) {
         node.must_stay = Some("kept for now, because before_release has failed".to_owned());
-    } else if let Some(since) = parse_timestamp(marks, LEAVING) {
+    } else if let Some(since) = parse_timestamp(annotations, LEAVING) {
         node.cordoned = true;
         let done = || Drain {
             by: DrainBy::Engine,
@@ -159,8 +151,8 @@ fn build_node(
             started_ms: Some(since),
             ..Drain::default()
         };
-        let held_up = state.drains.blocker(&machine.system_id);
-        let drain = workers.map(|it| it.drain_status(&machine.system_id, since, held_up));
+        let blocker = state.drains.blocker(&machine.system_id);
+        let drain = workers.map(|it| it.drain_status(&machine.system_id, since, blocker));
         node.drain = drain.unwrap_or_else(done);
     } else {
         node.cordoned = workers.is_some_and(|it| it.is_cordoned(&machine.system_id));

@@ -40,8 +40,7 @@ impl<'a> Guard<'a> {
 
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
-    /// A machine that was allocated under the plan is covered only until it has been ready: the plan lists no loss for
-    /// it.
+    /// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
     fn covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
         let Some(agreed) = self.agreed else {
             return true;
@@ -49,11 +48,11 @@ impl<'a> Guard<'a> {
         if has_been_ready {
             return agreed.allows_loss_of(&to_affected_resource(machine, None));
         }
-        let notes = &machine.workload_annotations;
+        let annotations = &machine.workload_annotations;
         // The process that allocated it stopped before it wrote the annotations.
-        let is_nameless =
-            machine.status == NodeStatus::Allocated && !notes.contains_key(NODE_ANNOTATION);
-        is_nameless
+        let is_unannotated =
+            machine.status == NodeStatus::Allocated && !annotations.contains_key(NODE_ANNOTATION);
+        is_unannotated
             || is_allocated_under(machine, agreed)
             || agreed.covers(&to_affected_resource(machine, None))
     }
@@ -78,8 +77,12 @@ impl<'a> Guard<'a> {
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.agreed {
             Some(agreed) if !self.covers(machine, has_joined) => {
-                let more = [to_affected_resource(machine, None).describe_loss()];
-                Err(plan_changed_error(&agreed.name, &more, "it stays as it is"))
+                let excess = [to_affected_resource(machine, None).describe_loss()];
+                Err(plan_changed_error(
+                    &agreed.name,
+                    &excess,
+                    "it stays as it is",
+                ))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
         }
@@ -145,11 +148,13 @@ impl<'a> Guard<'a> {
         self.checked_handle(machine).await?.power_off(options).await
     }
 
-    pub(super) async fn mark_broken(&self, machine: &Machine, why: &str) -> Result<Machine, Error> {
-        self.checked_handle(machine)
-            .await?
-            .mark_broken(Some(why))
-            .await
+    pub(super) async fn mark_broken(
+        &self,
+        machine: &Machine,
+        reason: &str,
+    ) -> Result<Machine, Error> {
+        let handle = self.checked_handle(machine).await?;
+        handle.mark_broken(Some(reason)).await
     }
 }
 
@@ -177,9 +182,9 @@ fn has_been_ready(machine: &Machine, snapshot: &Snapshot) -> bool {
 
 /// Whether the machine is deployed, or has joined and is not being released.
 pub(super) fn is_in_service(machine: &Machine) -> bool {
-    let has_served = machine.workload_annotations.contains_key(JOINED);
+    let has_joined = machine.workload_annotations.contains_key(JOINED);
     machine.status == NodeStatus::Deployed
-        || has_served && !RELEASE_STATUSES.contains(&machine.status)
+        || has_joined && !RELEASE_STATUSES.contains(&machine.status)
 }
 
 fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
@@ -196,22 +201,22 @@ fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
 pub(super) fn with_affected_machines(
     mut agreement: Agreement,
     snapshot: &Snapshot,
-    goes: impl Fn(&Machine) -> bool,
+    is_affected: impl Fn(&Machine) -> bool,
 ) -> Agreement {
     for (machine, owner) in snapshot.members() {
-        let named = to_affected_resource(machine, owner.pool.as_ref());
+        let resource = to_affected_resource(machine, owner.pool.as_ref());
         if !is_in_service(machine) {
             // The machine has no installation to identify yet.
             let installation = None;
-            if !goes(machine) {
+            if !is_affected(machine) {
                 agreement.staying.push(machine.system_id.clone());
             }
             agreement.unfinished.push(Lost {
                 installation,
-                ..named
+                ..resource
             });
-        } else if goes(machine) {
-            agreement.lost.push(named);
+        } else if is_affected(machine) {
+            agreement.lost.push(resource);
         }
     }
     agreement
@@ -231,9 +236,9 @@ pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreeme
 #[derive(Default)]
 pub(super) struct AgreementOverrun {
     /// According to the initial preview.
-    before: Vec<String>,
+    initial: Vec<String>,
     /// According to the engine's last decision.
-    now: BTreeSet<String>,
+    latest: BTreeSet<String>,
     has_acted: bool,
 }
 
@@ -241,13 +246,13 @@ pub(super) struct AgreementOverrun {
 #[derive(Clone, Copy, Default)]
 struct PoolCounts {
     /// The number of machines that the saved plan may release.
-    named: u32,
+    may_release: u32,
     /// How many of those are still members.
-    left: u32,
+    remaining: u32,
     /// The number of machines that the saved plan may allocate.
-    may_take: u32,
+    may_allocate: u32,
     /// How many of those have been allocated.
-    taken: u32,
+    allocated: u32,
     /// The number of members, including those that other controllers allocated.
     present: u32,
 }
@@ -255,12 +260,12 @@ struct PoolCounts {
 impl PoolCounts {
     /// Whether a machine was released and no controller has allocated its replacement.
     const fn needs_replacement(self, size: u32) -> bool {
-        self.taken + self.left < self.named && self.present < size
+        self.allocated + self.remaining < self.may_release && self.present < size
     }
 
     /// Whether a replacement was allocated and the machine that it replaces has not been released.
     fn has_surplus(self) -> bool {
-        self.taken + self.left > self.named.max(self.may_take)
+        self.allocated + self.remaining > self.may_release.max(self.may_allocate)
     }
 }
 
@@ -277,10 +282,10 @@ impl AgreementOverrun {
         let mut with_earlier = needed.clone();
         let counts = count_by_pool(agreed, snapshot, &BTreeSet::new());
         for (pool, count) in &mut with_earlier.taken {
-            *count += counts.get(pool).map_or(0, |it| it.taken);
+            *count += counts.get(pool).map_or(0, |it| it.allocated);
         }
         Self {
-            before: agreed.describe_excess(&with_earlier),
+            initial: agreed.describe_excess(&with_earlier),
             ..Self::default()
         }
     }
@@ -297,54 +302,54 @@ impl AgreementOverrun {
         let Some(agreed) = guard.agreed else {
             return;
         };
-        let meant = |action: &Action| {
-            let costs = matches!(
+        let guarded_target = |action: &Action| {
+            let is_guarded = matches!(
                 action.verb,
                 Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. }
             );
-            snapshot.target_of(action).filter(|_| costs)
+            snapshot.target_of(action).filter(|_| is_guarded)
         };
         let leaving = released_ids(&*actions);
         let counts = count_by_pool(agreed, snapshot, &leaving);
-        self.now.clear();
+        self.latest.clear();
         let mut planned = counts.clone();
         actions.retain(|action| {
             let pool = action.pool().unwrap_or_default();
             let count = planned.entry(pool.to_owned()).or_default();
-            let more = match (&action.verb, meant(action)) {
-                (Verb::Allocate { .. }, _) if count.taken >= count.may_take => {
+            let excess = match (&action.verb, guarded_target(action)) {
+                (Verb::Allocate { .. }, _) if count.allocated >= count.may_allocate => {
                     format!("another machine for {pool}")
                 }
                 (_, Some(machine)) if !guard.covers(machine, has_been_ready(machine, snapshot)) => {
                     to_affected_resource(machine, Some(&pool.to_owned())).describe_loss()
                 }
                 (Verb::Allocate { .. }, _) => {
-                    count.taken += 1;
+                    count.allocated += 1;
                     return true;
                 }
                 _ => return true,
             };
-            self.now.insert(more);
+            self.latest.insert(excess);
             false
         });
-        if self.before.is_empty() && self.now.is_empty() {
+        if self.initial.is_empty() && self.latest.is_empty() {
             return;
         }
         let mut planned = counts;
         actions.retain(|action| {
             let pool = action.pool().unwrap_or_default();
             let count = planned.entry(pool.to_owned()).or_default();
-            match (&action.verb, meant(action)) {
+            match (&action.verb, guarded_target(action)) {
                 (Verb::Allocate { .. }, _) => {
-                    let lacks_one =
+                    let is_needed =
                         count.needs_replacement(spec.pool(pool).map_or(0, |it| it.size));
-                    count.taken += u32::from(lacks_one);
-                    count.present += u32::from(lacks_one);
-                    lacks_one
+                    count.allocated += u32::from(is_needed);
+                    count.present += u32::from(is_needed);
+                    is_needed
                 }
                 (Verb::Drain { .. } | Verb::Release { .. }, Some(machine)) => {
-                    let is_begun = machine.workload_annotations.contains_key(LEAVING);
-                    is_begun || !is_in_service(machine) || count.has_surplus()
+                    let is_draining = machine.workload_annotations.contains_key(LEAVING);
+                    is_draining || !is_in_service(machine) || count.has_surplus()
                 }
                 _ => true,
             }
@@ -357,13 +362,13 @@ impl AgreementOverrun {
 
     /// Returns the error that ends the operation once the work in progress is finished.
     pub(super) fn to_error(&self, name: &str) -> Option<Error> {
-        let new = self.now.iter().filter(|it| !self.before.contains(it));
-        let more: Vec<String> = self.before.iter().chain(new).cloned().collect();
-        let then = match self.has_acted {
+        let new = self.latest.iter().filter(|it| !self.initial.contains(it));
+        let excess: Vec<String> = self.initial.iter().chain(new).cloned().collect();
+        let consequence = match self.has_acted {
             true => "what was begun is finished",
             false => "nothing was changed",
         };
-        (!more.is_empty()).then(|| plan_changed_error(name, &more, then))
+        (!excess.is_empty()).then(|| plan_changed_error(name, &excess, consequence))
     }
 }
 
@@ -371,30 +376,27 @@ impl AgreementOverrun {
 fn count_by_pool(
     agreed: &Agreement,
     snapshot: &Snapshot,
-    leave: &BTreeSet<&str>,
+    releasing: &BTreeSet<&str>,
 ) -> BTreeMap<String, PoolCounts> {
     let mut counts: BTreeMap<String, PoolCounts> = BTreeMap::new();
-    for (pool, may_take) in &agreed.taken {
-        counts.entry(pool.clone()).or_default().may_take = *may_take;
+    for (pool, may_allocate) in &agreed.taken {
+        counts.entry(pool.clone()).or_default().may_allocate = *may_allocate;
     }
     for pool in agreed.lost.iter().filter_map(|it| it.pool.as_ref()) {
-        counts.entry(pool.clone()).or_default().named += 1;
+        counts.entry(pool.clone()).or_default().may_release += 1;
     }
     for (machine, owner) in snapshot.members() {
         let Some(pool) = &owner.pool else { continue };
         let count = counts.entry(pool.clone()).or_default();
-        let stays = !leave.contains(&*machine.system_id)
+        let is_staying = !releasing.contains(&*machine.system_id)
             && !RELEASE_STATUSES.contains(&machine.status)
             && machine.status != NodeStatus::FailedDeployment;
-        count.present += u32::from(stays);
+        count.present += u32::from(is_staying);
+        let resource = to_affected_resource(machine, None);
         if is_allocated_under(machine, agreed) {
-            count.taken += u32::from(stays);
-        } else if agreed
-            .lost
-            .iter()
-            .any(|it| it.is_same_resource(&to_affected_resource(machine, None)))
-        {
-            count.left += u32::from(!RELEASE_STATUSES.contains(&machine.status));
+            count.allocated += u32::from(is_staying);
+        } else if agreed.lost.iter().any(|it| it.is_same_resource(&resource)) {
+            count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }
     }
     counts

@@ -61,12 +61,16 @@ impl fmt::Debug for Hooks {
 }
 
 impl Hooks {
-    pub(super) fn set<W>(&mut self, hook: Hook, ask: impl Fn(NodeSeen) -> W + Send + Sync + 'static)
-    where
+    pub(super) fn set<W>(
+        &mut self,
+        hook: Hook,
+        hook_fn: impl Fn(NodeSeen) -> W + Send + Sync + 'static,
+    ) where
         W: Future<Output = Result<bool, Error>> + Send + 'static,
     {
-        let ask = Arc::new(move |machine| -> BoxFuture<'static, _> { Box::pin(ask(machine)) });
-        self.0.insert(hook, ask);
+        let hook_fn =
+            Arc::new(move |machine| -> BoxFuture<'static, _> { Box::pin(hook_fn(machine)) });
+        self.0.insert(hook, hook_fn);
     }
 
     pub(super) fn has(&self, hook: Hook) -> bool {
@@ -76,7 +80,7 @@ impl Hooks {
     /// Runs a hook to completion. An unregistered hook succeeds.
     pub(super) async fn call(&self, hook: Hook, machine: &NodeSeen) -> Result<bool, Error> {
         match self.0.get(&hook) {
-            Some(ask) => ask(machine.clone()).await,
+            Some(hook_fn) => hook_fn(machine.clone()).await,
             None => Ok(true),
         }
     }
@@ -86,30 +90,30 @@ impl Hooks {
         &mut self,
         hooks: &[String],
     ) -> Result<(mpsc::UnboundedReceiver<HookRequest>, HookReplies), Error> {
-        let (sender, questions) = mpsc::unbounded_channel();
-        let answers = HookReplies::default();
+        let (sender, requests) = mpsc::unbounded_channel();
+        let replies = HookReplies::default();
         for name in hooks {
             let mut known = Hook::NAMES.into_iter();
             let Some((hook, name)) = known.find(|(_, known)| known == name) else {
                 return Err(Error::invalid_input(format!("there is no hook {name}")));
             };
-            let (sender, answers) = (sender.clone(), answers.clone());
+            let (sender, replies) = (sender.clone(), replies.clone());
             self.set(hook, move |machine| {
-                let (id, answer) = answers.register();
-                let question = HookRequest {
+                let (id, result) = replies.register();
+                let request = HookRequest {
                     id,
                     hook: name,
                     machine,
                 };
-                let sent = sender.send(question);
+                let sent = sender.send(request);
                 async move {
-                    let nobody = || Error::refused(HOOK_FAILED, "nobody answers for the hook");
-                    sent.map_err(|_| nobody())?;
-                    answer.await.map_err(|_| nobody())?
+                    let closed = || Error::refused(HOOK_FAILED, "nobody answers for the hook");
+                    sent.map_err(|_| closed())?;
+                    result.await.map_err(|_| closed())?
                 }
             });
         }
-        Ok((questions, answers))
+        Ok((requests, replies))
     }
 }
 
@@ -123,8 +127,8 @@ macro_rules! hook_setters {
             W: Future<Output = Result<(), Error>> + Send + 'static,
         {
             self.hooks_mut().set($crate::pools::hooks::Hook::$hook, move |machine| {
-                let called = hook(machine);
-                async move { called.await.map(|()| true) }
+                let result = hook(machine);
+                async move { result.await.map(|()| true) }
             });
             self
         }
@@ -137,7 +141,7 @@ pub(super) use hook_setters;
 enum HookState {
     Running { failures: u32 },
     Done,
-    Failed { failures: u32, again_ms: Millis },
+    Failed { failures: u32, retry_ms: Millis },
 }
 
 /// A hook and a system ID.
@@ -161,13 +165,12 @@ impl HookRuns {
         hooks.has(hook)
             && match self.runs.get(&(hook, system_id.to_owned())) {
                 Some(HookState::Done | HookState::Running { .. }) => false,
-                Some(HookState::Failed { again_ms, .. }) => now >= *again_ms,
+                Some(HookState::Failed { retry_ms, .. }) => now >= *retry_ms,
                 None => true,
             }
     }
 
-    /// Returns whether the hook has succeeded for this machine. Starts the hook if it has not run or its backoff is
-    /// over.
+    /// Returns whether the hook has succeeded for this machine. Starts the hook if it is due.
     pub(super) fn ensure_succeeded(
         &mut self,
         hook: Hook,
@@ -175,39 +178,39 @@ impl HookRuns {
         machine: &NodeSeen,
         report: &Reporter,
     ) -> bool {
-        let Some(ask) = hooks.0.get(&hook) else {
+        let Some(hook_fn) = hooks.0.get(&hook) else {
             return true;
         };
         let key = (hook, machine.uid.clone());
         let failures = match self.runs.get(&key) {
             Some(HookState::Done) => return true,
             Some(HookState::Running { .. }) => return false,
-            Some(HookState::Failed { again_ms, .. }) if report.now_ms() < *again_ms => {
+            Some(HookState::Failed { retry_ms, .. }) if report.now_ms() < *retry_ms => {
                 return false;
             }
             Some(HookState::Failed { failures, .. }) => *failures,
             None => 0,
         };
         report.step(format!("calling {hook} for {}", machine.name));
-        let (answer, name) = (ask(machine.clone()), machine.name.clone());
-        self.runs
-            .insert(key.clone(), HookState::Running { failures });
-        self.running
-            .push(Box::pin(async move { (key, name, answer.await) }));
+        let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
+        let running = HookState::Running { failures };
+        self.runs.insert(key.clone(), running);
+        let call = async move { (key, name, result.await) };
+        self.running.push(Box::pin(call));
         false
     }
 
     /// Whether this machine's `before_release` hook has failed and is in its backoff.
     pub(super) fn is_release_refused(&self, system_id: &str, now: Millis) -> bool {
         let run = self.runs.get(&(Hook::BeforeRelease, system_id.to_owned()));
-        matches!(run, Some(HookState::Failed { again_ms, .. }) if now < *again_ms)
+        matches!(run, Some(HookState::Failed { retry_ms, .. }) if now < *retry_ms)
     }
 
     /// Whether any hook is running or in its backoff.
     pub(super) fn is_waiting(&self, now: Millis) -> bool {
         self.runs.values().any(|run| match run {
             HookState::Running { .. } => true,
-            HookState::Failed { again_ms, .. } => now < *again_ms,
+            HookState::Failed { retry_ms, .. } => now < *retry_ms,
             HookState::Done => false,
         })
     }
@@ -218,9 +221,9 @@ impl HookRuns {
     }
 
     /// Forgets the finished hooks of machines that are no longer members.
-    pub(super) fn retain(&mut self, is_ours: impl Fn(&str) -> bool) {
+    pub(super) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
         self.runs.retain(|(_, system_id), run| {
-            is_ours(system_id) || matches!(run, HookState::Running { .. })
+            is_member(system_id) || matches!(run, HookState::Running { .. })
         });
     }
 
@@ -229,12 +232,12 @@ impl HookRuns {
     }
 
     /// Drives the running hooks until `sleep` completes or a hook finishes.
-    pub(super) async fn run_during(&mut self, time: impl Future<Output = ()>, report: &Reporter) {
+    pub(super) async fn run_during(&mut self, sleep: impl Future<Output = ()>, report: &Reporter) {
         if self.running.is_empty() {
-            return time.await;
+            return sleep.await;
         }
         if let Either::Right((Some((key, name, outcome)), _)) =
-            select(pin!(time), self.running.next()).await
+            select(pin!(sleep), self.running.next()).await
         {
             self.record_result(key, &name, outcome, report);
         }
@@ -255,9 +258,9 @@ impl HookRuns {
             self.runs.insert(key, HookState::Done);
             return;
         };
-        let pause = (INITIAL_BACKOFF_MS << before.min(10)).min(MAX_BACKOFF_MS);
+        let delay = (INITIAL_BACKOFF_MS << before.min(10)).min(MAX_BACKOFF_MS);
         let mut problem = Problem::from_error(&error);
-        let seconds = u32::try_from(pause / 1000).unwrap_or(u32::MAX);
+        let seconds = u32::try_from(delay / 1000).unwrap_or(u32::MAX);
         problem.message = format!(
             "{} of {name} failed: {}; it is called again in {}",
             key.0,
@@ -270,7 +273,7 @@ impl HookRuns {
         }
         let run = HookState::Failed {
             failures: before + 1,
-            again_ms: report.now_ms() + pause,
+            retry_ms: report.now_ms() + delay,
         };
         self.runs.insert(key, run);
     }
@@ -308,27 +311,27 @@ struct PendingReplies {
 
 impl HookReplies {
     /// Sends the result of a hook, or its error message. The boolean matters only for `is_ready`.
-    pub fn reply(&self, question: u32, answer: Result<bool, String>) {
-        let mut expected = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(asked) = expected.open.remove(&question) {
+    pub fn reply(&self, request: u32, result: Result<bool, String>) {
+        let mut pending = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(sender) = pending.open.remove(&request) {
             // The receiver is gone if the operation has ended.
-            let _ = asked.send(answer.map_err(|why| Error::refused(HOOK_FAILED, why)));
+            let _ = sender.send(result.map_err(|reason| Error::refused(HOOK_FAILED, reason)));
         }
     }
 
     /// Former name of [`HookReplies::reply`].
     #[doc(hidden)]
-    pub fn give(&self, question: u32, answer: Result<bool, String>) {
-        self.reply(question, answer);
+    pub fn give(&self, request: u32, result: Result<bool, String>) {
+        self.reply(request, result);
     }
 
     fn register(&self) -> (u32, oneshot::Receiver<Result<bool, Error>>) {
-        let (sender, answer) = oneshot::channel();
-        let mut expected = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        expected.last = expected.last.wrapping_add(1);
-        let id = expected.last;
-        expected.open.insert(id, sender);
-        (id, answer)
+        let (sender, result) = oneshot::channel();
+        let mut pending = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        pending.last = pending.last.wrapping_add(1);
+        let id = pending.last;
+        pending.open.insert(id, sender);
+        (id, result)
     }
 }
 
@@ -336,20 +339,20 @@ impl HookReplies {
 #[derive(Debug)]
 pub struct HookedOperation {
     operation: Operation<String>,
-    questions: Option<mpsc::UnboundedReceiver<HookRequest>>,
-    answers: HookReplies,
+    requests: Option<mpsc::UnboundedReceiver<HookRequest>>,
+    replies: HookReplies,
 }
 
 impl HookedOperation {
     pub(crate) fn new(
         operation: Operation<String>,
-        questions: Option<mpsc::UnboundedReceiver<HookRequest>>,
-        answers: HookReplies,
+        requests: Option<mpsc::UnboundedReceiver<HookRequest>>,
+        replies: HookReplies,
     ) -> Self {
         Self {
             operation,
-            questions,
-            answers,
+            requests,
+            replies,
         }
     }
 
@@ -361,17 +364,17 @@ impl HookedOperation {
     /// Returns the handle for replying to hook requests.
     #[must_use]
     pub fn answers(&self) -> HookReplies {
-        self.answers.clone()
+        self.replies.clone()
     }
 
     /// Returns the next event or hook request, or `None` when the operation has ended.
     pub async fn next(&mut self) -> Option<OperationItem> {
-        let Some(questions) = &mut self.questions else {
+        let Some(requests) = &mut self.requests else {
             return self.operation.next().await.map(OperationItem::Event);
         };
         tokio::select! {
             biased;
-            Some(question) = questions.recv() => Some(OperationItem::Question(question)),
+            Some(request) = requests.recv() => Some(OperationItem::Question(request)),
             event = self.operation.next() => event.map(OperationItem::Event),
         }
     }
@@ -381,7 +384,7 @@ impl HookedOperation {
     /// # Errors
     /// The error of the operation.
     pub async fn finish(self) -> Result<String, Error> {
-        drop(self.questions);
+        drop(self.requests);
         self.operation.finish().await
     }
 }

@@ -60,12 +60,12 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, 
             by_name.entry(owner.cluster).or_default().push(machine);
         }
     }
-    let shown = by_name.into_iter().map(|(name, machines)| {
+    let statuses = by_name.into_iter().map(|(name, machines)| {
         let mut snapshot = Snapshot::empty(ctx, &name);
         snapshot.add_claimed(machines, &caller);
         (name, snapshot.or_foreign().to_status_with_pause())
     });
-    Ok(shown.collect())
+    Ok(statuses.collect())
 }
 
 pub(super) async fn get_pools(ctx: &Context, name: &str) -> Result<Look, Error> {
@@ -85,21 +85,20 @@ pub(super) async fn check_exists(ctx: &Context, name: &str) -> Result<(), Error>
     }
     let names: Vec<String> = names?.into_keys().collect();
     let message = format!("there are no machine pools named {name}");
-    Err(
-        Error::new(ErrorKind::NotFound, message).with_hint(match &*names {
-            [] => "no machine of this MAAS belongs to any".to_owned(),
-            names => format!("there are: {}", names.join(", ")),
-        }),
-    )
+    let hint = match &*names {
+        [] => "no machine of this MAAS belongs to any".to_owned(),
+        names => format!("there are: {}", names.join(", ")),
+    };
+    Err(Error::new(ErrorKind::NotFound, message).with_hint(hint))
 }
 
 pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
     let snapshot = read_snapshot_and_warn(ctx, name).await?.or_foreign();
     let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
-        let stays = !machine.workload_annotations.contains_key(LEAVING)
+        let is_staying = !machine.workload_annotations.contains_key(LEAVING)
             && !RELEASE_STATUSES.contains(&machine.status);
-        if let Some(pool) = pool.as_deref().filter(|_| stays) {
+        if let Some(pool) = pool.as_deref().filter(|_| is_staying) {
             pools.entry(pool).or_default().push(machine);
         }
     }
@@ -112,11 +111,11 @@ pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDoc
     for (pool, machines) in &pools {
         let tag = pool_tag(name, pool);
         let disks = preserved_disk_names(ctx, &tag, machines).await?;
-        let mut described = pool_fields(pool, machines, disks);
-        if let Some((least, most)) = size_bounds(&snapshot, pool) {
-            (described["min_size"], described["max_size"]) = (least.into(), most.into());
+        let mut entry = pool_fields(pool, machines, disks);
+        if let Some((min, max)) = size_bounds(&snapshot, pool) {
+            (entry["min_size"], entry["max_size"]) = (min.into(), max.into());
         }
-        fields.push(described);
+        fields.push(entry);
     }
     let fields = json!({"schema_version": 1, "name": name, "pools": fields});
     let mut document = pools_of(&fields, &Positions::default())?;
@@ -140,23 +139,25 @@ async fn preserved_disk_names(
         return Ok(None);
     }
     let comment = ctx.maas.tags().get(tag).await?.comment;
-    let notes = parse_records(&comment).into_iter();
-    let notes = notes.filter(|note| note.pool == tag);
-    let disks: BTreeSet<String> = notes.flat_map(|note| note.keeps.into_keys()).collect();
+    let records = parse_records(&comment).into_iter();
+    let records = records.filter(|record| record.pool == tag);
+    let disks: BTreeSet<String> = records
+        .flat_map(|record| record.keeps.into_keys())
+        .collect();
     Ok(Some(disks.into_iter().collect()))
 }
 
 /// Reconstructs a pool's fields from its machines. `preserved` is present for a `same_machine` pool.
-fn pool_fields(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) -> Value {
-    let notes = &machines[0].workload_annotations;
+fn pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<String>>) -> Value {
+    let annotations = &machines[0].workload_annotations;
     let mut fields = deployed_fields(machines[0]);
     fields["name"] = name.into();
     fields["size"] = machines.len().into();
-    fields["erase"] = notes.get(ERASE).map_or("none", |erase| erase).into();
+    fields["erase"] = annotations.get(ERASE).map_or("none", |erase| erase).into();
     if let Some(pool) = &machines[0].pool {
         fields["machines"] = json!({"resource_pool": pool.name});
     }
-    if let Some(disks) = keeps {
+    if let Some(disks) = preserved {
         fields["rolling_update"] = json!("contract_first");
         fields["same_machine"] = true.into();
         fields["keep_disks"] = disks.into();
@@ -164,14 +165,13 @@ fn pool_fields(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) ->
     fields
 }
 
-/// Spells the image as the original document did, or adds a `user_data` file name. Otherwise the machine would be
-/// outdated.
+/// Adjusts the image's spelling or adds a `user_data` file, so that the machine does not become outdated.
 fn match_annotated_revision(pool: &mut MachinePool, machine: &Machine) {
-    let noted = machine.workload_annotations.get(REVISION);
+    let annotated = machine.workload_annotations.get(REVISION);
     let found = pool.image.clone();
     for image in [&found, &machine.distro_series] {
         pool.image.clone_from(image);
-        if noted == Some(&revision_without_user_data(pool)) {
+        if annotated == Some(&revision_without_user_data(pool)) {
             return;
         }
     }
@@ -185,8 +185,8 @@ fn match_annotated_revision(pool: &mut MachinePool, machine: &Machine) {
 }
 
 fn revision_without_user_data(pool: &MachinePool) -> Rev {
-    let alone = PoolsDocument::new("", vec![pool.clone()]);
-    alone.plan(&BTreeMap::new()).workers[0].revision.clone()
+    let document = PoolsDocument::new("", vec![pool.clone()]);
+    document.plan(&BTreeMap::new()).workers[0].revision.clone()
 }
 
 pub(super) async fn follow_status(
@@ -196,10 +196,10 @@ pub(super) async fn follow_status(
 ) -> Result<(), Error> {
     check_exists(ctx, name).await?;
     let mut follower = StatusFollower {
-        ctx: ctx,
+        ctx,
         name,
         last: Look::default(),
-        newest: None,
+        last_event_id: None,
         follows_own: None,
         warned: BTreeSet::new(),
     };
@@ -211,9 +211,8 @@ struct StatusFollower<'a> {
     ctx: &'a Context,
     name: &'a str,
     last: Look,
-    newest: Option<i64>,
-    /// Whether the caller owned members at the first poll. The stream then ends with the last of them, whatever other
-    /// users have.
+    last_event_id: Option<i64>,
+    /// Whether the caller owned members at the first poll. If so, other users' machines are not followed.
     follows_own: Option<bool>,
     /// The messages of warnings that were reported.
     warned: BTreeSet<String>,
@@ -224,8 +223,8 @@ impl Reconciler for StatusFollower<'_> {
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<(), Error> {
-        if self.newest.is_none() {
-            machines_with_new_events(&self.ctx.maas, &mut self.newest).await?;
+        if self.last_event_id.is_none() {
+            machines_with_new_events(&self.ctx.maas, &mut self.last_event_id).await?;
         }
         let snapshot = read_snapshot(self.ctx, self.name, None).await?;
         let has_members = !snapshot.owners.is_empty();
@@ -236,16 +235,16 @@ impl Reconciler for StatusFollower<'_> {
                 }
             }
         }
-        let mut look = match self.follows_own {
+        let mut status = match self.follows_own {
             Some(true) => snapshot.to_status_with_pause(),
             _ => snapshot.or_foreign().to_status_with_pause(),
         };
         // The status of pools that are not paused has no state.
-        look.state.get_or_insert_with(|| "Active".to_owned());
-        for change in look.changes(&self.last) {
+        status.state.get_or_insert_with(|| "Active".to_owned());
+        for change in status.changes(&self.last) {
             report.emit(change);
         }
-        self.last = look;
+        self.last = status;
         Ok(())
     }
 
@@ -262,10 +261,10 @@ impl Reconciler for StatusFollower<'_> {
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         for _ in 0..FULL_POLL_INTERVAL {
             clock.sleep(options.poll_interval()).await;
-            let changed = machines_with_new_events(&self.ctx.maas, &mut self.newest).await;
-            let is_ours = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
+            let changed = machines_with_new_events(&self.ctx.maas, &mut self.last_event_id).await;
+            let is_member = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
             // After an error, the next poll reports the cause.
-            if changed.map_or(true, |changed| changed.iter().any(is_ours)) {
+            if changed.map_or(true, |changed| changed.iter().any(is_member)) {
                 return;
             }
         }

@@ -43,8 +43,7 @@ fn allocation(machine: &Machine) -> Allocation {
     (machine.system_id.clone(), allocated_ms)
 }
 
-/// A plan without the machines that are marked for replacement by a repair or an operator. Those do not count towards
-/// the limit.
+/// Returns a plan without the machines that a repair or an operator has removed. They do not count as losses.
 pub(super) fn without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreement {
     let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
     let mut plan = plan.clone();
@@ -125,10 +124,8 @@ impl Losses {
     /// Makes the desired state match the members that have to stay: their revision, their number and their zones.
     fn suspend_change(&self, snapshot: &Snapshot, world: &mut World) {
         let stays = |node: &Node| {
-            let machine = node
-                .system_id
-                .as_deref()
-                .and_then(|id| snapshot.machine(id));
+            let system_id = node.system_id.as_deref();
+            let machine = system_id.and_then(|id| snapshot.machine(id));
             machine.is_some_and(|machine| {
                 snapshot.owners.contains_key(&machine.system_id)
                     && !RELEASE_STATUSES.contains(&machine.status)
@@ -173,8 +170,8 @@ impl Losses {
             let of_pool: Vec<&Member<'_>> = members.iter().filter(|it| it.pool == pool).collect();
             self.assess(&of_pool, size, &mut pending);
         }
-        let of_document = desired.document.as_ref().and_then(|it| it.max_lost);
-        let limit = limits.loss_limit(of_document.filter(|_| !self.ignores_document_limit));
+        let max_lost = desired.document.as_ref().and_then(|it| it.max_lost);
+        let limit = limits.loss_limit(max_lost.filter(|_| !self.ignores_document_limit));
         self.refusal = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
             // A change that created the pools began without any machine.
@@ -205,9 +202,7 @@ impl Losses {
         if self.change.as_ref() == Some(&change) {
             return;
         }
-        let in_use = snapshot
-            .member_machines()
-            .filter(|machine| is_in_service(machine));
+        let in_use = snapshot.member_machines().filter(|it| is_in_service(it));
         *self = Self {
             ignores_document_limit: self.ignores_document_limit,
             change: Some(change),
@@ -227,9 +222,7 @@ impl Losses {
         let nodes: BTreeMap<&str, &Node> = nodes
             .filter_map(|node| Some((node.system_id.as_deref()?, node)))
             .collect();
-        let victims = actions
-            .iter()
-            .filter_map(|action| removal_target(action, snapshot));
+        let victims = actions.iter().filter_map(|it| removal_target(it, snapshot));
         let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
         let present = snapshot
             .members()

@@ -160,7 +160,6 @@ impl PoolDriver {
         self.hooks_mut().set(Hook::IsReady, check);
         self
     }
-
     hook_setters! {
         /// Sets a hook that must succeed before an in-use machine is released. If it fails, it is retried later, and
         /// another machine may be released instead. After an interruption it can run twice for one machine.

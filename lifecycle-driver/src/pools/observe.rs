@@ -62,9 +62,9 @@ async fn read_snapshot_with_fixed(
     fixed: Option<&[String]>,
 ) -> Result<Snapshot, Error> {
     let mut snapshot = Snapshot::empty(ctx, name);
-    let began = ctx.clock.uncorrected();
+    let started = ctx.clock.uncorrected();
     let machines = ctx.maas.machines();
-    let ours = MachineFilter::new().agent_name([agent_name(name)]);
+    let by_agent = MachineFilter::new().agent_name([agent_name(name)]);
     // The typed filter rejects an empty string, which could be an unset variable.
     let without_agent = MachineFilter::new()
         .status(FIXED_STATUSES)
@@ -85,9 +85,9 @@ async fn read_snapshot_with_fixed(
     }
     // The lists are read sequentially, in the order in which a released machine passes through them. Concurrent
     // requests could miss the machine in every list.
-    let mut claimed = machines.list(&ours).await?.complete()?;
+    let mut claimed = machines.list(&by_agent).await?.complete()?;
     // The first response reveals the skew of the local clock.
-    snapshot.at_ms = ctx.clock.put_right(began).as_millisecond();
+    snapshot.at_ms = ctx.clock.put_right(started).as_millisecond();
     let fixed = match fixed {
         Some([]) => Vec::new(),
         _ => machines.list(&without_agent).await?.complete()?,
@@ -131,11 +131,8 @@ pub(super) async fn add_missed_members(
 ) -> Result<(), Error> {
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
-        let own = snapshot
-            .machines
-            .iter()
-            .filter(|it| it.tag_names.contains(&tag));
-        if own.count() >= pool.size as usize {
+        let machines = snapshot.machines.iter();
+        if machines.filter(|it| it.tag_names.contains(&tag)).count() >= pool.size as usize {
             continue;
         }
         let own = MachineFilter::new()
@@ -179,23 +176,22 @@ async fn read_managed_workers(
     let mut snapshot = Snapshot::empty(ctx, cluster);
     let mut found = manager.workers(cluster).await?;
     let ids = found.workers.iter().map(|worker| worker.system_id.clone());
-    let mut machines = match ids.collect::<Vec<_>>() {
-        ids if ids.is_empty() => Vec::new(),
-        ids => {
-            ctx.list_machines(&MachineFilter::new().system_id(ids))
-                .await?
-        }
-    };
+    let ids: Vec<String> = ids.collect();
+    let mut machines = Vec::new();
+    if !ids.is_empty() {
+        let filter = MachineFilter::new().system_id(ids);
+        machines = ctx.list_machines(&filter).await?;
+    }
     let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
     found.workers.retain(|worker| is_known(&worker.system_id));
     for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
-        let is_it = |it: &maas_client::Machine| it.system_id == worker.system_id;
-        let Some(place) = machines.iter().position(is_it) else {
+        let is_match = |it: &Machine| it.system_id == worker.system_id;
+        let Some(index) = machines.iter().position(is_match) else {
             continue;
         };
-        let mut machine = machines.swap_remove(place);
-        let notes = &mut machine.workload_annotations;
-        notes.insert(JOINED.to_owned(), snapshot.at_ms.to_string());
+        let mut machine = machines.swap_remove(index);
+        let annotations = &mut machine.workload_annotations;
+        annotations.insert(JOINED.to_owned(), snapshot.at_ms.to_string());
         let owner = Owner {
             cluster: cluster.to_owned(),
             pool: Some(worker.pool.clone()),
@@ -213,16 +209,16 @@ pub(super) const FULL_POLL_INTERVAL: u32 = 10;
 /// Returns the system IDs in the events after `last_event_id`, and advances that ID.
 pub(super) async fn machines_with_new_events(
     maas: &Client,
-    newest: &mut Option<i64>,
+    last_event_id: &mut Option<i64>,
 ) -> Result<Vec<String>, Error> {
     let filter = EventFilter::new().level("DEBUG");
-    let filter = match newest {
-        Some(newest) => filter.after(*newest).limit(1000),
+    let filter = match last_event_id {
+        Some(last_event_id) => filter.after(*last_event_id).limit(1000),
         None => filter.limit(1),
     };
     let page = maas.events().query(&filter).await?;
     let last = page.events.iter().map(|event| event.id).max();
-    *newest = last.max(*newest).or(Some(0));
+    *last_event_id = last.max(*last_event_id).or(Some(0));
     Ok(page.events.into_iter().map(|event| event.node).collect())
 }
 
@@ -319,13 +315,13 @@ impl Observer {
     /// Emits the changes since the last tick.
     pub(super) fn report_changes(&mut self, status: &Look, report: &Reporter) {
         // Other changes of a node repeat the MAAS status, which the machine's own event has.
-        let is_news = |change: &EventKind| match change {
+        let is_reported = |change: &EventKind| match change {
             EventKind::Node { state, ready, .. } => *ready || state == "Gone",
             _ => true,
         };
         let changes = status.changes(&self.last_status).into_iter();
         changes
-            .filter(is_news)
+            .filter(is_reported)
             .for_each(|change| report.emit(change));
         self.last_status = status.clone();
     }

@@ -1,6 +1,7 @@
 //! Checks that run before any change: permissions, MAAS settings, images and test scripts.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use lifecycle_core::Erase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
@@ -56,12 +57,8 @@ async fn resolve_image_names<'a>(
     }
     let known = list_images(&ctx.maas).await?;
     let mut file = file.clone();
-    for pool in file
-        .document
-        .pools
-        .iter_mut()
-        .filter(|pool| is_number(pool))
-    {
+    let pools = file.document.pools.iter_mut();
+    for pool in pools.filter(|pool| is_number(pool)) {
         if let Some(image) = known.iter().find(|image| image.has_name(&pool.image)) {
             pool.image.clone_from(&image.name);
         }
@@ -101,20 +98,17 @@ pub(super) async fn check_region(ctx: &Context, document: &PoolsDocument) -> Res
 
 /// Returns the first field of a pool that requires an administrator's API key.
 fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
+    let has_repair_tests = pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty());
     let fields = [
         ("same_machine", pool.same_machine),
         ("tests", !pool.tests.is_empty()),
-        (
-            "repair/tests",
-            pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty()),
-        ),
+        ("repair/tests", has_repair_tests),
     ];
     let mut used = fields.into_iter().filter(|(_, is_used)| *is_used);
     used.next().map(|(field, _)| field)
 }
 
-/// The settings that a secure erase requires if the region erases every released machine and ignores the request's
-/// options.
+/// The settings that `erase: secure` requires if the region erases every released machine.
 const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
     ("disk_erase_with_secure_erase", true),
     ("disk_erase_with_quick_erase", false),
@@ -143,18 +137,18 @@ async fn check_in_memory(ctx: &Context, document: &PoolsDocument) -> Result<(), 
 /// Checks that the region's erase settings are compatible with `keep_disks` and `erase: secure`.
 async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     let pools = || document.pools.iter();
-    let keeps = pools().find(|pool| !pool.keep_disks.is_empty());
-    let promises = pools().find(|pool| pool.erase == Erase::Secure);
-    if keeps.or(promises).is_none() || !region_erases_disks(ctx).await? {
+    let preserving = pools().find(|pool| !pool.keep_disks.is_empty());
+    let secure = pools().find(|pool| pool.erase == Erase::Secure);
+    if preserving.or(secure).is_none() || !region_erases_disks(ctx).await? {
         return Ok(());
     }
     // The region erases the disks of every released machine.
-    if let Some(pool) = keeps {
+    if let Some(pool) = preserving {
         return Err(erases_preserved_disks_error(&pool.name));
     }
     let version = ctx.maas.version().await?.major_minor();
     // Before MAAS 3.5, the options of a release request took precedence over these settings.
-    let Some(pool) = promises.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
+    let Some(pool) = secure.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
         return Ok(());
     };
     for (setting, needed) in SECURE_ERASE_SETTINGS {
@@ -186,12 +180,8 @@ async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(
 
 /// Whether the region erases the disks of every released machine, regardless of the request.
 pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
-    Ok(ctx
-        .maas
-        .configuration()
-        .get(ERASE_ON_RELEASE_SETTING)
-        .await?
-        != false)
+    let configuration = ctx.maas.configuration();
+    Ok(configuration.get(ERASE_ON_RELEASE_SETTING).await? != false)
 }
 
 pub(super) fn erases_preserved_disks_error(pool: &str) -> Error {
@@ -236,24 +226,17 @@ pub(super) async fn check_pause_tag(ctx: &Context, name: &str) -> Result<(), Err
     }
 }
 
-/// Reports pools that have members but are missing from the document. They may belong to another document with the same
-/// name.
+/// Reports pools with members that the document lacks. They may belong to another document with the same name.
 pub(super) fn unlisted_pools_problem(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
-    let is_mentioned = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
-    let pools = snapshot
-        .members()
-        .filter_map(|(_, owner)| owner.pool.as_ref());
-    let mut missing: Vec<&str> = pools
-        .filter(|pool| !is_mentioned(pool))
-        .map(|pool| &**pool)
-        .collect();
-    missing.sort_unstable();
-    missing.dedup();
+    let is_listed = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
+    let members = snapshot.members();
+    let pools = members.filter_map(|(_, owner)| owner.pool.as_ref());
+    let missing = BTreeSet::from_iter(pools.filter(|pool| !is_listed(pool)).cloned());
     if missing.is_empty() {
         return None;
     }
-    let pools = missing.join(" and ");
+    let pools = Vec::from_iter(missing).join(" and ");
     let message = format!("{name} has machines in {pools}, which this document does not mention");
     let hint = "if they are to go, write the pool with `size: 0`; if another document has this name, give one of them another";
     let error = Error::refused(NOT_MENTIONED, message).with_hint(hint);

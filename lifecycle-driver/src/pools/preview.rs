@@ -48,8 +48,7 @@ pub struct PoolsPreview {
     pub feasible: bool,
     /// The hostnames of the machines that will be replaced or released.
     pub releases: Vec<String>,
-    /// Describes which user allocated the existing machines, from which host and when. Absent if the pools have no
-    /// machines.
+    /// Describes who allocated the existing machines, from which host and when. Absent if there are none.
     pub got_by: Option<String>,
     /// The problems that prevent the plan from being applied.
     pub blockers: Vec<Problem>,
@@ -84,21 +83,16 @@ impl PoolsPreview {
     fn describe_turnover(&self, turnover: &Turnover) -> String {
         let name = &self.name;
         let replaced = turnover.replaced().min(self.releases.len());
-        let given_back = self.releases.len() - replaced;
+        let released = self.releases.len() - replaced;
         let share = |count| format_share(count, self.in_use, "machine");
         let mut parts = Vec::new();
         if replaced > 0 {
-            let at_a_time = turnover.describe_parallelism();
-            parts.push(format!(
-                "{} of {name} will be replaced{at_a_time}",
-                share(replaced)
-            ));
+            let (machines, at_a_time) = (share(replaced), turnover.describe_parallelism());
+            parts.push(format!("{machines} of {name} will be replaced{at_a_time}"));
         }
-        if given_back > 0 {
-            parts.push(format!(
-                "{} of {name} will be given back",
-                share(given_back)
-            ));
+        if released > 0 {
+            let machines = share(released);
+            parts.push(format!("{machines} of {name} will be given back"));
         }
         match turnover.added() {
             0 if parts.is_empty() => parts.push(format!("No machine of {name} will be given back")),
@@ -166,23 +160,19 @@ pub(super) fn preview_with_options<'a>(
         let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
         add_missed_members(ctx, &file.document, &mut snapshot).await?;
         let mut snapshot = snapshot.or_foreign();
-        let lacks_rights = check_cluster_access(file, &mut snapshot).await?;
-        let of_others = snapshot.owner_blocker();
-        let unmet = region_blocker(ctx, &file.document).await?;
+        let no_access = check_cluster_access(file, &mut snapshot).await?;
+        let foreign = snapshot.owner_blocker();
+        let unsupported = region_blocker(ctx, &file.document).await?;
         let before = snapshot.to_status(None);
         let mut state = ReconcileState::default();
-        state
-            .recovery
-            .restore_annotations(ctx, &mut snapshot, &spec, false)
-            .await?;
+        let recovery = &mut state.recovery;
+        let restoring = recovery.restore_annotations(ctx, &mut snapshot, &spec, false);
+        restoring.await?;
         snapshot.normalize_revisions(&file.document.revisions(&texts));
         snapshot.mark_wrong_images_outdated(&file.document);
         state.memory.load(&snapshot);
-        let document = &file.document;
-        state
-            .candidates
-            .refresh(ctx, document, &spec, &snapshot)
-            .await?;
+        let (document, candidates) = (&file.document, &mut state.candidates);
+        candidates.refresh(ctx, document, &spec, &snapshot).await?;
         let mut world = build_world(&snapshot, ctx, spec, &state);
         // A pool with too few machines of its own will allocate others later.
         reserve_members(document, &mut world, false);
@@ -201,15 +191,15 @@ pub(super) fn preview_with_options<'a>(
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
         let agreement = with_affected_machines(agreement, &snapshot, is_released);
         let agreement = with_allocations(agreement, &plan);
-        let tested_first = test_duration_warning(&file.document, &plan);
-        let left_out = check_user_data(file, &texts, &plan, &world).into_iter();
-        let (unusable, left_out): (Vec<Problem>, Vec<Problem>) =
-            left_out.partition(Problem::is_error);
+        let untimed_tests = test_duration_warning(&file.document, &plan);
+        let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
+        let (unusable, ignored): (Vec<Problem>, Vec<Problem>) =
+            ignored.partition(Problem::is_error);
         let lost = check_preserved_disks(ctx, file, &snapshot, &releases).await?;
         let (lost, unknown_disks): (Vec<Problem>, Vec<Problem>) =
             lost.into_iter().partition(Problem::is_error);
-        let pods_end = unmanaged_pods_warning(&snapshot, &releases).await?;
-        let unread = drain_permission_warnings(&snapshot, &releases).await?;
+        let unmanaged_pods = unmanaged_pods_warning(&snapshot, &releases).await?;
+        let unreadable = drain_permission_warnings(&snapshot, &releases).await?;
         // An empty plan releases no machine, so it has no such risk.
         let risk = redeployment_risk(&file.document);
         plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
@@ -218,9 +208,9 @@ pub(super) fn preview_with_options<'a>(
         let nodes = snapshot
             .members()
             .filter_map(|(machine, owner)| Some((owner.node.clone()?, machine.hostname.clone())));
-        let words = describe_actions(&plan, &hostnames.chain(nodes).collect());
+        let described = describe_actions(&plan, &hostnames.chain(nodes).collect());
         let start = plan.steps.first().map_or(0, |step| step.at_ms);
-        let steps = words.steps.iter().map(|step| {
+        let steps = described.steps.iter().map(|step| {
             let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
             let after = u32::try_from(step.at_ms.saturating_sub(start) / 1000);
             (after.unwrap_or(u32::MAX), actions.join(", "))
@@ -228,21 +218,16 @@ pub(super) fn preview_with_options<'a>(
         let blockers = plan.blockers.iter().cloned().map(Problem::from);
         let hostnames = hostname_table(&snapshot);
         let blockers = blockers.map(|problem| hostnames.named(problem));
-        let missing = missing.into_iter().chain(unmet).chain(lacks_rights);
-        let missing = missing.chain(of_others).chain(unusable);
+        let missing = missing.into_iter().chain(unsupported).chain(no_access);
+        let missing = missing.chain(foreign).chain(unusable);
         let missing = missing.chain(unlisted_pools_problem(file, &snapshot));
         let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
         state.candidates.explain_blockers(&mut blockers);
         let feasible = plan.feasible && blockers.is_empty();
-        let in_use = count(
-            snapshot
-                .members()
-                .filter(|(machine, _)| is_in_service(machine)),
-        );
+        let in_use = count(snapshot.member_machines().filter(|it| is_in_service(it)));
         let limited = without_repairs(&agreement, &snapshot);
-        let too_many = ctx
-            .limits
-            .limit_warning(Some(&limited), in_use, file.document.max_lost);
+        let max_lost = file.document.max_lost;
+        let too_many = ctx.limits.limit_warning(Some(&limited), in_use, max_lost);
         Ok(PoolsPreview {
             name: file.document.name.clone(),
             feasible,
@@ -255,11 +240,11 @@ pub(super) fn preview_with_options<'a>(
                 .unassigned_warnings()
                 .chain(snapshot.foreign_warnings())
                 .chain(skipped_machine_warnings(&decision))
-                .chain(tested_first)
-                .chain(left_out)
+                .chain(untimed_tests)
+                .chain(ignored)
                 .chain(unknown_disks)
-                .chain(pods_end)
-                .chain(unread)
+                .chain(unmanaged_pods)
+                .chain(unreadable)
                 .chain(too_many)
                 .collect(),
             steps: steps.collect(),
@@ -288,44 +273,42 @@ pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
 
 /// Returns a warning for each outdated machine that the engine skips because it is locked or in maintenance.
 pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
-    let said = decision.explain.iter().filter(|said| {
-        said.verdict == Verdict::Blocked
-            && said.facts.contains_key("why")
-            && said.subject.split('/').count() == 3
+    let skipped = decision.explain.iter().filter(|entry| {
+        entry.verdict == Verdict::Blocked
+            && entry.facts.contains_key("why")
+            && entry.subject.split('/').count() == 3
     });
-    let warnings = said.map(|said| {
-        let unblock = said.unblocks_when.first().map(ToString::to_string);
-        Problem::warning(LEFT_ALONE, &said.message).hint(unblock.unwrap_or_default())
+    let warnings = skipped.map(|entry| {
+        let unblock = entry.unblocks_when.first().map(ToString::to_string);
+        Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default())
     });
     warnings.collect()
 }
 
 /// Describes who allocated the oldest member, in case the user does not know that pools with this name exist.
 fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
-    let notes = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
+    let annotation = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
     let created = |machine: &&Machine| parse_timestamp(&machine.workload_annotations, CREATED);
-    let stays = |machine: &&Machine| !RELEASE_STATUSES.contains(&machine.status);
-    let held: Vec<&Machine> = snapshot.member_machines().filter(stays).collect();
-    let first = held
-        .iter()
-        .copied()
-        .min_by_key(|it| (created(it), it.system_id.clone()))?;
-    let mut said = match &*held {
+    let is_staying = |machine: &&Machine| !RELEASE_STATUSES.contains(&machine.status);
+    let members: Vec<&Machine> = snapshot.member_machines().filter(is_staying).collect();
+    let age = |machine: &&Machine| (created(machine), machine.system_id.clone());
+    let first = members.iter().copied().min_by_key(age)?;
+    let mut text = match &*members {
         [_] => format!("{} has a machine already", snapshot.name),
         all => format!("{} has {} machines already", snapshot.name, all.len()),
     };
     if let Some(owner) = &first.owner {
-        said.push_str(&format!(", got by {owner}"));
+        text.push_str(&format!(", got by {owner}"));
     }
-    let program = notes(first, BY).and_then(|text| ControllerId::parse(&text));
-    let host = program.and_then(|it| Some(it.place.split_once('/')?.0.to_owned()));
+    let controller = annotation(first, BY).and_then(|text| ControllerId::parse(&text));
+    let host = controller.and_then(|it| Some(it.instance.split_once('/')?.0.to_owned()));
     if let Some(host) = host.filter(|host| !host.is_empty()) {
-        said.push_str(&format!(" from {host}"));
+        text.push_str(&format!(" from {host}"));
     }
     if let Some(at) = created(&first) {
-        said.push_str(&format!(" at {}", moment_text(at)));
+        text.push_str(&format!(" at {}", moment_text(at)));
     }
-    Some(said)
+    Some(text)
 }
 
 #[cfg(test)]
@@ -344,7 +327,7 @@ mod tests {
     }
 
     /// Returns the preview of a rolling update that replaces every machine.
-    fn rollout(machines: u32, at_a_time: u32) -> PoolsPreview {
+    fn rollout_preview(machines: u32, at_a_time: u32) -> PoolsPreview {
         let of_pool = |number: u32, verb| Action::new("lab", "workers", &number.to_string(), verb);
         let deploy = |number: u32| {
             let verb = Verb::Deploy {
@@ -397,8 +380,8 @@ mod tests {
     }
 
     #[test]
-    fn a_rollout_of_300_machines_can_be_read() {
-        let preview = rollout(300, 1);
+    fn preview_of_300_machines_is_abbreviated() {
+        let preview = rollout_preview(300, 1);
         let ten = &preview.releases[..10].join(", ");
         let others = &preview.warnings[1..11];
         let others = others
@@ -421,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn the_hint_is_there_only_where_machines_are_replaced_one_at_a_time() {
+    fn max_parallel_hint_appears_only_for_serial_replacement() {
         for (machines, at_a_time, expected) in [
             (1, 1, "1 of 1 machine of lab will be replaced; "),
             (
@@ -435,7 +418,7 @@ mod tests {
                 "20 of 20 machines of lab will be replaced, 5 at a time; ",
             ),
         ] {
-            let text = rollout(machines, at_a_time).to_string();
+            let text = rollout_preview(machines, at_a_time).to_string();
             assert!(text.starts_with(expected), "{text}");
             assert_eq!(
                 text.contains("`max_parallel`"),

@@ -29,9 +29,7 @@ pub(super) struct Readiness {
 impl Readiness {
     /// Whether an unready machine still has time to become ready.
     pub(super) fn is_waiting(&self, now: Millis) -> bool {
-        self.unready
-            .values()
-            .any(|unready| !unready.is_overdue(now))
+        self.unready.values().any(|it| !it.is_overdue(now))
     }
 
     /// Runs the ready checks, and returns the deployed machines that are not ready. `repairs` is not changed: it is
@@ -50,38 +48,38 @@ impl Readiness {
             Some((machine, template, has_joined))
         });
         let deployed: Vec<_> = deployed.collect();
-        let answers = deployed
+        let results = deployed
             .iter()
             .map(|(it, template, _)| run_ready_checks(tick.ctx, it, template.ready.port));
-        let answers = join_all(answers).await;
+        let results = join_all(results).await;
         let mut unready = BTreeMap::new();
-        for ((machine, template, has_joined), why_not) in deployed.into_iter().zip(answers) {
+        for ((machine, template, has_joined), failure) in deployed.into_iter().zip(results) {
             let workers = snapshot.workers.as_ref();
-            let why_not = why_not.or_else(|| workers?.not_ready_reason(&machine.uid));
-            let known = self.unready.get(&machine.uid);
-            let state = if let Some(why) = why_not {
-                if known.is_none_or(|known| known.reason != why) {
+            let failure = failure.or_else(|| workers?.not_ready_reason(&machine.uid));
+            let previous = self.unready.get(&machine.uid);
+            let state = if let Some(reason) = failure {
+                if previous.is_none_or(|previous| previous.reason != reason) {
                     let (name, pool) = (&machine.name, &machine.pool);
-                    report.step(format!("{name} of {pool} is not ready: {why}"));
+                    report.step(format!("{name} of {pool} is not ready: {reason}"));
                 }
                 let ready = &template.ready;
                 let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
                 // If the pool has a repair policy, that policy decides when the machine is replaced.
                 let is_repaired = repairs.looks_after(&machine.pool);
-                let is_installed = repairs.is_redeploying(&machine.uid);
-                let within_s = match is_installed {
+                let is_redeploying = repairs.is_redeploying(&machine.uid);
+                let within_s = match is_redeploying {
                     true => 0,
                     false => replace_after_s.unwrap_or(ready.within_s),
                 };
                 Unready {
-                    reason: why,
-                    since_ms: known.map_or(snapshot.at_ms, |known| known.since_ms),
+                    reason,
+                    since_ms: previous.map_or(snapshot.at_ms, |previous| previous.since_ms),
                     within_ms: Millis::from(within_s) * 1000,
-                    then: match (replace_after_s, &template.sticky_tag) {
-                        (None, _) => TimeoutAction::Stays,
-                        _ if is_repaired && !is_installed => TimeoutAction::Stays,
-                        (Some(_), Some(_)) => TimeoutAction::IsInstalledAnew,
-                        (Some(_), None) => TimeoutAction::IsExchanged,
+                    on_timeout: match (replace_after_s, &template.sticky_tag) {
+                        (None, _) => TimeoutAction::Keep,
+                        _ if is_repaired && !is_redeploying => TimeoutAction::Keep,
+                        (Some(_), Some(_)) => TimeoutAction::Redeploy,
+                        (Some(_), None) => TimeoutAction::Replace,
                     },
                 }
             } else {
@@ -89,8 +87,8 @@ impl Readiness {
                 if has_joined || hook.await {
                     continue;
                 }
-                let why = format!("{} has not gone through", Hook::AfterDeploy);
-                Unready::pending(why, snapshot.at_ms)
+                let reason = format!("{} has not gone through", Hook::AfterDeploy);
+                Unready::pending(reason, snapshot.at_ms)
             };
             unready.insert(machine.uid, state);
         }
@@ -113,7 +111,6 @@ pub(super) async fn run_hook(
     let Some((machine, owner)) = snapshot.member(system_id) else {
         return false;
     };
-
     if runs.is_due(hook, &ctx.hooks, system_id, report.now_ms()) {
         match reload_if_owned(ctx, snapshot, machine).await {
             Ok(Some(_)) => {}
@@ -124,12 +121,8 @@ pub(super) async fn run_hook(
             }
         }
     }
-    runs.ensure_succeeded(
-        hook,
-        &ctx.hooks,
-        &snapshot.to_node_status(machine, owner),
-        report,
-    )
+    let node = snapshot.to_node_status(machine, owner);
+    runs.ensure_succeeded(hook, &ctx.hooks, &node, report)
 }
 
 /// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
@@ -155,8 +148,8 @@ async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
     if attempts.is_empty() {
         return false;
     }
-    let answered = tokio::time::timeout(PORT_TIMEOUT, select_ok(attempts)).await;
-    matches!(answered, Ok(Ok(_)))
+    let connected = tokio::time::timeout(PORT_TIMEOUT, select_ok(attempts)).await;
+    matches!(connected, Ok(Ok(_)))
 }
 
 /// Checks the machine's status, power state, ready checks and Node. Returns the reason if it is not ready.
@@ -176,13 +169,9 @@ pub(super) async fn unready_reason_for(
         return None;
     }
     let port = desired.template_for(owner).and_then(|it| it.ready.port);
-    let why = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
-    why.or_else(|| {
-        snapshot
-            .workers
-            .as_ref()?
-            .not_ready_reason(&machine.system_id)
-    })
+    let reason = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
+    let workers = snapshot.workers.as_ref();
+    reason.or_else(|| workers?.not_ready_reason(&machine.system_id))
 }
 
 /// Whether a port, a Node or a hook can show that this machine has booted.

@@ -71,8 +71,7 @@ impl TickPlan {
     }
 }
 
-/// Starts a tick. Cancels the drains whose `before_release` hook has failed, so that the next read shows them as
-/// cancelled.
+/// Starts a tick. Cancels the drains whose `before_release` hook has failed, before the machines are read.
 pub(super) async fn prepare_tick(
     ctx: &Context,
     desired: &DesiredState,
@@ -211,13 +210,12 @@ pub(super) fn plan_tick(
     state.memory.update(&decision);
     let cluster = decision.status.clusters.get(&desired.spec.id);
     let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
-    let is_done = !state.losses.is_exceeded()
-        && match document {
-            Some(_) => {
-                cluster.is_some_and(|it| it.state == State::Running) && is_settled(&snapshot, state)
-            }
-            None => status.machines.is_empty(),
-        };
+    let is_running = cluster.is_some_and(|cluster| cluster.state == State::Running);
+    let is_reached = match document {
+        Some(_) => is_running && is_settled(&snapshot, state),
+        None => status.machines.is_empty(),
+    };
+    let is_done = is_reached && !state.losses.is_exceeded();
     let is_busy = || {
         let mut machines = snapshot.member_machines();
         state.is_waiting(ctx, snapshot.at_ms) || machines.any(|it| is_transitional(it.status))
@@ -290,10 +288,8 @@ pub(super) async fn execute_tick(
         let mut executor = Executor::new(tick, state);
         plan.is_progressing |= Box::pin(executor.execute_actions(decision, &plan.world)).await?;
     }
-    let draining = state
-        .drains
-        .drain_workers(tick, decision, &mut state.reported);
-    plan.is_draining = Box::pin(draining).await?;
+    let (drains, reported) = (&mut state.drains, &mut state.reported);
+    plan.is_draining = Box::pin(drains.drain_workers(tick, decision, reported)).await?;
     plan.is_progressing |= plan.is_draining;
     Ok(())
 }
@@ -358,12 +354,8 @@ impl<'a> PoolsReconciler<'a> {
         let (ctx, desired) = (self.ctx, self.desired);
         let outcome = Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await;
         if outcome.is_err() && self.state.lease.is_deleted_by_other() {
-            let ReconcileState {
-                lease,
-                releases,
-                repairs,
-                ..
-            } = &mut self.state;
+            let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
+            let repairs = &mut self.state.repairs;
             let cleanup = release_own_allocations(ctx, desired, lease, releases, repairs, report);
             if let Err(error) = Box::pin(cleanup).await {
                 report.poll_failed(&error);
@@ -371,14 +363,8 @@ impl<'a> PoolsReconciler<'a> {
         }
         outcome?;
         let mut plan = self.last_plan.take().ok_or_else(|| self.timeout_error())?;
-        Box::pin(execute_tick(
-            ctx,
-            desired,
-            &mut plan,
-            &mut self.state,
-            report,
-        ))
-        .await?;
+        let state = &mut self.state;
+        Box::pin(execute_tick(ctx, desired, &mut plan, state, report)).await?;
         Ok(plan)
     }
 
@@ -396,13 +382,8 @@ impl Reconciler for PoolsReconciler<'_> {
 
     async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
         self.last_plan = None;
-        Box::pin(prepare_tick(
-            self.ctx,
-            self.desired,
-            &mut self.state,
-            report,
-        ))
-        .await;
+        let state = &mut self.state;
+        Box::pin(prepare_tick(self.ctx, self.desired, state, report)).await;
         Ok(())
     }
 
@@ -501,8 +482,8 @@ fn is_transitional(status: NodeStatus) -> bool {
 }
 
 fn stuck_error(name: &str, decision: &Decision, state: &ReconcileState) -> Error {
-    let why = state.waiting_reasons(decision);
-    let message = format!("{name} cannot go on: {}", why.join("; "));
+    let reasons = state.waiting_reasons(decision);
+    let message = format!("{name} cannot go on: {}", reasons.join("; "));
     let error = Error::refused(STUCK, message);
     if state.drains.has_unreachable_node() {
         return error.with_hint(

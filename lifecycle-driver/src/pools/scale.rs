@@ -13,7 +13,6 @@ use super::desired::{DesiredState, DocumentSizes, PoolsFile};
 use super::observe::{read_snapshot, read_snapshot_and_warn};
 use super::snapshot::Snapshot;
 use super::store::annotations::SIZES;
-use super::store::ownership::is_stable_member;
 use super::store::{annotate_all, annotate_if_owned};
 
 /// The bounds of a pool, and the size that `scale` has set.
@@ -22,7 +21,8 @@ struct SizeOverride {
     min: u32,
     max: u32,
     /// The `size` in the document. Changing it there cancels the override.
-    said: u32,
+    #[serde(rename = "said")]
+    document_size: u32,
     /// Absent if the document's size applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     size: Option<u32>,
@@ -41,14 +41,14 @@ fn format_overrides(sizes: &SizeOverrides) -> String {
 
 /// Returns the most recent entry for each pool from the annotations of all members.
 fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
-    let notes = snapshot.member_machines();
-    let notes = notes.filter_map(|machine| machine.workload_annotations.get(SIZES));
-    let notes = notes.filter_map(|text| serde_json::from_str::<SizeOverrides>(text).ok());
+    let entries = snapshot.member_machines();
+    let entries = entries.filter_map(|machine| machine.workload_annotations.get(SIZES));
+    let entries = entries.filter_map(|text| serde_json::from_str::<SizeOverrides>(text).ok());
     let mut latest = SizeOverrides::new();
-    for (pool, scaled) in notes.flatten() {
-        let known = latest.entry(pool).or_insert(scaled);
-        if scaled.at_ms > known.at_ms {
-            *known = scaled;
+    for (pool, entry) in entries.flatten() {
+        let known = latest.entry(pool).or_insert(entry);
+        if entry.at_ms > known.at_ms {
+            *known = entry;
         }
     }
     latest
@@ -56,26 +56,28 @@ fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
 
 /// Returns the minimum and maximum size of a scalable pool.
 pub(super) fn size_bounds(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
-    let scaled = size_overrides(snapshot).remove(pool)?;
-    Some((scaled.min, scaled.max))
+    let entry = size_overrides(snapshot).remove(pool)?;
+    Some((entry.min, entry.max))
 }
 
 /// Applies the stored sizes to a document, within its bounds. Returns whether any size has changed.
 pub(super) fn apply_size_overrides(
     snapshot: &Snapshot,
     document: &mut PoolsDocument,
-    said: &DocumentSizes,
+    document_sizes: &DocumentSizes,
 ) -> bool {
     let sizes = size_overrides(snapshot);
     let mut is_scaled = false;
     for pool in &mut document.pools {
-        let Some((least, most)) = pool.bounds() else {
+        let Some((min, max)) = pool.bounds() else {
             continue;
         };
-        let said = said.get(&pool.name).copied().unwrap_or(pool.size);
-        let scaled = sizes.get(&pool.name).filter(|it| it.said == said);
-        let wanted = scaled.and_then(|it| it.size);
-        let size = wanted.unwrap_or(said).clamp(least, most);
+        let document_size = document_sizes.get(&pool.name).copied().unwrap_or(pool.size);
+        let entry = sizes
+            .get(&pool.name)
+            .filter(|it| it.document_size == document_size);
+        let wanted = entry.and_then(|it| it.size);
+        let size = wanted.unwrap_or(document_size).clamp(min, max);
         is_scaled |= size != pool.size;
         pool.size = size;
     }
@@ -103,11 +105,11 @@ pub(super) async fn write_size_override(
             let hint = "change `min_size` and `max_size` in its document, and apply it";
             return Err(Error::invalid_input(message).with_hint(hint));
         }
-        Some(scaled) => (scaled.size, scaled.at_ms) = (Some(size), now),
+        Some(entry) => (entry.size, entry.at_ms) = (Some(size), now),
     }
-    let takers = snapshot.annotatable("nothing is scaled")?;
-    let marks = [(SIZES, format_overrides(&sizes))];
-    if annotate_all(ctx, &takers, &marks).await? {
+    let targets = snapshot.annotatable("nothing is scaled")?;
+    let updates = [(SIZES, format_overrides(&sizes))];
+    if annotate_all(ctx, &targets, &updates).await? {
         return Ok(pool);
     }
     let message = format!("no machine of {name} stays on which the size could be noted");
@@ -142,28 +144,28 @@ pub(super) async fn save_size_overrides(
     let known = size_overrides(snapshot);
     let wanted = document.pools.iter().filter_map(|pool| {
         let (min, max) = pool.bounds()?;
-        let said = desired.document_sizes.get(&pool.name).copied();
-        let said = said.unwrap_or(pool.size);
-        let known = known.get(&pool.name).copied().filter(|it| it.said == said);
-        let as_before = known.filter(|it| (it.min, it.max) == (min, max));
+        let document_size = desired.document_sizes.get(&pool.name).copied();
+        let document_size = document_size.unwrap_or(pool.size);
+        let known = known
+            .get(&pool.name)
+            .copied()
+            .filter(|it| it.document_size == document_size);
+        let unchanged = known.filter(|it| (it.min, it.max) == (min, max));
         let changed = SizeOverride {
             min,
             max,
-            said,
+            document_size,
             size: known.and_then(|it| it.size),
             at_ms: snapshot.at_ms,
         };
-        Some((pool.name.clone(), as_before.unwrap_or(changed)))
+        Some((pool.name.clone(), unchanged.unwrap_or(changed)))
     });
     let wanted = format_overrides(&wanted.collect());
-    let staying = snapshot
-        .member_machines()
-        .filter(|machine| is_stable_member(machine));
-    for machine in staying {
-        let noted = machine.workload_annotations.get(SIZES);
-        if noted.map_or("", |text| text) != wanted {
-            let marks = vec![(SIZES, wanted.clone())];
-            match annotate_if_owned(ctx, snapshot, machine, marks).await {
+    for machine in snapshot.stable_members() {
+        let stored = machine.workload_annotations.get(SIZES);
+        if stored.map_or("", |text| text) != wanted {
+            let updates = vec![(SIZES, wanted.clone())];
+            match annotate_if_owned(ctx, snapshot, machine, updates).await {
                 Err(error) if !may_succeed_later(&error) => return Err(error),
                 _ => {}
             }
@@ -190,10 +192,8 @@ fn only_scalable_pool(
 }
 
 fn not_scalable_error(name: &str, pool: &str, snapshot: &Snapshot) -> Error {
-    let pools: BTreeSet<&str> = snapshot
-        .members()
-        .filter_map(|it| it.1.pool.as_deref())
-        .collect();
+    let owners = snapshot.members().map(|(_, owner)| owner);
+    let pools: BTreeSet<&str> = owners.filter_map(|owner| owner.pool.as_deref()).collect();
     let message = match pool {
         "no pool" => format!("no pool of {name} has `min_size` and `max_size`"),
         pool if pools.contains(pool) => {

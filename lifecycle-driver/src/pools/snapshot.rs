@@ -18,7 +18,7 @@ use super::store::annotations::{
 };
 use super::store::ownership::{
     Caller, ForeignMachines, check_unlocked, claimed_owner, deduplicate_node_names, has_left_pool,
-    is_in_use, is_running, runs_other_image,
+    is_in_use, is_running, is_stable_member, runs_other_image,
 };
 use crate::cluster_manager::ManagedWorkers;
 use crate::inventory::to_engine_status;
@@ -111,8 +111,8 @@ impl Snapshot {
             let pool = owner.and_then(|owner| owner.pool.as_ref());
             let pool = pool.and_then(|name| document.pools.iter().find(|it| it.name == *name));
             if pool.is_some_and(|pool| runs_other_image(machine, &pool.image)) {
-                let notes = &mut machine.workload_annotations;
-                notes.insert(REVISION.to_owned(), String::new());
+                let annotations = &mut machine.workload_annotations;
+                annotations.insert(REVISION.to_owned(), String::new());
             }
         }
     }
@@ -122,22 +122,19 @@ impl Snapshot {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
             let pool = owner.and_then(|owner| spec.pool(owner.pool.as_ref()?));
-            let notes = &mut machine.workload_annotations;
-            if let Some((pool, noted)) = pool.zip(notes.get_mut(REVISION)) {
-                noted.clone_from(&pool.revision);
+            let annotations = &mut machine.workload_annotations;
+            if let Some((pool, revision)) = pool.zip(annotations.get_mut(REVISION)) {
+                revision.clone_from(&pool.revision);
             }
         }
     }
 
     /// Replaces equivalent revisions with the current one. `revisions` comes from [`PoolsDocument::revisions`].
     pub(super) fn normalize_revisions(&mut self, revisions: &BTreeMap<Rev, Rev>) {
-        let notes = self
-            .machines
-            .iter_mut()
-            .map(|it| &mut it.workload_annotations);
-        for noted in notes.filter_map(|notes| notes.get_mut(REVISION)) {
-            if let Some(today) = revisions.get(noted) {
-                noted.clone_from(today);
+        let machines = self.machines.iter_mut();
+        for revision in machines.filter_map(|it| it.workload_annotations.get_mut(REVISION)) {
+            if let Some(current) = revisions.get(revision) {
+                revision.clone_from(current);
             }
         }
     }
@@ -146,13 +143,13 @@ impl Snapshot {
     pub(super) fn separate_unassigned(&mut self) {
         self.machines.retain(|machine| {
             let owner = self.owners.get(&machine.system_id);
-            let is_unclear = is_in_use(machine) && owner.is_some_and(|it| it.pool.is_none());
-            if is_unclear {
+            let is_unassigned = is_in_use(machine) && owner.is_some_and(|it| it.pool.is_none());
+            if is_unassigned {
                 self.owners.remove(&machine.system_id);
                 self.unassigned
                     .insert(machine.system_id.clone(), machine.clone());
             }
-            !is_unclear
+            !is_unassigned
         });
     }
 
@@ -197,6 +194,16 @@ impl Snapshot {
         self.members().map(|(machine, _)| machine)
     }
 
+    pub(super) fn pool_members(&self, pool: &str) -> impl Iterator<Item = &Machine> {
+        let members = self.members();
+        members.filter_map(move |(it, owner)| (owner.pool.as_deref() == Some(pool)).then_some(it))
+    }
+
+    /// Returns the members that accept annotations and are not about to leave.
+    pub(super) fn stable_members(&self) -> impl Iterator<Item = &Machine> {
+        self.member_machines().filter(|it| is_stable_member(it))
+    }
+
     /// Returns the member with this system ID.
     pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
         self.machine(system_id).zip(self.owners.get(system_id))
@@ -210,8 +217,8 @@ impl Snapshot {
 
     /// Returns the machine for one of the engine's node names.
     pub(super) fn machine_for_node(&self, node: &str) -> Option<&Machine> {
-        let mut ours = self.members();
-        let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
+        let mut members = self.members();
+        let found = members.find(|(_, owner)| owner.node.as_deref() == Some(node));
         found.map(|(machine, _)| machine)
     }
 
@@ -244,13 +251,13 @@ impl Snapshot {
     }
 
     pub(super) fn to_status(&self, state: Option<String>) -> Look {
-        let mut look = Look {
+        let mut status = Look {
             at_ms: self.at_ms,
             state,
             ..Look::default()
         };
         for (machine, owner) in self.members() {
-            look.machines.push(MachineSeen {
+            status.machines.push(MachineSeen {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
                 status: to_engine_status(machine.status),
@@ -259,9 +266,9 @@ impl Snapshot {
                 since_ms: self.at_ms,
                 back: false,
             });
-            look.nodes.push(self.to_node_status(machine, owner));
+            status.nodes.push(self.to_node_status(machine, owner));
         }
-        look
+        status
     }
 
     pub(super) fn is_in_maintenance(&self, machine: &Machine) -> bool {
@@ -270,9 +277,9 @@ impl Snapshot {
 
     /// Returns the public status of a member, which hooks receive too.
     pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
-        let marks = &machine.workload_annotations;
+        let annotations = &machine.workload_annotations;
         let is_ready = is_running(machine)
-            && marks.contains_key(JOINED)
+            && annotations.contains_key(JOINED)
             && !self.unready.contains_key(&machine.system_id);
         NodeSeen {
             name: machine.hostname.clone(),
@@ -286,10 +293,10 @@ impl Snapshot {
                 machine.status_name.clone()
             },
             ready: is_ready,
-            cordoned: marks.contains_key(LEAVING)
-                || marks.contains_key(REMOVED)
+            cordoned: annotations.contains_key(LEAVING)
+                || annotations.contains_key(REMOVED)
                 || self.is_in_maintenance(machine),
-            created_ms: parse_timestamp(marks, CREATED),
+            created_ms: parse_timestamp(annotations, CREATED),
             addresses: addresses::addresses_of(machine),
         }
     }
@@ -310,16 +317,11 @@ impl Snapshot {
         let Some(machine) = machines.find(|it| it.system_id == system_id) else {
             return;
         };
-        let notes = &mut machine.workload_annotations;
-        notes.extend(
-            found
-                .into_iter()
-                .map(|(key, value)| (key.to_owned(), value)),
-        );
-        notes
-            .entry(CREATED.to_owned())
-            .or_insert_with(|| self.at_ms.to_string());
-        if let Some(owner) = parse_owner(notes) {
+        let annotations = &mut machine.workload_annotations;
+        annotations.extend(found.into_iter().map(|(key, value)| (key.into(), value)));
+        let created = annotations.entry(CREATED.to_owned());
+        created.or_insert_with(|| self.at_ms.to_string());
+        if let Some(owner) = parse_owner(annotations) {
             self.owners.insert(system_id.to_owned(), owner);
         }
     }
@@ -340,10 +342,9 @@ impl Snapshot {
 
     /// Returns when each machine was last readmitted, by system ID.
     pub(super) fn readmitted(&self) -> BTreeMap<String, Millis> {
-        let marks = self
-            .members()
-            .filter_map(|(it, _)| it.workload_annotations.get(READMITTED));
-        let entries = marks.flat_map(|text| text.split(' '));
+        let machines = self.member_machines();
+        let values = machines.filter_map(|it| it.workload_annotations.get(READMITTED));
+        let entries = values.flat_map(|text| text.split(' '));
         let mut latest = BTreeMap::new();
         for (id, at) in entries.filter_map(|it| it.split_once('=')) {
             let at_ms = latest.entry(id.to_owned()).or_default();
@@ -370,9 +371,9 @@ impl Snapshot {
     pub(super) fn check_maintenance(&self) -> Result<(), Error> {
         // `add_machine` gives machines that are being serviced the maintenance tag, but they do not block a deletion.
         let is_serviced = |it: &&Machine| is_under_way(&it.workload_annotations);
-        let held = self.member_machines().filter(|it| !is_serviced(it));
-        let worked_on = held.filter(|it| self.is_in_maintenance(it));
-        let hostnames = worked_on.map(|it| &*it.hostname).collect();
+        let members = self.member_machines().filter(|it| !is_serviced(it));
+        let in_maintenance = members.filter(|it| self.is_in_maintenance(it));
+        let hostnames = in_maintenance.map(|it| &*it.hostname).collect();
         inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
 
@@ -406,10 +407,10 @@ impl Snapshot {
     /// Whether Kubernetes still has the Node of a released machine.
     pub(super) fn has_leftover_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
-            let is_left = |it: &Machine| {
+            let is_leftover = |it: &Machine| {
                 to_engine_status(it.status).is_returning() && workers.has_node(&it.system_id)
             };
-            !workers.left_over.is_empty() || self.member_machines().any(is_left)
+            !workers.left_over.is_empty() || self.member_machines().any(is_leftover)
         })
     }
 }
@@ -427,25 +428,25 @@ pub(super) struct Unready {
     /// How long the machine may stay unready.
     pub(super) within_ms: Millis,
     /// Applies when that time is over, if the machine was ready before.
-    pub(super) then: TimeoutAction,
+    pub(super) on_timeout: TimeoutAction,
 }
 
 /// The response to an in-use machine that stays unready for too long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TimeoutAction {
-    Stays,
-    IsInstalledAnew,
-    IsExchanged,
+    Keep,
+    Redeploy,
+    Replace,
 }
 
 impl Unready {
     /// Creates the state of a machine that has failed no check, and therefore never times out.
-    pub(super) fn pending(why: String, since_ms: Millis) -> Self {
+    pub(super) fn pending(reason: String, since_ms: Millis) -> Self {
         Self {
-            reason: why,
+            reason,
             since_ms,
             within_ms: Millis::MAX,
-            then: TimeoutAction::Stays,
+            on_timeout: TimeoutAction::Keep,
         }
     }
 
@@ -458,11 +459,11 @@ impl Unready {
     }
 
     pub(super) fn must_be_replaced(&self, now: Millis) -> bool {
-        self.then != TimeoutAction::Stays && self.is_overdue(now)
+        self.on_timeout != TimeoutAction::Keep && self.is_overdue(now)
     }
 
     /// Whether the pool must replace the machine with a different one.
     pub(super) fn must_be_excluded(&self, now: Millis) -> bool {
-        self.then == TimeoutAction::IsExchanged && self.is_overdue(now)
+        self.on_timeout == TimeoutAction::Replace && self.is_overdue(now)
     }
 }

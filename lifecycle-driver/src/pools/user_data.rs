@@ -23,12 +23,17 @@ pub(super) fn check_user_data(
         let Some(text) = texts.get(&pool.name) else {
             continue;
         };
-        let may_deploy = has_action(plan, "deploy", &pool.name) || is_unfinished(world, &pool.name);
+        let deploys = |verb: &Verb| matches!(verb, Verb::Deploy { .. });
+        let may_deploy = has_action(plan, deploys, &pool.name) || is_unfinished(world, &pool.name);
         let is_fatal = may_deploy && user_data_error(text).is_some();
-        problems.extend(user_data_problems(text).iter().map(|what| match is_fatal {
-            true => located_problem(file, index, what),
-            false => located_problem(file, index, what).into_warning(),
-        }));
+        problems.extend(
+            user_data_problems(text)
+                .iter()
+                .map(|detail| match is_fatal {
+                    true => located_problem(file, index, detail),
+                    false => located_problem(file, index, detail).into_warning(),
+                }),
+        );
     }
     problems
 }
@@ -43,8 +48,8 @@ pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
     let problems = pools
         .filter(|(_, pool)| pool.size > 0)
         .filter_map(|(index, pool)| {
-            let what = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
-            Some(located_problem(file, index, &what))
+            let detail = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
+            Some(located_problem(file, index, &detail))
         });
     match &*problems.collect::<Vec<_>>() {
         [] => Ok(()),
@@ -74,25 +79,24 @@ pub(super) fn skip_unusable_replacements(
         let template = desired.templates.get(&pool.name);
         let text = template.and_then(|template| template.user_data.as_deref());
         let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
-        if let Some(what) = text.and_then(user_data_error) {
+        if let Some(detail) = text.and_then(user_data_error) {
             actions.retain(|action| !replaces(action));
-            problems.push(unlocated_problem(&pool.name, index, &what));
+            problems.push(unlocated_problem(&pool.name, index, &detail));
         }
     }
     (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
-fn located_problem(file: &PoolsFile, index: usize, what: &str) -> Problem {
-    unlocated_problem(&file.document.pools[index].name, index, what).located(&file.positions)
+fn located_problem(file: &PoolsFile, index: usize, detail: &str) -> Problem {
+    unlocated_problem(&file.document.pools[index].name, index, detail).located(&file.positions)
 }
 
-fn unlocated_problem(pool: &str, index: usize, what: &str) -> Problem {
-    let message = format!("`user_data` of {pool} {what}");
+fn unlocated_problem(pool: &str, index: usize, detail: &str) -> Problem {
+    let message = format!("`user_data` of {pool} {detail}");
     Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
 }
 
-/// Whether a pool has fewer up-to-date machines than its size. A watch deploys the rest later, even if no plan can do
-/// so now.
+/// Whether a pool lacks up-to-date machines. A watch deploys them later, even if no plan can do so now.
 fn is_unfinished(world: &World, pool: &str) -> bool {
     let mut specs = world.desired.clusters.iter().filter_map(|it| it.pool(pool));
     specs.any(|spec| {

@@ -65,7 +65,7 @@ impl From<PathBuf> for PoolsSource {
 type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
 
 impl PoolsSource {
-    fn read(&self) -> Result<LoadedDocument, Error> {
+    fn load(&self) -> Result<LoadedDocument, Error> {
         let file = match self {
             Self::Document(file) => (**file).clone(),
             Self::File(path) => PoolsFile::read(path)?,
@@ -90,7 +90,7 @@ pub(super) async fn run_continuously(
     let mut reconciler = ContinuousReconciler {
         ctx,
         source,
-        read: source.read()?,
+        loaded: source.load()?,
         state: ReconcileState::with_repairs(repairs),
         reported: BTreeSet::new(),
         desired: None,
@@ -107,7 +107,7 @@ pub(super) async fn run_continuously(
 struct ContinuousReconciler<'a> {
     ctx: &'a Context,
     source: &'a PoolsSource,
-    read: LoadedDocument,
+    loaded: LoadedDocument,
     state: ReconcileState,
     /// The errors and waiting reasons that have been reported since the last progress.
     reported: BTreeSet<String>,
@@ -123,10 +123,8 @@ struct ContinuousReconciler<'a> {
 impl ContinuousReconciler<'_> {
     /// Starts a tick, after validating the document if it is new or the last tick failed.
     async fn begin_tick(&mut self, report: &Reporter) -> Result<(), Error> {
-        self.state
-            .observer
-            .init_event_cursor(&self.ctx.maas)
-            .await?;
+        let observer = &mut self.state.observer;
+        observer.init_event_cursor(&self.ctx.maas).await?;
         let desired = match self.desired.take() {
             Some(desired) => desired,
             None => self.load_desired_state().await?,
@@ -138,25 +136,21 @@ impl ContinuousReconciler<'_> {
 
     /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
     fn recover<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
-        result
-            .map_err(|error| self.record_failure(&error, report))
-            .ok()
+        let record = |error| self.record_failure(&error, report);
+        result.map_err(record).ok()
     }
 
     /// Runs the preflight checks, and computes the desired state.
     async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
         let ctx = self.ctx;
-        let file = &resolve_document(ctx, &self.read.0).await?.into_owned();
+        let file = &resolve_document(ctx, &self.loaded.0).await?.into_owned();
         check_user_data_size(file)?;
         let mut snapshot = check_preconditions(ctx, file).await?;
         let mut problems = missing_images(ctx, file).await?;
         problems.extend(unlisted_pools_problem(file, &snapshot));
         problems.extend(check_cluster_access(file, &mut snapshot).await?);
-        problems.extend(
-            snapshot
-                .owner_blocker()
-                .filter(|_| !self.state.observer.has_had_members()),
-        );
+        let has_had_members = self.state.observer.has_had_members();
+        problems.extend(snapshot.owner_blocker().filter(|_| !has_had_members));
         problems.extend(user_data_blockers(ctx, file).await?);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
@@ -177,19 +171,16 @@ impl ContinuousReconciler<'_> {
         snapshot: &Snapshot,
         fingerprint: String,
     ) -> Result<(), Error> {
-        let (limits, of_document) = (&self.ctx.limits, file.document.max_lost);
+        let (limits, document_limit) = (&self.ctx.limits, file.document.max_lost);
         let is_checked = self.within_limit.as_ref() == Some(&fingerprint);
-        if is_checked || limits.loss_limit(of_document).is_none() {
+        if is_checked || limits.loss_limit(document_limit).is_none() {
             return Ok(());
         }
         let preview = preview_apply(self.ctx, file).await?;
         if let Some(needed) = &preview.agreement {
             limits.check_saved_plan(needed)?;
-            limits.check_limit(
-                &without_repairs(needed, snapshot),
-                preview.in_use,
-                of_document,
-            )?;
+            let counted = without_repairs(needed, snapshot);
+            limits.check_limit(&counted, preview.in_use, document_limit)?;
         }
         self.within_limit = Some(fingerprint);
         Ok(())
@@ -197,42 +188,40 @@ impl ContinuousReconciler<'_> {
 
     /// Sleeps until MAAS or the document changes, or a full poll is due.
     async fn wait_for_change(&mut self, plan: &TickPlan) {
-        let is_noted = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
-        let pauses = match self.read.0.document.pools.iter().any(is_noted) {
+        let lacks_events = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
+        let polls = match self.loaded.0.document.pools.iter().any(lacks_events) {
             true => ANNOTATION_POLL_INTERVAL,
             false => FULL_POLL_INTERVAL,
         };
         let nodes = plan.status.nodes.iter();
-        let ours: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
-        for _ in 0..pauses {
-            self.state
-                .repairs
-                .run_during(self.ctx.clock.sleep(IDLE_INTERVAL))
-                .await;
-            let concerns = |node: &String| !plan.is_done || ours.contains(&**node);
+        let members: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
+        for _ in 0..polls {
+            let sleep = self.ctx.clock.sleep(IDLE_INTERVAL);
+            self.state.repairs.run_during(sleep).await;
+            let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
             match self.state.observer.poll_events(&self.ctx.maas).await {
-                Ok(nodes) if !nodes.iter().any(concerns) => {}
+                Ok(nodes) if !nodes.iter().any(is_relevant) => {}
                 // After an error, the next tick reports the cause.
                 _ => return,
             }
-            if self.source.read().map_or(true, |now| now != self.read) {
+            if self.source.load().map_or(true, |now| now != self.loaded) {
                 return;
             }
         }
     }
 
     fn reload_document(&mut self, report: &Reporter) {
-        match self.source.read() {
-            Ok(now) if now != self.read => {
+        match self.source.load() {
+            Ok(now) if now != self.loaded => {
                 report.step(format!("{} is described anew", now.0.document.name));
                 // The state belongs to the pools with the previous name.
-                if now.0.document.name != self.read.0.document.name {
+                if now.0.document.name != self.loaded.0.document.name {
                     self.state = ReconcileState::with_repairs(self.state.repairs.anew());
                     self.within_limit = None;
                 }
                 self.state.lease.restart();
                 self.state.reported.clear();
-                (self.read, self.desired, self.failures) = (now, None, 0);
+                (self.loaded, self.desired, self.failures) = (now, None, 0);
                 self.reported.clear();
             }
             Ok(_) => {}
@@ -249,21 +238,20 @@ impl ContinuousReconciler<'_> {
     }
 
     /// Reports a new error with its consequence.
-    fn warn_once(&mut self, error: &Error, then: &str, report: &Reporter) {
+    fn warn_once(&mut self, error: &Error, consequence: &str, report: &Reporter) {
         if self.reported.insert(error.to_string()) {
             let mut problem = Problem::from_error(error);
-            problem.message = format!("{}; {then}", problem.message);
+            problem.message = format!("{}; {consequence}", problem.message);
             report.warn(problem);
         }
     }
 
-    /// Reports the reasons for waiting, or that the pools are up to date. In the latter case, also untags released
-    /// machines.
+    /// Reports why the pools are waiting. If they are up to date, reports that and untags released machines.
     async fn report_idle(&mut self, plan: &TickPlan, report: &Reporter) {
         if !plan.is_done {
-            for why in self.state.waiting_reasons(&plan.decision) {
-                if self.reported.insert(why.clone()) {
-                    report.step(format!("waiting: {why}"));
+            for reason in self.state.waiting_reasons(&plan.decision) {
+                if self.reported.insert(reason.clone()) {
+                    report.step(format!("waiting: {reason}"));
                 }
             }
         } else if self.reported.insert("done".to_owned()) {
@@ -333,14 +321,8 @@ impl Reconciler for ContinuousReconciler<'_> {
         let (Next::Execute(plan), Some(desired)) = (&next, &self.desired) else {
             return Ok(next);
         };
-        let result = Box::pin(persist_tick(
-            self.ctx,
-            desired,
-            plan,
-            &mut self.state,
-            report,
-        ))
-        .await;
+        let state = &mut self.state;
+        let result = Box::pin(persist_tick(self.ctx, desired, plan, state, report)).await;
         self.is_rescaled = result.is_ok() && plan.is_rescaled(desired);
         Ok(self.recover(result, report).map_or(Next::Wait, |()| next))
     }
@@ -358,9 +340,8 @@ impl Reconciler for ContinuousReconciler<'_> {
             }
         }
         if let Some(refusal) = plan.take_refusal(&mut self.state.losses) {
-            self.state
-                .reported
-                .warn(Problem::from_error(&refusal), report);
+            let problem = Problem::from_error(&refusal);
+            self.state.reported.warn(problem, report);
         }
         if self.failures > 0 {
             report.step("the cause is gone, and it goes on");
@@ -378,14 +359,13 @@ impl Reconciler for ContinuousReconciler<'_> {
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
         let Some(plan) = self.last.take() else {
-            let pause = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
-            return clock.sleep(pause.min(MAX_BACKOFF)).await;
+            let delay = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
+            return clock.sleep(delay.min(MAX_BACKOFF)).await;
         };
         let state = &mut self.state;
         if plan.is_progressing && !plan.is_done {
-            let resting =
-                sleep_until_next_tick(self.ctx, plan.is_waiting_for_maas(), state, report);
-            Box::pin(resting).await;
+            let sleep = sleep_until_next_tick(self.ctx, plan.is_waiting_for_maas(), state, report);
+            Box::pin(sleep).await;
         } else {
             Box::pin(self.wait_for_change(&plan)).await;
         }
@@ -395,10 +375,8 @@ impl Reconciler for ContinuousReconciler<'_> {
 /// Returns the errors in user data that block the plan. Computes the plan only if the user data has problems.
 async fn user_data_blockers(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
     let texts = file.user_data()?;
-    if texts
-        .values()
-        .all(|text| user_data_problems(text).is_empty())
-    {
+    let is_valid = |text: &String| user_data_problems(text).is_empty();
+    if texts.values().all(is_valid) {
         return Ok(Vec::new());
     }
     let mut blockers = preview_apply(ctx, file).await?.blockers;

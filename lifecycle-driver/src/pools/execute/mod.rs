@@ -43,6 +43,10 @@ impl<'a> Executor<'a> {
         Self { tick, state }
     }
 
+    fn warn(&mut self, problem: Problem) {
+        self.state.reported.warn(problem, self.tick.report);
+    }
+
     /// Does the work of each tick that is not an action of the engine.
     pub(super) async fn maintain_members(&mut self) -> Result<(), Error> {
         self.retire_failed_machines().await?;
@@ -65,34 +69,27 @@ impl<'a> Executor<'a> {
             if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
                 && let Err(error) = addresses::reserve_released(ctx, &now, self.tick.report).await
             {
-                self.state
-                    .reported
-                    .warn(Problem::from_error(&error), self.tick.report);
+                self.warn(Problem::from_error(&error));
             }
         }
         Ok(())
     }
 
-    /// Marks machines broken that failed their tests before deployment, so that they are not deployed until marked
-    /// fixed.
+    /// Marks machines broken that failed their tests before deployment, so that no pool allocates them again.
     pub(super) async fn retire_failed_machines(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        for machine in snapshot
-            .member_machines()
-            .filter(|it| failed_initial_tests(it))
-        {
-            let Some(now) = reload_if_owned(ctx, snapshot, machine)
-                .await?
-                .filter(failed_initial_tests)
-            else {
+        let members = snapshot.member_machines();
+        for machine in members.filter(|machine| failed_initial_tests(machine)) {
+            let now = reload_if_owned(ctx, snapshot, machine).await?;
+            let Some(now) = now.filter(failed_initial_tests) else {
                 continue;
             };
-            let why = describe_test_failure(ctx, &now).await?;
-            Guard::new(ctx).mark_broken(&now, &why).await?;
+            let reason = describe_test_failure(ctx, &now).await?;
+            Guard::new(ctx).mark_broken(&now, &reason).await?;
             self.state.releases.mark_released(&now.system_id);
             remove_annotations(ctx, &now).await?;
             let message = format!(
-                "{} is marked as broken, and another machine is taken: {why}",
+                "{} is marked as broken, and another machine is taken: {reason}",
                 now.hostname
             );
             let error = Error::refused(TESTS_FAILED, message)
@@ -123,17 +120,14 @@ impl<'a> Executor<'a> {
                     acted = true;
                     continue;
                 }
-                if !self
-                    .state
-                    .releases
-                    .is_due(system_id, self.tick.ctx, report.now_ms())
-                    || !self.run_before_release(system_id).await
-                {
+                let (ctx, now) = (self.tick.ctx, report.now_ms());
+                let is_due = self.state.releases.is_due(system_id, ctx, now);
+                if !is_due || !self.run_before_release(system_id).await {
                     continue;
                 }
             }
-            if let Some(words) = describe_action(snapshot, action) {
-                report.announce(words).await;
+            if let Some(message) = describe_action(snapshot, action) {
+                report.announce(message).await;
                 self.state.overrun.record_action();
                 acted = true;
             }
@@ -159,8 +153,8 @@ impl<'a> Executor<'a> {
     /// Executes one action. An error that another machine or a later tick may resolve becomes a warning.
     pub(super) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
         // Without boxing, the future would contain every action's future and overflow the stack in unoptimised builds.
-        let done = Box::pin(self.dispatch(action)).await;
-        match done {
+        let result = Box::pin(self.dispatch(action)).await;
+        match result {
             Err(error) if may_succeed_later(&error) || is_deploy_rejected(&action.verb, &error) => {
                 if let Verb::Release { system_id, .. } = &action.verb
                     && let Some(machine) = self.tick.snapshot.machine(system_id)
@@ -170,26 +164,24 @@ impl<'a> Executor<'a> {
                     let mut problem = Problem::from_error(&error);
                     let (name, cause) = (&machine.hostname, &problem.message);
                     problem.message = format!("{name} is not given back yet: {cause}");
-                    self.state.reported.warn(problem, self.tick.report);
+                    self.warn(problem);
                     return Ok(());
                 }
                 if let Verb::Deploy { system_id, .. } = &action.verb {
                     self.state.candidates.record_refusal(system_id, &error);
                 }
-                self.state
-                    .reported
-                    .warn(Problem::from_error(&error), self.tick.report);
+                self.warn(Problem::from_error(&error));
                 Ok(())
             }
-            done => done,
+            result => result,
         }
     }
 
     async fn dispatch(&mut self, action: &Action) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        let template = action
-            .pool()
-            .and_then(|pool| self.tick.desired.templates.get(pool));
+        let (tick, templates) = (self.tick, &self.tick.desired.templates);
+        let template = action.pool().and_then(|pool| templates.get(pool));
+        let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
         match (&action.verb, snapshot.target_of(action)) {
             (Verb::Allocate { .. }, Some(machine)) => {
                 Box::pin(self.allocate(action, machine, template)).await
@@ -206,30 +198,16 @@ impl<'a> Executor<'a> {
             ) => self.record_timestamp(field, node.as_deref(), *value).await,
             (Verb::Drain { .. }, Some(machine)) => {
                 check_redeployable(ctx, machine, template).await?;
-                begin_drain(self.tick, &mut self.state.lease, machine)
-                    .await
-                    .map(drop)
+                begin_drain(tick, lease, machine).await.map(drop)
             }
             (Verb::CancelDrain { .. }, Some(machine)) => {
-                cancel_drain(
-                    self.tick,
-                    &mut self.state.lease,
-                    &mut self.state.hooks,
-                    machine,
-                )
-                .await
+                cancel_drain(tick, lease, hooks, machine).await
             }
             (Verb::Release { erase, .. }, Some(machine)) => {
-                let given = template.map(|template| (template, *erase));
-                Box::pin(release_machine(
-                    self.tick,
-                    &mut self.state.lease,
-                    &mut self.state.releases,
-                    &mut self.state.repairs,
-                    machine,
-                    given,
-                ))
-                .await
+                let described = template.map(|template| (template, *erase));
+                let (releases, repairs) = (&mut self.state.releases, &mut self.state.repairs);
+                let release = release_machine(tick, lease, releases, repairs, machine, described);
+                Box::pin(release).await
             }
             (Verb::PowerOn { .. }, Some(machine)) => Box::pin(self.power_on(machine)).await,
             (Verb::DeleteNodeObject { node }, _) => match &snapshot.workers {
@@ -265,28 +243,23 @@ impl<'a> Executor<'a> {
         node: Option<&str>,
         at_ms: Millis,
     ) -> Result<(), Error> {
+        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         match field {
             RecordField::JoinedMs => {
-                if let Some(machine) =
-                    node.and_then(|node| self.tick.snapshot.machine_for_node(node))
-                {
-                    let mut marks = vec![(JOINED, at_ms.to_string())];
-                    marks.extend(addresses::initial_annotation(machine));
-                    marks.extend(
-                        self.tick
-                            .desired
-                            .kubernetes
-                            .as_ref()
-                            .map(|_| (WORKER, "yes".to_owned())),
-                    );
-                    annotate_if_owned(self.tick.ctx, self.tick.snapshot, machine, marks).await?;
+                if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
+                    let mut updates = vec![(JOINED, at_ms.to_string())];
+                    updates.extend(addresses::initial_annotation(machine));
+                    if self.tick.desired.kubernetes.is_some() {
+                        updates.push((WORKER, "yes".to_owned()));
+                    }
+                    annotate_if_owned(ctx, snapshot, machine, updates).await?;
                 }
             }
             RecordField::ProvisionedMs => {
                 self.state.memory.set_provisioned(at_ms);
-                for machine in self.tick.snapshot.member_machines() {
-                    let marks = vec![(COMPLETE, at_ms.to_string())];
-                    annotate_if_owned(self.tick.ctx, self.tick.snapshot, machine, marks).await?;
+                for machine in snapshot.member_machines() {
+                    let updates = vec![(COMPLETE, at_ms.to_string())];
+                    annotate_if_owned(ctx, snapshot, machine, updates).await?;
                 }
             }
             RecordField::UpdateStartedMs => self.state.memory.set_update_started(at_ms),
@@ -307,23 +280,23 @@ impl<'a> Executor<'a> {
         let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
         let system_id = &machine.system_id;
         let node = node_name(pool, system_id);
-        let mut marks = vec![
+        let mut updates = vec![
             (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),
             (CREATED, report.now_ms().to_string()),
             // Clear the value from an earlier allocation.
             (TESTED, String::new()),
         ];
-        marks.extend(self.state.lease.annotations(report));
+        updates.extend(self.state.lease.annotations(report));
         let agreed = ctx.limits.agreement.as_ref();
-        marks.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
+        updates.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
         match template.map(|template| template.erase) {
-            Some(Erase::Quick) => marks.push((ERASE, "quick".to_owned())),
-            Some(Erase::Secure) => marks.push((ERASE, "secure".to_owned())),
+            Some(Erase::Quick) => updates.push((ERASE, "quick".to_owned())),
+            Some(Erase::Secure) => updates.push((ERASE, "secure".to_owned())),
             Some(Erase::None) | None => {}
         }
         // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
-        let forgotten = match template.and_then(Template::preserved_disks) {
-            Some(keeps) => Some(hide_preserved_disks(ctx, system_id, keeps).await?),
+        let hidden = match template.and_then(Template::preserved_disks) {
+            Some(preserved) => Some(hide_preserved_disks(ctx, system_id, preserved).await?),
             None => None,
         };
         let agent_name = agent_name(cluster);
@@ -334,21 +307,21 @@ impl<'a> Executor<'a> {
         if let Err(error) = allocated
             && !was_allocated(ctx, system_id, agent_name.clone(), &error).await?
         {
-            return Err(match &forgotten {
+            return Err(match &hidden {
                 Some(disks) => restore_hidden_disks(ctx, disks, &agent_name, error).await,
                 None => error,
             });
         }
         let tag = template.and_then(|template| template.sticky_tag.as_ref());
         if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
-            marks.push((NEW, "yes".to_owned()));
+            updates.push((NEW, "yes".to_owned()));
         }
-        if tag.is_some() && forgotten.is_none() {
-            marks.push((NOTHING_KEPT, "yes".to_owned()));
+        if tag.is_some() && hidden.is_none() {
+            updates.push((NOTHING_KEPT, "yes".to_owned()));
         }
         let complete = self.state.memory.provisioned_ms();
-        marks.extend(complete.map(|at| (COMPLETE, at.to_string())));
-        ctx.annotate(system_id, marks).await
+        updates.extend(complete.map(|at| (COMPLETE, at.to_string())));
+        ctx.annotate(system_id, updates).await
     }
 
     /// Deploys an allocated machine. Writes its revision only after MAAS accepts the request, because another
@@ -357,25 +330,23 @@ impl<'a> Executor<'a> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         // If the machine is no longer Allocated, another controller has started its deployment.
         let is_allocated = |now: &Machine| now.status == NodeStatus::Allocated;
-        let now = reload_if_owned(ctx, snapshot, machine)
-            .await?
-            .filter(is_allocated);
-        let Some(now) = now else { return Ok(()) };
+        let now = reload_if_owned(ctx, snapshot, machine).await?;
+        let Some(now) = now.filter(is_allocated) else {
+            return Ok(());
+        };
         if !ensure_tested(self.tick, &now, template).await? {
             return Ok(());
         }
-        self.tick
-            .report
-            .announce(format!("deploying {}", now.hostname))
-            .await;
+        let step = format!("deploying {}", now.hostname);
+        self.tick.report.announce(step).await;
         // The event consumer may block, so check ownership again.
-        let now = reload_if_owned(ctx, snapshot, machine)
-            .await?
-            .filter(is_allocated);
-        let Some(now) = now else { return Ok(()) };
+        let now = reload_if_owned(ctx, snapshot, machine).await?;
+        let Some(now) = now.filter(is_allocated) else {
+            return Ok(());
+        };
         prepare_deployment(self.tick, &now, template).await?;
         let node = now.workload_annotations.get(NODE_ANNOTATION);
-        let origin = DeploymentRecord {
+        let record = DeploymentRecord {
             node: node.cloned().unwrap_or_default(),
             revision: template.revision.clone(),
         };
@@ -383,11 +354,11 @@ impl<'a> Executor<'a> {
         let options = template
             .deploy_options()
             .agent_name(agent_name(&snapshot.name))
-            .comment(origin.to_comment());
+            .comment(record.to_comment());
         Guard::new(ctx).deploy(&now, &options).await?;
         let started = ctx.now_ms().to_string();
-        let marks = vec![(REVISION, origin.revision), (STARTED, started)];
-        ctx.annotate(&machine.system_id, marks).await
+        let updates = vec![(REVISION, record.revision), (STARTED, started)];
+        ctx.annotate(&machine.system_id, updates).await
     }
 }
 
@@ -423,7 +394,7 @@ async fn prepare_deployment(
         add_to_pool_tag(tick.ctx, tag, &machine.system_id).await?;
     }
     match template.preserved_disks() {
-        Some(keeps) => check_disks_hidden(tick.ctx, machine, keeps).await,
+        Some(preserved) => check_disks_hidden(tick.ctx, machine, preserved).await,
         None => Ok(()),
     }
 }
@@ -431,27 +402,24 @@ async fn prepare_deployment(
 /// Returns the progress message for an action, or `None` if the action needs none here.
 fn describe_action(snapshot: &Snapshot, action: &Action) -> Option<String> {
     let pool = action.pool().unwrap_or("-");
-    let of_node = |node: &str| {
+    let node_hostname = |node: &str| {
         let found = snapshot.machine_for_node(node);
         found.map_or(node.to_owned(), |machine| machine.hostname.clone())
     };
-    let of_machine = |id: &str| {
+    let hostname = |id: &str| {
         let found = snapshot.machine(id);
         found.map_or(id.to_owned(), |machine| machine.hostname.clone())
     };
     Some(match &action.verb {
         Verb::Allocate { system_id, .. } => {
-            format!("taking {} for {pool}", of_machine(system_id))
+            format!("taking {} for {pool}", hostname(system_id))
         }
-        Verb::Drain { node, .. } => format!("{} of {pool} is next to go", of_node(node)),
-        Verb::CancelDrain { node } => format!("{} of {pool} stays after all", of_node(node)),
-        Verb::Release { system_id, .. } => format!("giving {} back", of_machine(system_id)),
+        Verb::Drain { node, .. } => format!("{} of {pool} is next to go", node_hostname(node)),
+        Verb::CancelDrain { node } => format!("{} of {pool} stays after all", node_hostname(node)),
+        Verb::Release { system_id, .. } => format!("giving {} back", hostname(system_id)),
         Verb::DeleteNodeObject { node } => {
-            let name = snapshot
-                .workers
-                .as_ref()
-                .and_then(|it| it.node_name_for(node));
-            format!("deleting {} from Kubernetes", name?)
+            let name = snapshot.workers.as_ref()?.node_name_for(node)?;
+            format!("deleting {name} from Kubernetes")
         }
         _ => return None,
     })

@@ -58,8 +58,8 @@ impl Releases {
 
     /// Whether a release of this machine may be attempted now.
     pub(crate) fn is_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
-        let tried = self.pending.get(system_id);
-        tried.is_none_or(|it| it.is_due(ctx.is_continuous(), now))
+        let pending = self.pending.get(system_id);
+        pending.is_none_or(|it| it.is_due(ctx.is_continuous(), now))
     }
 
     pub(crate) fn has_pending_retry(&self, now: Millis) -> bool {
@@ -73,9 +73,9 @@ impl Releases {
         refusal: Option<&Error>,
         now: Millis,
     ) {
-        let tried = self.pending.entry(machine.system_id.clone());
-        let tried = tried.or_insert_with(|| PendingRelease::new(machine, now));
-        tried.record_attempt(machine, refusal, now);
+        let pending = self.pending.entry(machine.system_id.clone());
+        let pending = pending.or_insert_with(|| PendingRelease::new(machine, now));
+        pending.record_attempt(machine, refusal, now);
     }
 
     /// Returns a sentence for each machine that MAAS refuses to release.
@@ -92,65 +92,57 @@ const GIVE_UP_AFTER_MS: Millis = 600_000;
 const MIN_ATTEMPTS: u32 = 3;
 
 /// A machine that is still a member after a release request.
-pub(crate) struct PendingRelease {
+struct PendingRelease {
     hostname: String,
     /// The time of the first attempt.
     since_ms: Millis,
-    tries: u32,
+    attempts: u32,
     next_ms: Millis,
     /// The reason why the last attempt failed.
     refusal: Option<String>,
 }
 
 impl PendingRelease {
-    pub(crate) fn new(machine: &Machine, now: Millis) -> Self {
+    fn new(machine: &Machine, now: Millis) -> Self {
         Self {
             hostname: machine.hostname.clone(),
             since_ms: now,
-            tries: 0,
+            attempts: 0,
             next_ms: now,
             refusal: None,
         }
     }
 
-    pub(crate) fn record_attempt(
-        &mut self,
-        machine: &Machine,
-        refusal: Option<&Error>,
-        now: Millis,
-    ) {
-        self.tries += 1;
+    fn record_attempt(&mut self, machine: &Machine, refusal: Option<&Error>, now: Millis) {
+        self.attempts += 1;
         self.refusal = match refusal {
             Some(error) => Some(error.message().to_owned()),
             // MAAS accepted an earlier request, but the machine did not power off.
-            None if self.tries > 1 => Some(format!("it is {} again", machine.status_name)),
+            None if self.attempts > 1 => Some(format!("it is {} again", machine.status_name)),
             None => None,
         };
         if refusal.is_some() {
-            let doublings = (self.tries - 1).min(10);
+            let doublings = (self.attempts - 1).min(10);
             self.next_ms = now + (INITIAL_BACKOFF_MS << doublings).min(MAX_BACKOFF_MS);
         }
     }
 
     /// A continuous operation never gives up.
-    pub(crate) const fn is_due(&self, is_endless: bool, now: Millis) -> bool {
-        now >= self.next_ms && (is_endless || !self.is_given_up(now))
+    const fn is_due(&self, is_continuous: bool, now: Millis) -> bool {
+        now >= self.next_ms && (is_continuous || !self.is_abandoned(now))
     }
 
-    pub(crate) const fn will_retry(&self, now: Millis) -> bool {
-        self.refusal.is_some() && !self.is_given_up(now)
+    const fn will_retry(&self, now: Millis) -> bool {
+        self.refusal.is_some() && !self.is_abandoned(now)
     }
 
-    pub(crate) fn refusal(&self) -> Option<String> {
-        let refusal = self.refusal.as_ref()?;
-        Some(format!(
-            "MAAS does not take {} back: {refusal}",
-            self.hostname
-        ))
+    fn refusal(&self) -> Option<String> {
+        let (hostname, refusal) = (&self.hostname, self.refusal.as_ref()?);
+        Some(format!("MAAS does not take {hostname} back: {refusal}"))
     }
 
-    const fn is_given_up(&self, now: Millis) -> bool {
-        self.tries >= MIN_ATTEMPTS && now - self.since_ms >= GIVE_UP_AFTER_MS
+    const fn is_abandoned(&self, now: Millis) -> bool {
+        self.attempts >= MIN_ATTEMPTS && now - self.since_ms >= GIVE_UP_AFTER_MS
     }
 }
 
@@ -177,30 +169,28 @@ pub(super) async fn begin_drain(
         inventory::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
     }
     let since = parse_timestamp(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
-    let is_renewed = parse_timestamp(&now.workload_annotations, RENEWED)
-        .unwrap_or(since)
-        .saturating_add(RENEW_INTERVAL_MS)
-        > now_ms;
-    let signature = lease.annotations(report);
-    let is_signed = signature
+    let renewed_ms = parse_timestamp(&now.workload_annotations, RENEWED).unwrap_or(since);
+    let is_renewed = renewed_ms.saturating_add(RENEW_INTERVAL_MS) > now_ms;
+    let identity = lease.annotations(report);
+    let is_holder = identity
         .iter()
         .all(|(key, value)| now.workload_annotations.get(*key) == Some(value));
-    if is_signed && is_renewed && now.workload_annotations.contains_key(LEAVING) {
+    if is_holder && is_renewed && now.workload_annotations.contains_key(LEAVING) {
         return Ok(true);
     }
-    let mut marks = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
-    marks.extend(signature);
-    ctx.annotate(&machine.system_id, marks).await?;
+    let mut updates = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
+    updates.extend(identity);
+    ctx.annotate(&machine.system_id, updates).await?;
     Ok(true)
 }
 
 pub(crate) async fn renew_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<(), Error> {
     let own = lease.controller_id(tick.report).clone();
     for machine in tick.snapshot.member_machines() {
-        let notes = &machine.workload_annotations;
-        let is_own = notes.get(BY) == Some(&own.to_string());
+        let annotations = &machine.workload_annotations;
+        let is_own = annotations.get(BY) == Some(&own.to_string());
         let is_leaving =
-            notes.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
+            annotations.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
         if is_own && is_leaving && !tick.snapshot.is_in_maintenance(machine) {
             begin_drain(tick, lease, machine).await?;
         }
@@ -219,13 +209,13 @@ pub(super) async fn cancel_drain(
     if now.is_none_or(|now| other_lease_holder(&now, &own, tick.report.now_ms()).is_some()) {
         return Ok(());
     }
-    let mut marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
+    let mut updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
     // `before_release` may have run already, so hooks treat the machine as newly deployed.
     hooks.reset_machine(&machine.system_id);
     if tick.ctx.hooks.has(Hook::AfterDeploy) {
-        marks.push((JOINED, String::new()));
+        updates.push((JOINED, String::new()));
     }
-    tick.ctx.annotate(&machine.system_id, marks).await
+    tick.ctx.annotate(&machine.system_id, updates).await
 }
 
 /// Releases a member. `described` is absent if its pool is being deleted or is not in the document.
@@ -238,9 +228,9 @@ pub(super) async fn release_machine(
     described: Option<(&Template, Erase)>,
 ) -> Result<(), Error> {
     let (ctx, report) = (tick.ctx, tick.report);
-    let notes = &machine.workload_annotations;
+    let annotations = &machine.workload_annotations;
     // Another controller may have just allocated the machine, and be about to annotate it.
-    if !notes.contains_key(NODE_ANNOTATION)
+    if !annotations.contains_key(NODE_ANNOTATION)
         && lease.is_just_allocated(&machine.system_id, report.now_ms())
     {
         return Ok(());
@@ -250,33 +240,31 @@ pub(super) async fn release_machine(
         Ok(false) => return Ok(()),
         // MAAS rejects annotations on a machine that has just been released, or has changed its owner.
         Err(error) if error.kind() == ErrorKind::StateConflict => {
-            if reload_if_owned(ctx, tick.snapshot, machine)
-                .await?
-                .is_none()
-            {
+            let now = reload_if_owned(ctx, tick.snapshot, machine).await?;
+            if now.is_none() {
                 return Ok(());
             }
         }
         Err(error) => return Err(error),
     }
-    let is_new = notes.contains_key(NEW) && !notes.contains_key(JOINED);
+    let is_new = annotations.contains_key(NEW) && !annotations.contains_key(JOINED);
     let template = described.map(|(template, _)| template);
-    let promised = match notes.get(ERASE).map(|it| &**it) {
+    let annotated = match annotations.get(ERASE).map(|it| &**it) {
         Some("quick") => Erase::Quick,
         Some("secure") => Erase::Secure,
         _ => Erase::None,
     };
-    let erase = described.map_or(promised, |(_, erase)| erase);
+    let erase = described.map_or(annotated, |(_, erase)| erase);
     if mark_broken_if_replaced(tick, repairs, machine, erase).await? {
         releases.mark_released(&machine.system_id);
         addresses::release_reserved(ctx, machine, report).await;
         return Ok(());
     }
-    let keeps_disks =
+    let must_preserve =
         !is_new && erase == Erase::None && preserves_disks(tick, machine, template).await?;
     let pool = annotated_pool(machine);
     // An administrator may have enabled erasing since the preflight checks.
-    if keeps_disks && region_erases_disks(ctx).await? {
+    if must_preserve && region_erases_disks(ctx).await? {
         return Err(erases_preserved_disks_error(&pool));
     }
     let tag = template.and_then(|template| template.sticky_tag.as_ref());
@@ -293,11 +281,11 @@ pub(super) async fn release_machine(
             .quick_erase(false),
     };
     // A release removes the annotations, but its comment stays in the event log.
-    let mut notes = lease.annotations(report).to_vec();
-    notes.extend(remembered(machine, report.now_ms()));
-    let options = options.comment(format_comment(&notes));
+    let mut comment = lease.annotations(report).to_vec();
+    comment.extend(remembered(machine, report.now_ms()));
+    let options = options.comment(format_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
-    if keeps_disks && released.status == NodeStatus::DiskErasing {
+    if must_preserve && released.status == NodeStatus::DiskErasing {
         // Erasing was enabled just now. The machine takes minutes to boot, so there is time to abort.
         let handle = ctx.maas.machine(&machine.system_id);
         handle.abort(None).await?;
@@ -323,8 +311,8 @@ async fn preserves_disks(
         return Ok(false);
     }
     let comment = read_tag_comment(tick.ctx, &tag).await?.unwrap_or_default();
-    let mut notes = parse_records(&comment).into_iter();
-    Ok(notes.any(|note| note.machine == machine.system_id && !note.keeps.is_empty()))
+    let mut records = parse_records(&comment).into_iter();
+    Ok(records.any(|record| record.machine == machine.system_id && !record.keeps.is_empty()))
 }
 
 /// Cancels the drain of a machine if this controller holds its lease.
@@ -339,8 +327,8 @@ pub(crate) async fn drop_lease(
     if now.workload_annotations.get(BY) != Some(&own) {
         return Ok(());
     }
-    let marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-    ctx.annotate(system_id, marks).await
+    let updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
+    ctx.annotate(system_id, updates).await
 }
 
 /// Whether MAAS is releasing the machine. A failed release needs a new request.

@@ -1,7 +1,7 @@
 //! Hardware tests that a machine must pass before its deployment, and their results in MAAS.
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Millis, Plan};
+use lifecycle_core::{Millis, Plan, Verb};
 use maas_client::{
     Machine, NodeStatus, ResultType, Script, ScriptFilter, ScriptResultFilter, ScriptSet,
     ScriptStatus, ScriptType, TestOptions,
@@ -23,17 +23,18 @@ const TEST_START_TIMEOUT_MS: Millis = 120_000;
 
 /// Whether a machine failed its pool's tests before it was deployed.
 pub(super) fn failed_initial_tests(machine: &Machine) -> bool {
-    let notes = &machine.workload_annotations;
+    let annotations = &machine.workload_annotations;
     machine.status == NodeStatus::FailedTesting
-        && notes.contains_key(TESTED)
-        && !notes.contains_key(STARTED)
+        && annotations.contains_key(TESTED)
+        && !annotations.contains_key(STARTED)
 }
 
 /// Warns that the plan's estimates exclude the tests of new machines.
 pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Option<Problem> {
     let mut pools = document.pools.iter().enumerate();
+    let allocates = |verb: &Verb| matches!(verb, Verb::Allocate { .. });
     let is_tested =
-        |pool: &MachinePool| !pool.tests.is_empty() && has_action(plan, "allocate", &pool.name);
+        |pool: &MachinePool| !pool.tests.is_empty() && has_action(plan, allocates, &pool.name);
     let (index, pool) = pools.find(|(_, pool)| is_tested(pool))?;
     let tests = pool.tests.join(", ");
     let message = format!("new machines first pass {tests}: the times leave that out");
@@ -60,8 +61,8 @@ pub(super) async fn ensure_tested(
             return Ok(false);
         }
     }
-    let words = format!("testing {}: {}", machine.hostname, tests.join(", "));
-    tick.report.announce(words).await;
+    let message = format!("testing {}: {}", machine.hostname, tests.join(", "));
+    tick.report.announce(message).await;
     // The machine may have changed its owner in the meantime.
     let now = ctx.maas.machine(id).get().await?;
     if now.status != NodeStatus::Allocated || !is_same_node(machine, &now) {

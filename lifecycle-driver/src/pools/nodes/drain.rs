@@ -75,7 +75,7 @@ impl Drains {
         else {
             return Ok(false);
         };
-        let mut goes_on = false;
+        let mut is_progressing = false;
         for (machine, owner) in snapshot.members() {
             let (id, name) = (&machine.system_id, &machine.hostname);
             let (Some(worker), Some(pool), Some(node)) =
@@ -92,20 +92,22 @@ impl Drains {
                 continue;
             }
             let since = parse_timestamp(&machine.workload_annotations, LEAVING);
-            let leaves = (since.is_some() || decided(|verb| matches!(verb, Verb::Drain { .. })))
+            let is_leaving = (since.is_some()
+                || decided(|verb| matches!(verb, Verb::Drain { .. })))
                 && !decided(|verb| matches!(verb, Verb::CancelDrain { .. }));
-            let whose = format!("{}/{pool}/{node}", owner.cluster);
-            if let Some(change) = cordon_patch(&worker.node, &whose, leaves, snapshot.at_ms) {
-                if leaves {
-                    report
-                        .announce(format!("cordoning and draining {name}"))
-                        .await;
+            let owner_path = format!("{}/{pool}/{node}", owner.cluster);
+            if let Some(change) =
+                cordon_patch(&worker.node, &owner_path, is_leaving, snapshot.at_ms)
+            {
+                if is_leaving {
+                    let step = format!("cordoning and draining {name}");
+                    report.announce(step).await;
                 } else if is_cordoned_by_driver(&worker.node) {
                     report.announce(format!("uncordoning {name}")).await;
                 }
                 workers.api.patch_node(&worker.node, &change).await?;
             }
-            if !leaves {
+            if !is_leaving {
                 self.blocked.remove(id);
                 continue;
             }
@@ -113,25 +115,24 @@ impl Drains {
             let deadline_ms = spec.map_or(0, |spec| ms_of(spec.drain_deadline_s));
             let is_late = since.is_some_and(|since| snapshot.at_ms - since >= deadline_ms);
             let is_forced = is_late && forces_drain(Some(document), owner);
-            goes_on |= !is_late || is_forced || tick.ctx.is_continuous();
+            is_progressing |= !is_late || is_forced || tick.ctx.is_continuous();
             if worker.pods.is_empty() && worker.volumes > 0 {
-                let waits = drain::describe_attached_volumes(worker.volumes);
-                if reported.is_new(format!("{name}: {waits}")) {
-                    report.step(format!("{name} is drained, and {waits}"));
+                let waiting = drain::describe_attached_volumes(worker.volumes);
+                if reported.is_new(format!("{name}: {waiting}")) {
+                    report.step(format!("{name} is drained, and {waiting}"));
                 }
             }
             match workers.evict_pods(worker, is_forced).await? {
                 None => drop(self.blocked.remove(id)),
-                Some(held_up) => {
-                    let blocker = &held_up.blocker;
-                    if reported.is_new(format!("{name}: {blocker}")) {
-                        report.step(format!("{name} is not drained yet: {}", held_up.describe()));
+                Some(blocker) => {
+                    if reported.is_new(format!("{name}: {}", blocker.cause)) {
+                        report.step(format!("{name} is not drained yet: {}", blocker.describe()));
                     }
-                    self.blocked.insert(id.clone(), held_up);
+                    self.blocked.insert(id.clone(), blocker);
                 }
             }
         }
-        Ok(goes_on)
+        Ok(is_progressing)
     }
 }
 
@@ -160,7 +161,7 @@ pub(crate) async fn drain_for_service(
     desired: &DesiredState,
     system_id: &str,
     since_ms: Millis,
-    found: &mut Option<BTreeSet<String>>,
+    initial_pods: &mut Option<BTreeSet<String>>,
 ) -> Result<Option<DrainWait>, Error> {
     let Some(workers) = &snapshot.workers else {
         return Ok(None);
@@ -175,21 +176,19 @@ pub(crate) async fn drain_for_service(
     let pods = workers.api.list_pods_on(&worker.node).await?;
     let rules = load_pod_rules(snapshot, workers, system_id).await?;
     let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
-    let found = found.get_or_insert_with(uids);
-    let leaves = |pod: &Pod| {
-        rules.blocks_drain(pod, !is_forced, snapshot.at_ms) && found.contains(&pod.metadata.uid)
+    let initial_pods = initial_pods.get_or_insert_with(uids);
+    let is_leaving = |pod: &Pod| {
+        rules.blocks_drain(pod, !is_forced, snapshot.at_ms)
+            && initial_pods.contains(&pod.metadata.uid)
     };
-    let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods.into_iter().partition(leaves);
-    let pool = owner
-        .pool
-        .as_deref()
-        .and_then(|pool| desired.spec.pool(pool));
+    let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods.into_iter().partition(is_leaving);
+    let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
     let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
-    let is_over = snapshot.at_ms.saturating_sub(since_ms) >= deadline_ms;
+    let is_overdue = snapshot.at_ms.saturating_sub(since_ms) >= deadline_ms;
     let count = pods.len();
     if count == 0 {
         // A volume that stays attached does not cancel the service.
-        let volumes = match is_over {
+        let volumes = match is_overdue {
             true => 0,
             false => drain::count_volumes_to_detach(&workers.api, &worker.node, &staying).await?,
         };
@@ -206,14 +205,14 @@ pub(crate) async fn drain_for_service(
         rules,
         volumes: 0,
     };
-    let held_up = workers.evict_pods(&worker, is_over && is_forced).await?;
+    let blocker = workers.evict_pods(&worker, is_overdue && is_forced).await?;
     Ok(Some(DrainWait {
-        reason: match held_up {
-            Some(held_up) => held_up.describe(),
+        reason: match blocker {
+            Some(blocker) => blocker.describe(),
             None if count == 1 => "a pod is still leaving".to_owned(),
             None => format!("{count} pods are still leaving"),
         },
-        is_late: is_over && !is_forced,
+        is_late: is_overdue && !is_forced,
     }))
 }
 
@@ -227,12 +226,12 @@ pub(crate) async fn unmanaged_pods_warning(
     let Some(workers) = &snapshot.workers else {
         return Ok(None);
     };
-    let going = snapshot.members().filter_map(|(machine, _)| {
+    let departing = snapshot.members().filter_map(|(machine, _)| {
         let (system_id, worker) = workers.by_machine.get_key_value(&machine.system_id)?;
-        let goes = hostnames.contains(&machine.hostname);
-        goes.then_some((system_id, worker))
+        let is_departing = hostnames.contains(&machine.hostname);
+        is_departing.then_some((system_id, worker))
     });
-    let going = going.map(|(system_id, worker)| async move {
+    let departing = departing.map(|(system_id, worker)| async move {
         let mut pods = workers.api.list_pods_on(&worker.node).await?;
         let rules = load_pod_rules(snapshot, workers, system_id).await?;
         pods.retain(|pod| {
@@ -243,7 +242,7 @@ pub(crate) async fn unmanaged_pods_warning(
         });
         Ok::<_, Error>(pods)
     });
-    let pods = try_join_all(going).await?.into_iter().flatten();
+    let pods = try_join_all(departing).await?.into_iter().flatten();
     let mut names: Vec<String> = pods.map(|pod| describe_pod(&pod)).collect();
     if names.is_empty() {
         return Ok(None);
@@ -263,12 +262,8 @@ pub(crate) async fn unmanaged_pods_warning(
 
 fn describe_pod(pod: &Pod) -> String {
     let has_data = pod.spec.volumes.iter().any(|it| it.empty_dir.is_some());
-    let data = if has_data {
-        " with the data in its `emptyDir`"
-    } else {
-        ""
-    };
-    format!("{}{data}", pod.metadata.full_name())
+    let data = has_data.then_some(" with the data in its `emptyDir`");
+    pod.metadata.full_name() + data.unwrap_or_default()
 }
 
 /// The resources that show attached volumes and blocking disruption budgets.
@@ -281,8 +276,7 @@ const DRAIN_RESOURCES: [&str; 3] = [
 /// Drain rules select pods by namespace labels.
 const NAMESPACES: &str = "namespaces";
 
-/// Warns about resources that the Kubernetes user cannot list. These machines are then drained without that
-/// information.
+/// Warns about resources that the Kubernetes user cannot list. Drains then run without that information.
 pub(crate) async fn drain_permission_warnings(
     snapshot: &Snapshot,
     hostnames: &[String],
@@ -291,19 +285,22 @@ pub(crate) async fn drain_permission_warnings(
         return Ok(Vec::new());
     };
     let mut warnings = Vec::new();
-    if let Some(why) = &snapshot.cluster.drain_rules_error {
+    if let Some(reason) = &snapshot.cluster.drain_rules_error {
         let hint = "grant `list` on machinedrainrules in the group cluster.x-k8s.io to it";
-        warnings.push(forbidden_warning(why.clone(), hint));
+        warnings.push(forbidden_warning(reason.clone(), hint));
     }
-    let mut servers = snapshot.cluster.workers.iter();
-    let has_rules = servers.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
+    let mut managed = snapshot.cluster.workers.iter();
+    let has_rules = managed.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
     let namespaces = has_rules.then_some(NAMESPACES);
     let wanted: Vec<&str> = DRAIN_RESOURCES.into_iter().chain(namespaces).collect();
-    let answers = wanted
+    let results = wanted
         .iter()
         .map(|kind| workers.api.is_allowed("list", kind));
-    let answers = try_join_all(answers).await?;
-    let missing = wanted.into_iter().zip(answers).filter(|(_, can)| !can);
+    let results = try_join_all(results).await?;
+    let missing = wanted
+        .into_iter()
+        .zip(results)
+        .filter(|(_, allowed)| !allowed);
     let missing: Vec<&str> = missing.map(|(kind, _)| kind).collect();
     if !missing.is_empty() {
         let (file, missing) = (&workers.api.file, missing.join(", "));

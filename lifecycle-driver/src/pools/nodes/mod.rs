@@ -73,16 +73,14 @@ pub(super) async fn read_workers(
         by_machine: mut found,
         others,
     } = matched;
-    let mut of_ours = Vec::new();
+    let mut member_nodes = Vec::new();
     for (machine, owner) in snapshot.members() {
         let Some(node) = found.remove(&machine.system_id) else {
             continue;
         };
         let labels = &node.metadata.labels;
-        if CONTROL_PLANE_LABELS
-            .iter()
-            .any(|label| labels.contains_key(*label))
-        {
+        let mut roles = CONTROL_PLANE_LABELS.iter();
+        if roles.any(|label| labels.contains_key(*label)) {
             let message = format!(
                 "{} runs a control plane of Kubernetes, and machine pools are for workers",
                 machine.hostname
@@ -90,30 +88,30 @@ pub(super) async fn read_workers(
             let hint = "leave control planes to Palette or Cluster API, which keep etcd's majority; let `user_data` join workers";
             return Err(Error::refused("E_UNSUPPORTED", message).with_hint(hint));
         }
-        of_ours.push((machine, owner, node));
+        member_nodes.push((machine, owner, node));
     }
-    let workers = of_ours
+    let workers = member_nodes
         .into_iter()
         .map(|(machine, owner, node)| async move {
             let since = parse_timestamp(&machine.workload_annotations, LEAVING);
             let is_leaving = since.is_some() && !to_engine_status(machine.status).is_returning();
-            let pods = if is_leaving {
-                api.list_pods_on(&node).await?
-            } else {
-                Vec::new()
+            let pods = match is_leaving {
+                true => api.list_pods_on(&node).await?,
+                false => Vec::new(),
             };
             // An unreachable kubelet never confirms that a pod has terminated.
-            let is_patient = node.is_ready() != Tri::Unknown && !forces_drain(document, owner);
+            let awaits_termination =
+                node.is_ready() != Tri::Unknown && !forces_drain(document, owner);
             let rules = PodRules::default();
             let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
                 .into_iter()
-                .partition(|pod| rules.blocks_drain(pod, is_patient, snapshot.at_ms));
+                .partition(|pod| rules.blocks_drain(pod, awaits_termination, snapshot.at_ms));
             let pool = document_pool(document, owner);
             let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
-            let is_over = since.is_none_or(|since| snapshot.at_ms - since >= deadline_ms);
+            let is_expired = since.is_none_or(|since| snapshot.at_ms - since >= deadline_ms);
             let worker = Worker {
                 id: owner.node.clone().unwrap_or_default(),
-                volumes: if is_over {
+                volumes: if is_expired {
                     0
                 } else {
                     count_volumes_to_detach(api, &node, &staying).await?
@@ -132,14 +130,14 @@ pub(super) async fn read_workers(
         let owner = parse_owner(&node.metadata.annotations)?;
         let annotation = node.metadata.annotations.get(NODE_ANNOTATION);
         let mut foreign = snapshot.foreign.machines();
-        let is_ours = owner.cluster == snapshot.name
+        let is_member = owner.cluster == snapshot.name
             && !foreign.any(|it| it.workload_annotations.get(NODE_ANNOTATION) == annotation);
         // A Ready Node without a known machine runs on a machine that has a new owner.
-        let is_over = system_id.is_some() || !node.is_ready().is_true();
-        let mut shown = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
-        shown.system_id = system_id;
-        shown.ready = node.is_ready();
-        (is_ours && is_over).then_some((shown, node))
+        let is_expired = system_id.is_some() || !node.is_ready().is_true();
+        let mut engine_node = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
+        engine_node.system_id = system_id;
+        engine_node.ready = node.is_ready();
+        (is_member && is_expired).then_some((engine_node, node))
     });
     Ok(Workers {
         api: api.clone(),
@@ -160,12 +158,12 @@ pub(super) async fn check_cluster_access(
     let document = &file.document;
     let mut pools = document.pools.iter();
     let deletes = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
-    let rights = &REQUIRED_PERMISSIONS[..REQUIRED_PERMISSIONS.len() - usize::from(!deletes)];
-    let answers = rights
+    let required = &REQUIRED_PERMISSIONS[..REQUIRED_PERMISSIONS.len() - usize::from(!deletes)];
+    let results = required
         .iter()
         .map(|(verb, resource)| api.is_allowed(verb, resource));
-    let answers = try_join_all(answers).await?;
-    let missing = rights.iter().zip(answers).filter(|(_, can)| !can);
+    let results = try_join_all(results).await?;
+    let missing = required.iter().zip(results).filter(|(_, allowed)| !allowed);
     let missing: Vec<String> = missing
         .map(|((verb, resource), _)| format!("{verb} {resource}"))
         .collect();
@@ -190,12 +188,8 @@ const PROVIDER_ID_PREFIX: &str = "maas://";
 
 /// Returns the system ID in a Node's provider ID. IDs of other providers are ignored.
 fn provider_system_id(node: &Node) -> Option<&str> {
-    let id = node
-        .spec
-        .provider_id
-        .strip_prefix(PROVIDER_ID_PREFIX)?
-        .rsplit('/');
-    id.into_iter().next().filter(|id| !id.is_empty())
+    let path = node.spec.provider_id.strip_prefix(PROVIDER_ID_PREFIX)?;
+    path.rsplit('/').next().filter(|id| !id.is_empty())
 }
 
 fn node_addresses(node: &Node) -> Vec<IpAddr> {
@@ -223,23 +217,23 @@ fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
 }
 
 /// The Nodes of a cluster, split by whether their machine is known.
-pub(super) struct NodeMatches {
+struct NodeMatches {
     /// By system ID.
-    pub(super) by_machine: BTreeMap<String, Node>,
-    pub(super) others: Vec<Node>,
+    by_machine: BTreeMap<String, Node>,
+    others: Vec<Node>,
 }
 
 impl NodeMatches {
     /// Matches by MAAS provider ID, otherwise by IP address, and by name only if one side has no address.
-    pub(super) fn new(machines: &[Machine], nodes: Vec<Node>) -> Self {
+    fn new(machines: &[Machine], nodes: Vec<Node>) -> Self {
         let mut matched = Self {
             by_machine: BTreeMap::new(),
             others: Vec::new(),
         };
-        let mut nameless = Vec::new();
+        let mut unmatched = Vec::new();
         for node in nodes {
             let Some(id) = provider_system_id(&node).map(str::to_owned) else {
-                nameless.push(node);
+                unmatched.push(node);
                 continue;
             };
             let earlier = matched.by_machine.get(&id);
@@ -252,15 +246,15 @@ impl NodeMatches {
                 matched.others.push(node);
             }
         }
-        matched.match_by(machines, &mut nameless, |machine, node| {
+        matched.match_by(machines, &mut unmatched, |machine, node| {
             let known = machine_addresses(machine);
             node_addresses(node).iter().any(|it| known.contains(it))
         });
-        matched.match_by(machines, &mut nameless, |machine, node| {
+        matched.match_by(machines, &mut unmatched, |machine, node| {
             let has_none = node_addresses(node).is_empty() || machine_addresses(machine).is_empty();
             has_none && has_machine_name(node, machine)
         });
-        matched.others.append(&mut nameless);
+        matched.others.append(&mut unmatched);
         matched
     }
 
@@ -272,9 +266,9 @@ impl NodeMatches {
     ) {
         for machine in machines {
             if !self.by_machine.contains_key(&machine.system_id)
-                && let Some(place) = nodes.iter().position(|node| is_on(machine, node))
+                && let Some(index) = nodes.iter().position(|node| is_on(machine, node))
             {
-                let node = nodes.swap_remove(place);
+                let node = nodes.swap_remove(index);
                 self.by_machine.insert(machine.system_id.clone(), node);
             }
         }
@@ -284,20 +278,18 @@ impl NodeMatches {
     ///
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) if a Node with a member's name runs on another machine, or no member has a Node.
-    pub(super) fn check_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
+    fn check_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
         let has_joined = |it: &&Machine| {
-            let notes = &it.workload_annotations;
-            let leaves = notes.contains_key(LEAVING) || notes.contains_key(REMOVED);
-            is_running(it) && notes.contains_key(JOINED) && !leaves
+            let annotations = &it.workload_annotations;
+            let is_leaving = annotations.contains_key(LEAVING) || annotations.contains_key(REMOVED);
+            is_running(it) && annotations.contains_key(JOINED) && !is_leaving
         };
         let joined: Vec<&Machine> = snapshot.member_machines().filter(has_joined).collect();
         let lacks_node = |it: &&&Machine| !self.by_machine.contains_key(&it.system_id);
-        let lacking: Vec<&&Machine> = joined.iter().filter(lacks_node).collect();
-        let mistaken = lacking.iter().find_map(|machine| {
-            let node = self
-                .others
-                .iter()
-                .find(|node| has_machine_name(node, machine))?;
+        let missing: Vec<&&Machine> = joined.iter().filter(lacks_node).collect();
+        let mismatch = missing.iter().find_map(|machine| {
+            let mut others = self.others.iter();
+            let node = others.find(|node| has_machine_name(node, machine))?;
             Some(format!(
                 "the node {} of {kubeconfig} runs on another machine than {} ({}) of {}: {}",
                 node.metadata.name,
@@ -311,9 +303,9 @@ impl NodeMatches {
             let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
             names.join(", ")
         };
-        let message = match mistaken {
+        let message = match mismatch {
             Some(message) => message,
-            None if !joined.is_empty() && lacking.len() == joined.len() => format!(
+            None if !joined.is_empty() && missing.len() == joined.len() => format!(
                 "the cluster of {kubeconfig} has no node for any machine of {}: {}",
                 snapshot.name,
                 names()

@@ -19,7 +19,7 @@ use crate::problem::tolerate;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DrainBlocker {
     /// `pdb namespace/name`, or an error message.
-    pub(super) blocker: String,
+    pub(super) cause: String,
     pub(super) pods: Vec<String>,
     /// Whether the kubelet is unreachable, so that pod termination is never confirmed.
     pub(crate) is_unreachable: bool,
@@ -50,9 +50,9 @@ pub(super) struct Worker {
 impl DrainBlocker {
     pub(super) fn describe(&self) -> String {
         let pods = self.pods.join(", ");
-        match self.blocker.strip_prefix("pdb ") {
+        match self.cause.strip_prefix("pdb ") {
             Some(budget) => format!("the disruption budget {budget} keeps {pods}"),
-            None => format!("{} keeps {pods}", self.blocker),
+            None => format!("{} keeps {pods}", self.cause),
         }
     }
 }
@@ -66,23 +66,18 @@ pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
 pub(super) fn cordon_patch(
     node: &core_v1::Node,
     owner: &str,
-    leaves: bool,
+    is_leaving: bool,
     now: Millis,
 ) -> Option<Value> {
     let (mut annotations, mut spec) = (Map::new(), Map::new());
-    if node
-        .metadata
-        .annotations
-        .get(NODE_ANNOTATION)
-        .map(|it| &**it)
-        != Some(owner)
-    {
+    let annotated = node.metadata.annotations.get(NODE_ANNOTATION);
+    if annotated.is_none_or(|annotated| annotated != owner) {
         annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
     }
-    if leaves && !node.spec.unschedulable {
+    if is_leaving && !node.spec.unschedulable {
         annotations.insert(LEAVING.to_owned(), now.to_string().into());
         spec.insert("unschedulable".to_owned(), true.into());
-    } else if !leaves && is_cordoned_by_driver(node) {
+    } else if !is_leaving && is_cordoned_by_driver(node) {
         annotations.insert(LEAVING.to_owned(), Value::Null);
         spec.insert("unschedulable".to_owned(), Value::Null);
     }
@@ -94,14 +89,17 @@ pub(super) fn cordon_patch(
 
 impl Workers {
     /// Ignores pods that were scheduled after the cordon. They tolerate it, so they would return after every eviction.
-    pub(super) fn ignore_new_pods(&mut self, draining: &mut BTreeMap<String, BTreeSet<String>>) {
+    pub(super) fn ignore_new_pods(
+        &mut self,
+        initial_pods: &mut BTreeMap<String, BTreeSet<String>>,
+    ) {
         for (system_id, worker) in &mut self.by_machine {
             if !(is_cordoned_by_driver(&worker.node) && worker.is_leaving) {
-                draining.remove(system_id);
+                initial_pods.remove(system_id);
                 continue;
             }
             let uids = worker.pods.iter().map(|pod| pod.metadata.uid.clone());
-            let first = draining
+            let first = initial_pods
                 .entry(system_id.clone())
                 .or_insert_with(|| uids.collect());
             worker.pods.retain(|pod| first.contains(&pod.metadata.uid));
@@ -139,7 +137,7 @@ impl Workers {
         &self,
         system_id: &str,
         since: Millis,
-        held_up: Option<&DrainBlocker>,
+        blocked: Option<&DrainBlocker>,
     ) -> Drain {
         let worker = self.by_machine.get(system_id);
         let pods = worker.map_or(0, |it| it.pods.len());
@@ -152,15 +150,15 @@ impl Workers {
             pods_left: u32::try_from(pods).unwrap_or(u32::MAX),
             ..Drain::default()
         };
-        match held_up {
+        match blocked {
             _ if is_empty => Drain {
                 state: DrainState::Done,
                 ..drain
             },
-            Some(held_up) => Drain {
+            Some(blocked) => Drain {
                 state: DrainState::Blocked,
-                blocker: Some(held_up.blocker.clone()),
-                pods: held_up.pods.clone(),
+                blocker: Some(blocked.cause.clone()),
+                pods: blocked.pods.clone(),
                 ..drain
             },
             None => drain,
@@ -169,23 +167,29 @@ impl Workers {
 
     /// Returns the Nodes without a member. The engine deletes them once nothing can run there.
     pub(crate) fn leftover_nodes(&self) -> impl Iterator<Item = Node> {
-        self.left_over.iter().map(|(shown, _)| shown.clone())
+        self.left_over
+            .iter()
+            .map(|(engine_node, _)| engine_node.clone())
     }
 
-    pub(super) fn find(&self, id: &str) -> Option<&core_v1::Node> {
-        let left_over = self.left_over.iter().map(|(shown, node)| (&shown.id, node));
+    pub(super) fn find_node(&self, id: &str) -> Option<&core_v1::Node> {
+        let left_over = self
+            .left_over
+            .iter()
+            .map(|(engine_node, node)| (&engine_node.id, node));
         let workers = self.by_machine.values().map(|it| (&it.id, &it.node));
         let mut all = workers.chain(left_over);
-        all.find(|(its, _)| *its == id).map(|(_, node)| node)
+        all.find(|(node_id, _)| *node_id == id)
+            .map(|(_, node)| node)
     }
 
     /// Returns the Kubernetes name for one of the engine's node names.
     pub(crate) fn node_name_for(&self, id: &str) -> Option<&str> {
-        self.find(id).map(|node| &*node.metadata.name)
+        self.find_node(id).map(|node| &*node.metadata.name)
     }
 
     pub(crate) async fn delete_node(&self, id: &str) -> Result<(), Error> {
-        match self.find(id) {
+        match self.find_node(id) {
             Some(node) => self.api.delete_node(node).await,
             None => Ok(()),
         }
@@ -198,37 +202,37 @@ impl Workers {
         is_forced: bool,
     ) -> Result<Option<DrainBlocker>, Error> {
         let next = worker.rules.next_batch(&worker.pods).into_iter();
-        let outcomes = next.map(|(pod, fate)| async move {
-            let outcome = match fate {
+        let outcomes = next.map(|(pod, action)| async move {
+            let outcome = match action {
                 _ if is_forced => self.api.delete_pod(pod).await,
-                PodAction::WaitCompleted(why) => {
-                    let message = format!("{why}, which lets it run to its end,");
+                PodAction::WaitCompleted(reason) => {
+                    let message = format!("{reason}, which lets it run to its end,");
                     Err(Error::new(ErrorKind::StateConflict, message))
                 }
                 _ => self.api.evict(pod).await,
             };
             (pod, outcome)
         });
-        let mut held_up: Option<DrainBlocker> = None;
+        let mut blocked: Option<DrainBlocker> = None;
         for (pod, outcome) in join_all(outcomes).await {
             let Err(error) = outcome else { continue };
             if error.kind() == ErrorKind::Unauthorized {
                 return Err(error);
             }
-            let blocker = match core_v1::blocking_budget(&error) {
+            let cause = match core_v1::blocking_budget(&error) {
                 Some(name) => format!("pdb {}/{name}", pod.metadata.namespace),
                 None => error.message().to_owned(),
             };
-            let first = held_up.get_or_insert_with(|| DrainBlocker {
-                blocker: blocker.clone(),
+            let first = blocked.get_or_insert_with(|| DrainBlocker {
+                cause: cause.clone(),
                 pods: Vec::new(),
                 is_unreachable: worker.node.is_ready() == Tri::Unknown,
             });
-            if first.blocker == blocker {
+            if first.cause == cause {
                 first.pods.push(pod.metadata.full_name());
             }
         }
-        Ok(held_up)
+        Ok(blocked)
     }
 
     /// Returns the disruption budgets that currently allow no eviction.
@@ -248,21 +252,20 @@ impl Workers {
         &self,
         system_id: &str,
         key: &str,
-        is_out: bool,
+        is_cordoned: bool,
     ) -> Result<(), Error> {
         let Some(Worker { node, .. }) = self.by_machine.get(system_id) else {
             return Ok(());
         };
-        let is_noted = node.metadata.annotations.contains_key(key);
-        let is_as_asked = if is_out {
-            node.spec.unschedulable
-        } else {
-            !is_noted
+        let is_marked = node.metadata.annotations.contains_key(key);
+        let is_unchanged = match is_cordoned {
+            true => node.spec.unschedulable,
+            false => !is_marked,
         };
-        if is_as_asked {
+        if is_unchanged {
             return Ok(());
         }
-        let value = |value: Value| if is_out { value } else { Value::Null };
+        let value = |value: Value| if is_cordoned { value } else { Value::Null };
         let annotations = Map::from_iter([(key.to_owned(), value("".into()))]);
         let change = json!({
             "metadata": {"annotations": annotations},
@@ -275,7 +278,7 @@ impl Workers {
     pub(crate) async fn set_scale_down_disabled(
         &self,
         system_id: &str,
-        is_away: bool,
+        is_disabled: bool,
     ) -> Result<(), Error> {
         let Some(worker) = self.by_machine.get(system_id) else {
             return Ok(());
@@ -285,7 +288,7 @@ impl Workers {
         let nodes: Vec<core_v1::Node> = self.api.list("kubernetes.nodes", path, &filter).await?;
         let node = nodes.iter().find(|node| node.metadata.name == *name);
         let Some(annotations) =
-            node.and_then(|node| autoscaler_annotations(&node.metadata, is_away))
+            node.and_then(|node| autoscaler_annotations(&node.metadata, is_disabled))
         else {
             return Ok(());
         };
@@ -351,17 +354,15 @@ const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-d
 const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
 
 /// Returns the annotations to patch, if any.
-fn autoscaler_annotations(metadata: &Metadata, is_away: bool) -> Option<Value> {
-    let now = metadata
-        .annotations
-        .get(SCALE_DOWN_DISABLED)
-        .map(|it| &**it);
+fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Value> {
+    let now = metadata.annotations.get(SCALE_DOWN_DISABLED);
+    let now = now.map(String::as_str);
     let before = metadata.annotations.get(PREVIOUS_SCALE_DOWN);
     match before {
-        None if is_away && now != Some("true") => {
+        None if is_disabled && now != Some("true") => {
             Some(json!({SCALE_DOWN_DISABLED: "true", PREVIOUS_SCALE_DOWN: now.unwrap_or_default()}))
         }
-        Some(before) if !is_away => {
+        Some(before) if !is_disabled => {
             let before = Some(before).filter(|it| !it.is_empty());
             Some(json!({SCALE_DOWN_DISABLED: before, PREVIOUS_SCALE_DOWN: null}))
         }

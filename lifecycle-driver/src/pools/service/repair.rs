@@ -65,7 +65,7 @@ pub(crate) async fn run_repair_step(
         job,
         is_silent: server.is_silent,
         report,
-        program: own.program.to_string(),
+        program: own.id.to_string(),
         out: Mutex::default(),
     };
     let turn = ServiceJob::new(&service, server.system_id, server.hostname);

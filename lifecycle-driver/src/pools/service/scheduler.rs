@@ -71,7 +71,7 @@ pub(super) async fn run_service(
         job: work.job,
         is_silent: false,
         report,
-        program: own.program.to_string(),
+        program: own.id.to_string(),
         out: Mutex::default(),
     };
     let (done, most_s) = (count(work.preview.done.iter()), work.preview.most_s);

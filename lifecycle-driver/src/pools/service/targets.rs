@@ -100,7 +100,6 @@ impl ServiceTargets {
     fn hooks_mut(&mut self) -> &mut Hooks {
         &mut self.ctx.hooks
     }
-
     hook_setters! {
         /// Calls this before a server is taken out of service: see [`PoolDriver::before_service`].
         before_service: BeforeService;

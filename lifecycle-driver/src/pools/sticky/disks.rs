@@ -53,43 +53,41 @@ pub(crate) enum DiskId {
 
 /// Returns the records in a text, with their byte ranges.
 fn locate_records(text: &str) -> Vec<(Range<usize>, DiskRecord)> {
-    let beginnings = text.match_indices(RECORD_PREFIX);
-    let notes = beginnings.filter_map(|(start, _)| {
+    let starts = text.match_indices(RECORD_PREFIX);
+    let records = starts.filter_map(|(start, _)| {
         let mut read = serde_json::Deserializer::from_str(&text[start..]).into_iter();
-        let note = read.next()?.ok()?;
-        Some((start..start + read.byte_offset(), note))
+        let record = read.next()?.ok()?;
+        Some((start..start + read.byte_offset(), record))
     });
-    notes.collect()
+    records.collect()
 }
 
 fn find_record(text: &str, pool: &str, machine: &str) -> Option<DiskRecord> {
-    let mut notes = locate_records(text).into_iter().map(|(_, note)| note);
-    notes.find(|note| note.pool == pool && note.machine == machine)
+    let mut records = parse_records(text).into_iter();
+    records.find(|record| record.pool == pool && record.machine == machine)
 }
 
 pub(crate) fn parse_records(text: &str) -> Vec<DiskRecord> {
-    locate_records(text)
-        .into_iter()
-        .map(|(_, note)| note)
-        .collect()
+    let located = locate_records(text).into_iter();
+    located.map(|(_, record)| record).collect()
 }
 
 fn without_record(text: &str, pool: &str, machine: &str) -> String {
     let mut rest = text.to_owned();
     // Work backwards, so that the earlier ranges stay valid.
-    for (place, note) in locate_records(text).into_iter().rev() {
-        if note.pool == pool && note.machine == machine {
-            let own_line = usize::from(text[..place.start].ends_with('\n'));
-            rest.replace_range(place.start - own_line..place.end, "");
+    for (range, record) in locate_records(text).into_iter().rev() {
+        if record.pool == pool && record.machine == machine {
+            let own_line = usize::from(text[..range.start].ends_with('\n'));
+            rest.replace_range(range.start - own_line..range.end, "");
         }
     }
     rest
 }
 
 /// Returns the text with this record in place of any earlier record for the same machine and pool.
-fn with_record(text: &str, note: &DiskRecord) -> String {
-    let rest = without_record(text, &note.pool, &note.machine);
-    let line = serde_json::to_string(note).unwrap_or_default();
+fn with_record(text: &str, record: &DiskRecord) -> String {
+    let rest = without_record(text, &record.pool, &record.machine);
+    let line = serde_json::to_string(record).unwrap_or_default();
     let gap = if rest.is_empty() { "" } else { "\n" };
     format!("{rest}{gap}{line}")
 }
@@ -105,7 +103,7 @@ pub(crate) struct DiskSelection {
     /// Names that match no disk and no record. They are assumed to be hidden already.
     pub(crate) unknown: Vec<String>,
     /// The record to store.
-    pub(crate) note: DiskRecord,
+    pub(crate) record: DiskRecord,
 }
 
 /// Identifies a machine's preserved disks from its block devices and the record in the tag's `comment`.
@@ -114,41 +112,43 @@ pub(crate) struct DiskSelection {
 /// [`InvalidInput`](ErrorKind::InvalidInput) if a disk is missing, is needed for the deployment, or is ambiguous.
 pub(crate) fn select_disks(
     machine: &Machine,
-    keeps: PreservedDisks<'_>,
+    preserved: PreservedDisks<'_>,
     comment: &str,
 ) -> Result<DiskSelection, Error> {
-    let note = record_for_machine(machine, comment, keeps);
-    let note = note.as_ref();
+    let record = record_for_machine(machine, comment, preserved);
+    let record = record.as_ref();
     let disks = &machine.physicalblockdevice_set;
-    let is_member = machine.tag_names.iter().any(|tag| tag == keeps.tag);
-    // A member without a record was allocated by a release that wrote none, unless it had no disks to preserve.
-    let may_have_forgotten =
-        is_member && note.is_none() && !machine.workload_annotations.contains_key(NOTHING_KEPT);
-    let mut chosen = DiskSelection {
+    let is_member = machine.tag_names.iter().any(|tag| tag == preserved.tag);
+    // A member without a record was allocated by an older version, unless it had no disks to preserve.
+    let may_be_hidden =
+        is_member && record.is_none() && !machine.workload_annotations.contains_key(NOTHING_KEPT);
+    let mut selection = DiskSelection {
         listed: Vec::new(),
         unknown: Vec::new(),
-        note: DiskRecord {
+        record: DiskRecord {
             machine: machine.system_id.clone(),
-            pool: keeps.tag.to_owned(),
-            keeps: note.map(|note| note.keeps.clone()).unwrap_or_default(),
+            pool: preserved.tag.to_owned(),
+            keeps: record
+                .map(|record| record.keeps.clone())
+                .unwrap_or_default(),
             others: BTreeSet::new(),
         },
     };
     let mut missing = Vec::new();
-    for name in keeps.disks {
-        let (disk, known) = match note.and_then(|note| note.keeps.get(name)) {
+    for name in preserved.disks {
+        let (disk, known) = match record.and_then(|record| record.keeps.get(name)) {
             Some(known) => (known.find_in(disks, machine)?, known.clone()),
             None => match disks.iter().find(|disk| disk.name == *name) {
                 Some(disk) => (Some(disk), DiskId::from_disk(disk, machine)?),
-                None if may_have_forgotten => {
-                    chosen.unknown.push(name.clone());
+                None if may_be_hidden => {
+                    selection.unknown.push(name.clone());
                     (None, DiskId::Forgotten)
                 }
                 None => return Err(missing_disk_error(machine, name)),
             },
         };
         match disk {
-            Some(disk) if chosen.listed.iter().any(|other| other.id == disk.id) => {
+            Some(disk) if selection.listed.iter().any(|other| other.id == disk.id) => {
                 let message = format!(
                     "`keep_disks`: two names mean one disk of {}, `{}`",
                     machine.hostname, disk.name
@@ -158,35 +158,36 @@ pub(crate) fn select_disks(
             }
             Some(disk) => {
                 machine.check_kept_disk(disk)?;
-                chosen.listed.push(disk.clone());
+                selection.listed.push(disk.clone());
             }
             None => missing.push(name),
         }
-        chosen.note.keeps.insert(name.clone(), known);
+        selection.record.keeps.insert(name.clone(), known);
     }
-    let is_listed = |disk: &&BlockDevice| chosen.listed.iter().any(|it| it.id == disk.id);
+    let is_listed = |disk: &&BlockDevice| selection.listed.iter().any(|it| it.id == disk.id);
     let mut others: Vec<&BlockDevice> = disks.iter().filter(|disk| !is_listed(disk)).collect();
     // A disk that appeared after the record was written may be one of the missing disks.
-    let is_new = |disk: &&BlockDevice| note.is_some_and(|note| !note.others.contains(&disk.id));
+    let is_new =
+        |disk: &&BlockDevice| record.is_some_and(|record| !record.others.contains(&disk.id));
     let new: Vec<BlockDevice> = others.iter().copied().filter(is_new).cloned().collect();
     if !missing.is_empty() && !new.is_empty() {
         let is_forgotten =
-            |name: &&String| chosen.note.keeps.get(*name) == Some(&DiskId::Forgotten);
+            |name: &&String| selection.record.keeps.get(*name) == Some(&DiskId::Forgotten);
         // All other disks are in the record, so the new disks are exactly the hidden ones.
-        let are_they = new.len() == missing.len()
+        let are_hidden_disks = new.len() == missing.len()
             && missing.iter().all(is_forgotten)
             && new.iter().all(|disk| disk.identity().is_some());
-        if !are_they {
-            return Err(ambiguous_disks_error(machine, keeps, &missing, &new));
+        if !are_hidden_disks {
+            return Err(ambiguous_disks_error(machine, preserved, &missing, &new));
         }
         for disk in &new {
             machine.check_kept_disk(disk)?;
         }
         others.retain(|disk| !is_new(disk));
-        chosen.listed.extend(new);
+        selection.listed.extend(new);
     }
-    chosen.note.others = others.iter().map(|disk| disk.id).collect();
-    Ok(chosen)
+    selection.record.others = others.iter().map(|disk| disk.id).collect();
+    Ok(selection)
 }
 
 impl DiskId {
@@ -238,7 +239,7 @@ fn missing_disk_error(machine: &Machine, name: &str) -> Error {
 /// Returns the error for new disks that may or may not be the missing preserved disks.
 fn ambiguous_disks_error(
     machine: &Machine,
-    keeps: PreservedDisks<'_>,
+    preserved: PreservedDisks<'_>,
     missing: &[&String],
     new: &[BlockDevice],
 ) -> Error {
@@ -251,15 +252,14 @@ fn ambiguous_disks_error(
     );
     Error::invalid_input(message).with_hint(format!(
         "look at the disks; then take the part about {} out of the comment of tag {}, or out of the machine's description: the names count that MAAS shows now",
-        machine.system_id, keeps.tag
+        machine.system_id, preserved.tag
     ))
 }
 
 fn set_or_clear(text: String) -> Patch<String> {
-    if text.is_empty() {
-        Patch::Clear
-    } else {
-        Patch::Set(text)
+    match text.is_empty() {
+        true => Patch::Clear,
+        false => Patch::Set(text),
     }
 }
 
@@ -271,7 +271,7 @@ fn set_or_clear(text: String) -> Patch<String> {
 pub(crate) async fn hide_preserved_disks(
     ctx: &Context,
     system_id: &str,
-    keeps: PreservedDisks<'_>,
+    preserved: PreservedDisks<'_>,
 ) -> Result<DiskSelection, Error> {
     let handle = ctx.maas.machine(system_id);
     let machine = handle.get().await?;
@@ -279,51 +279,53 @@ pub(crate) async fn hide_preserved_disks(
         let message = format!("{} is {} by now", machine.hostname, machine.status_name);
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
-    let chosen = read_disk_selection(ctx, &machine, keeps).await?;
+    let selection = read_disk_selection(ctx, &machine, preserved).await?;
     // The next tick excludes a machine that this pool cannot use.
-    let chosen = chosen.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
-    write_record(ctx, &chosen.note).await?;
-    let description = without_record(&machine.description, keeps.tag, system_id);
+    let selection =
+        selection.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
+    write_record(ctx, &selection.record).await?;
+    let description = without_record(&machine.description, preserved.tag, system_id);
     if description != machine.description {
         let mut options = MachineUpdate::new();
         options.description = set_or_clear(description);
         handle.update(&options).await?;
     }
-    handle.forget_disks(&chosen.listed).await?;
+    handle.forget_disks(&selection.listed).await?;
     // The record is now the only identification of the disks, and a slow controller may have overwritten it.
-    write_record(ctx, &chosen.note).await?;
-    Ok(chosen)
+    write_record(ctx, &selection.record).await?;
+    Ok(selection)
 }
 
 /// Adds hidden disks to MAAS again after a failed allocation, and returns the error to report. The disks of the pool's
 /// own machines stay hidden, which protects them from being wiped.
 pub(crate) async fn restore_hidden_disks(
     ctx: &Context,
-    chosen: &DiskSelection,
+    selection: &DiskSelection,
     agent_name: &str,
     error: Error,
 ) -> Error {
-    let note = &chosen.note;
-    let now = MachineFilter::new().system_id([note.machine.clone()]);
-    let ours = now.clone().agent_name([agent_name]);
+    let record = &selection.record;
+    let now = MachineFilter::new().system_id([record.machine.clone()]);
+    let allocated = now.clone().agent_name([agent_name]);
     let machines = ctx.maas.machines();
-    let (Ok(now), Ok(ours)) = (machines.list(&now).await, machines.list(&ours).await) else {
+    let (Ok(now), Ok(allocated)) = (machines.list(&now).await, machines.list(&allocated).await)
+    else {
         return error;
     };
-    let is_member = now.iter().any(|it| it.tag_names.contains(&note.pool));
-    let Ok(caller) = ctx.identity.caller(&ours).await else {
+    let is_member = now.iter().any(|it| it.tag_names.contains(&record.pool));
+    let Ok(caller) = ctx.identity.caller(&allocated).await else {
         return error;
     };
     // Another controller of these pools may have allocated the machine.
-    let is_ours = ours.iter().any(|machine| caller.owns(machine));
-    if is_member || is_ours || erase_record(ctx, note).await.is_err() {
+    let is_allocated = allocated.iter().any(|machine| caller.owns(machine));
+    if is_member || is_allocated || erase_record(ctx, record).await.is_err() {
         return error;
     }
-    if now.is_empty() || chosen.listed.is_empty() {
+    if now.is_empty() || selection.listed.is_empty() {
         return error;
     }
-    let handle = ctx.maas.machine(&note.machine);
-    handle.list_disks_again(&chosen.listed, error).await
+    let handle = ctx.maas.machine(&record.machine);
+    handle.list_disks_again(&selection.listed, error).await
 }
 
 /// Checks that the preserved disks are still hidden, immediately before a deployment. The machine may have been
@@ -334,18 +336,21 @@ pub(crate) async fn restore_hidden_disks(
 pub(crate) async fn check_disks_hidden(
     ctx: &Context,
     machine: &Machine,
-    keeps: PreservedDisks<'_>,
+    preserved: PreservedDisks<'_>,
 ) -> Result<(), Error> {
-    let would_clear = |what: &str| {
-        let message = format!("`keep_disks`: {} is not deployed: {what}", machine.hostname);
+    let would_clear = |reason: &str| {
+        let message = format!(
+            "`keep_disks`: {} is not deployed: {reason}",
+            machine.hostname
+        );
         Error::new(ErrorKind::StateConflict, message)
     };
-    let chosen = read_disk_selection(ctx, machine, keeps).await?;
-    let chosen = chosen.map_err(|error| would_clear(error.message()))?;
-    if chosen.listed.is_empty() {
+    let selection = read_disk_selection(ctx, machine, preserved).await?;
+    let selection = selection.map_err(|error| would_clear(error.message()))?;
+    if selection.listed.is_empty() {
         return Ok(());
     }
-    let disks = format_disk_names(&chosen.listed);
+    let disks = format_disk_names(&selection.listed);
     Err(would_clear(&format!(
         "MAAS lists {disks} and would clear it"
     )))
@@ -355,24 +360,24 @@ pub(crate) async fn check_disks_hidden(
 pub(super) async fn read_disk_selection(
     ctx: &Context,
     machine: &Machine,
-    keeps: PreservedDisks<'_>,
+    preserved: PreservedDisks<'_>,
 ) -> Result<Result<DiskSelection, Error>, Error> {
-    let comment = read_tag_comment(ctx, keeps.tag).await?.unwrap_or_default();
-    Ok(select_disks(machine, keeps, &comment))
+    let comment = read_tag_comment(ctx, preserved.tag)
+        .await?
+        .unwrap_or_default();
+    Ok(select_disks(machine, preserved, &comment))
 }
 
 /// Copies the records to the machines' descriptions, before the tag is deleted.
 pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result<(), Error> {
     let comment = read_tag_comment(ctx, tag).await?.unwrap_or_default();
-    for note in parse_records(&comment)
-        .iter()
-        .filter(|note| note.pool == tag)
-    {
-        let handle = ctx.maas.machine(&note.machine);
+    let records = parse_records(&comment);
+    for record in records.iter().filter(|record| record.pool == tag) {
+        let handle = ctx.maas.machine(&record.machine);
         let Some(machine) = if_found(handle.get().await)? else {
             continue;
         };
-        let description = with_record(&machine.description, note);
+        let description = with_record(&machine.description, record);
         if description != machine.description {
             let options = MachineUpdate::new().description(description);
             handle.update(&options).await?;
@@ -382,35 +387,35 @@ pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result
 }
 
 /// Writes a record to the tag's comment and verifies it, because the last of two concurrent writes wins.
-async fn write_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
+async fn write_record(ctx: &Context, record: &DiskRecord) -> Result<(), Error> {
     let tags = ctx.maas.tags();
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        let Some(comment) = read_tag_comment(ctx, &note.pool).await? else {
-            let options = CreateTag::new().comment(with_record(POOL_COMMENT, note));
-            let created = tags.create(&note.pool, &options).await;
+        let Some(comment) = read_tag_comment(ctx, &record.pool).await? else {
+            let options = CreateTag::new().comment(with_record(POOL_COMMENT, record));
+            let created = tags.create(&record.pool, &options).await;
             tolerate(&[ErrorKind::AlreadyExists], created)?;
             continue;
         };
-        if find_record(&comment, &note.pool, &note.machine).as_ref() == Some(note) {
+        if find_record(&comment, &record.pool, &record.machine).as_ref() == Some(record) {
             return Ok(());
         }
-        let options = UpdateTag::new().comment(with_record(&comment, note));
-        tags.update(&note.pool, &options).await?;
+        let options = UpdateTag::new().comment(with_record(&comment, record));
+        tags.update(&record.pool, &options).await?;
     }
     let message = format!(
         "other programs overwrite the comment of tag {} again and again",
-        note.pool
+        record.pool
     );
     Err(Error::new(ErrorKind::StateConflict, message))
 }
 
-async fn erase_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
-    let Some(comment) = read_tag_comment(ctx, &note.pool).await? else {
+async fn erase_record(ctx: &Context, record: &DiskRecord) -> Result<(), Error> {
+    let Some(comment) = read_tag_comment(ctx, &record.pool).await? else {
         return Ok(());
     };
     let mut options = UpdateTag::new();
-    options.comment = set_or_clear(without_record(&comment, &note.pool, &note.machine));
-    ctx.maas.tags().update(&note.pool, &options).await?;
+    options.comment = set_or_clear(without_record(&comment, &record.pool, &record.machine));
+    ctx.maas.tags().update(&record.pool, &options).await?;
     Ok(())
 }
 
@@ -418,17 +423,17 @@ async fn erase_record(ctx: &Context, note: &DiskRecord) -> Result<(), Error> {
 fn record_for_machine(
     machine: &Machine,
     comment: &str,
-    keeps: PreservedDisks<'_>,
+    preserved: PreservedDisks<'_>,
 ) -> Option<DiskRecord> {
     let mut texts = [comment, &machine.description].into_iter();
-    texts.find_map(|text| find_record(text, keeps.tag, &machine.system_id))
+    texts.find_map(|text| find_record(text, preserved.tag, &machine.system_id))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn note(machine: &str, serial: &str) -> DiskRecord {
+    fn record(machine: &str, serial: &str) -> DiskRecord {
         let disk = DiskId::Identity(format!("serial={serial}"));
         DiskRecord {
             machine: machine.to_owned(),
@@ -439,8 +444,8 @@ mod tests {
     }
 
     #[test]
-    fn the_text_around_notes_is_kept() {
-        let (one, other) = (note("p77gwg", "a}\"{"), note("fpy8qd", "b"));
+    fn disk_records_preserve_surrounding_text() {
+        let (one, other) = (record("p77gwg", "a}\"{"), record("fpy8qd", "b"));
         let text = with_record(&with_record("Ask Ada {first}", &one), &other);
         assert!(text.starts_with("Ask Ada {first}\n{\"machine\":"), "{text}");
         let pool = &one.pool;
@@ -448,7 +453,7 @@ mod tests {
         for text in [text.clone(), text.replace('\n', " ") + " before you"] {
             assert_eq!(find_record(&text, pool, "p77gwg"), Some(one.clone()));
             assert_eq!(find_record(&text, pool, "fpy8qd"), Some(other.clone()));
-            let newer = note("p77gwg", "c");
+            let newer = record("p77gwg", "c");
             let text = with_record(&text, &newer);
             assert_eq!(parse_records(&text).len(), 2, "{text}");
             assert_eq!(find_record(&text, pool, "p77gwg"), Some(newer));

@@ -25,26 +25,26 @@ use crate::problem::tolerate;
 
 /// Reserves tagged machines for their pool, and restricts the pool to them if it has enough. With `prefer_free`, one
 /// free tagged machine is enough. Also sets the document's limit on concurrent deployments.
-pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, now: bool) {
+pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, prefer_free: bool) {
     world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
         let mut members = Vec::new();
-        for (place, machine) in world.observed.machines.iter().enumerate() {
+        for (index, machine) in world.observed.machines.iter().enumerate() {
             if machine.tags.contains(&tag) && !machine.status.is_gone() && !machine.locked {
-                members.push(place);
+                members.push(index);
             }
         }
-        let is_free = |place: &usize| {
-            let machine = &world.observed.machines[*place];
+        let is_free = |index: &usize| {
+            let machine = &world.observed.machines[*index];
             machine.status == MachineStatus::Ready && machine.owner.is_none()
         };
-        if members.len() < pool.size as usize && !(now && members.iter().any(is_free)) {
+        if members.len() < pool.size as usize && !(prefer_free && members.iter().any(is_free)) {
             continue;
         }
         let reservation = Some(format!("{} of {}", pool.name, document.name));
-        for place in members {
-            let machine = &mut world.observed.machines[place];
+        for index in members {
+            let machine = &mut world.observed.machines[index];
             machine.reservation.clone_from(&reservation);
         }
         let specs = world.desired.clusters.iter_mut();
@@ -65,9 +65,9 @@ pub(super) fn is_member_returning(
     let released = released_ids(&decision.actions);
     snapshot.members().any(|(machine, owner)| {
         let mut pools = document.pools.iter().filter(|pool| pool.same_machine);
-        let is_back = to_engine_status(machine.status).is_returning()
+        let is_returning = to_engine_status(machine.status).is_returning()
             || released.contains(&*machine.system_id);
-        is_back && pools.any(|pool| owner.pool.as_ref() == Some(&pool.name))
+        is_returning && pools.any(|pool| owner.pool.as_ref() == Some(&pool.name))
     })
 }
 
@@ -119,9 +119,8 @@ pub(super) async fn remove_from_pool_tag(
 pub(super) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<String>, Error> {
     let tags = ctx.maas.tags().list().await?.complete()?;
     let names = tags.into_iter().map(|it| it.name);
-    Ok(names
-        .filter(|it| it.starts_with(&pool_tag(name, "")))
-        .collect())
+    let prefix = pool_tag(name, "");
+    Ok(names.filter(|tag| tag.starts_with(&prefix)).collect())
 }
 
 /// Deletes the tags of deleted pools, and returns whether there were any.
@@ -155,15 +154,20 @@ pub(super) fn redeployment_risk(document: &PoolsDocument) -> Option<Finding> {
 }
 
 /// Warns about names that are assumed to be hidden disks. If such a name is a typo, the intended disk is wiped.
-fn unknown_disks_warning(machine: &Machine, chosen: &DiskSelection, path: &str) -> Option<Problem> {
-    if chosen.unknown.is_empty() {
+fn unknown_disks_warning(
+    machine: &Machine,
+    selection: &DiskSelection,
+    path: &str,
+) -> Option<Problem> {
+    if selection.unknown.is_empty() {
         return None;
     }
     let disks = machine.physicalblockdevice_set.iter();
-    let cleared = format_disk_names(disks.filter(|disk| chosen.note.others.contains(&disk.id)));
+    let cleared =
+        format_disk_names(disks.filter(|disk| selection.record.others.contains(&disk.id)));
     let message = format!(
         "MAAS lists no disk {} of {}, and nothing says that it was kept before; these are cleared: {cleared}",
-        chosen.unknown.join(" or "),
+        selection.unknown.join(" or "),
         machine.hostname
     );
     let problem = Problem::new(Code::NotFound, path, message).into_warning();
@@ -183,19 +187,17 @@ pub(super) async fn check_preserved_disks(
     let mut problems = Vec::new();
     for (index, pool) in document.pools.iter().enumerate() {
         let revision = spec.pool(&pool.name).map(|pool| &pool.revision);
-        let goes = |machine: &Machine| {
+        let is_replaced = |machine: &Machine| {
             releases.contains(&machine.hostname)
                 && machine.workload_annotations.get(REVISION) != revision
         };
-        let own = snapshot
-            .members()
-            .filter(|(machine, owner)| owner.pool.as_ref() == Some(&pool.name) && goes(machine));
-        let own: Vec<&Machine> = own.map(|(machine, _)| machine).collect();
+        let members = snapshot.pool_members(&pool.name);
+        let own: Vec<&Machine> = members.filter(|machine| is_replaced(machine)).collect();
         if own.is_empty() || pool.keep_disks.is_empty() {
             continue;
         }
         let tag = pool_tag(&document.name, &pool.name);
-        let keeps = PreservedDisks {
+        let preserved = PreservedDisks {
             tag: &tag,
             disks: &pool.keep_disks,
         };
@@ -203,8 +205,8 @@ pub(super) async fn check_preserved_disks(
         let path = format!("/pools/{index}/keep_disks");
         let lost = own
             .into_iter()
-            .filter_map(|it| match select_disks(it, keeps, &comment) {
-                Ok(chosen) => unknown_disks_warning(it, &chosen, &path),
+            .filter_map(|it| match select_disks(it, preserved, &comment) {
+                Ok(selection) => unknown_disks_warning(it, &selection, &path),
                 Err(error) => Some(Problem::from_error(&error).at(&path)),
             });
         problems.extend(lost.map(|problem| problem.located(&file.positions)));
@@ -221,19 +223,17 @@ pub(super) async fn check_redeployable(
     let is_outdated = |template: &&Template| {
         machine.workload_annotations.get(REVISION) != Some(&template.revision)
     };
-    let Some(keeps) = template
-        .filter(is_outdated)
-        .and_then(Template::preserved_disks)
-    else {
+    let template = template.filter(is_outdated);
+    let Some(preserved) = template.and_then(Template::preserved_disks) else {
         return Ok(());
     };
-    let chosen = read_disk_selection(ctx, machine, keeps).await?;
-    chosen.map(drop).map_err(|error| {
-        let stays = format!("{} stays as it is: {}", machine.hostname, error.message());
-        let stays = Error::new(ErrorKind::StateConflict, stays);
+    let selection = read_disk_selection(ctx, machine, preserved).await?;
+    selection.map(drop).map_err(|error| {
+        let blocked = format!("{} stays as it is: {}", machine.hostname, error.message());
+        let blocked = Error::new(ErrorKind::StateConflict, blocked);
         match error.hint() {
-            Some(hint) => stays.with_hint(hint.to_owned()),
-            None => stays,
+            Some(hint) => blocked.with_hint(hint.to_owned()),
+            None => blocked,
         }
     })
 }

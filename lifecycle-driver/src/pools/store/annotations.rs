@@ -65,10 +65,8 @@ pub(crate) fn agent_name(name: &str) -> String {
 }
 
 pub(crate) fn parse_owner(annotations: &BTreeMap<String, String>) -> Option<Owner> {
-    let mut parts = annotations
-        .get(NODE_ANNOTATION)?
-        .splitn(3, '/')
-        .map(str::to_owned);
+    let value = annotations.get(NODE_ANNOTATION)?;
+    let mut parts = value.splitn(3, '/').map(str::to_owned);
     Some(Owner {
         cluster: parts.next()?,
         pool: parts.next(),
@@ -81,16 +79,16 @@ pub(crate) fn parse_owner(annotations: &BTreeMap<String, String>) -> Option<Owne
 /// Timestamps are copied. All other annotations are dropped.
 #[must_use]
 pub fn rename_annotations(
-    notes: &BTreeMap<String, String>,
+    annotations: &BTreeMap<String, String>,
     mut rename: impl FnMut(&str) -> String,
 ) -> BTreeMap<String, String> {
     let mut renamed = BTreeMap::new();
-    for (key, note) in notes {
+    for (key, value) in annotations {
         if key == NODE_ANNOTATION {
-            let parts: Vec<String> = note.splitn(3, '/').map(&mut rename).collect();
+            let parts: Vec<String> = value.splitn(3, '/').map(&mut rename).collect();
             renamed.insert(key.clone(), parts.join("/"));
-        } else if key.starts_with(PREFIX) && note.parse::<Millis>().is_ok() {
-            renamed.insert(key.clone(), note.clone());
+        } else if key.starts_with(PREFIX) && value.parse::<Millis>().is_ok() {
+            renamed.insert(key.clone(), value.clone());
         }
     }
     renamed
@@ -101,12 +99,11 @@ pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str)
 }
 
 pub(crate) fn to_holder(owner: &Owner) -> Holder {
-    let parts = [
-        Some(&owner.cluster),
-        owner.pool.as_ref(),
-        owner.node.as_ref(),
-    ];
-    let parts: Vec<&str> = parts.into_iter().flatten().map(|part| &**part).collect();
+    let parts = [&owner.cluster]
+        .into_iter()
+        .chain(&owner.pool)
+        .chain(&owner.node);
+    let parts: Vec<&str> = parts.map(String::as_str).collect();
     Holder {
         owner: None,
         annotations: BTreeMap::from([(NODE_ANNOTATION.to_owned(), parts.join("/"))]),
@@ -139,14 +136,13 @@ pub(crate) fn pause_tag(name: &str) -> String {
     format!("palette-maas-paused_{name}")
 }
 
-/// Encodes annotations as the comment of a request. MAAS keeps comments in its event log after the annotations are
-/// gone.
-pub(crate) fn format_comment(notes: &[(&str, String)]) -> String {
-    let notes = notes.iter().map(|(key, value)| {
+/// Encodes annotations as a request comment, which stays in the MAAS event log after the annotations are gone.
+pub(crate) fn format_comment(annotations: &[(&str, String)]) -> String {
+    let annotations = annotations.iter().map(|(key, value)| {
         let value = value.replace(' ', "@");
         format!("{key}={value}")
     });
-    notes.collect::<Vec<_>>().join(" ")
+    annotations.collect::<Vec<_>>().join(" ")
 }
 
 impl DeploymentRecord {
@@ -167,8 +163,8 @@ impl DeploymentRecord {
 
 /// Reads one annotation from an event description of the form `(user) - comment`.
 pub(crate) fn parse_comment(description: &str, key: &str) -> Option<String> {
-    let mut words = description.split(' ');
-    let value = words.find_map(|word| word.strip_prefix(key)?.strip_prefix('='))?;
+    let mut tokens = description.split(' ');
+    let value = tokens.find_map(|word| word.strip_prefix(key)?.strip_prefix('='))?;
     Some(value.replace('@', " "))
 }
 
@@ -215,9 +211,9 @@ const SNAPSHOT_KEYS: &[&str] = &[
 /// Any other annotation may hold a secret and is dropped. The parameters of a `service` call are masked.
 #[must_use]
 pub fn snapshot_annotations(annotations: &BTreeMap<String, String>) -> BTreeMap<String, String> {
-    let mut state = annotations.clone();
-    state.retain(|key, _| SNAPSHOT_KEYS.contains(&&**key));
+    let mut allowed = annotations.clone();
+    allowed.retain(|key, _| SNAPSHOT_KEYS.contains(&&**key));
     let service = masked_service_annotation(annotations);
-    state.extend(service.map(|(key, value)| (key.to_owned(), value)));
-    state
+    allowed.extend(service.map(|(key, value)| (key.to_owned(), value)));
+    allowed
 }

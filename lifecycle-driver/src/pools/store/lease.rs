@@ -36,7 +36,7 @@ pub(crate) const DELETION_FINGERPRINT: &str = "none";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ControllerId {
     pub(crate) since_ms: Millis,
-    pub(crate) place: String,
+    pub(crate) instance: String,
 }
 
 /// The numbers of this process's running operations.
@@ -48,79 +48,81 @@ struct Registration(u32);
 
 impl Drop for Registration {
     fn drop(&mut self) {
-        let mut at_work = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
-        at_work.remove(&self.0);
+        let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        active.remove(&self.0);
     }
 }
 
 /// The identity of a running operation of this process.
 #[derive(Clone, Debug)]
 pub(crate) struct ActiveController {
-    pub(crate) program: ControllerId,
-    _at_work: Arc<Registration>,
+    pub(crate) id: ControllerId,
+    _registration: Arc<Registration>,
 }
 
 /// Returns the host, the process ID and a random number, because containers can share the first two.
 fn process_name() -> String {
-    static DRAWN: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
+    static RANDOM: LazyLock<u64> =
+        LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
     let file = std::fs::read_to_string("/etc/hostname").ok();
     let host = file.or_else(|| std::env::var("COMPUTERNAME").ok());
     let host = host.as_deref().map_or("unknown", str::trim);
-    format!("{host}/{}.{}", std::process::id(), *DRAWN)
+    format!("{host}/{}.{}", std::process::id(), *RANDOM)
 }
 
 impl ActiveController {
     pub(crate) fn register(since_ms: Millis) -> Self {
         static NUMBER: AtomicU32 = AtomicU32::new(1);
         let number = NUMBER.fetch_add(1, Ordering::Relaxed);
-        let mut at_work = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
-        at_work.insert(number);
-        let place = format!("{}.{number}", process_name());
+        let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        active.insert(number);
+        let instance = format!("{}.{number}", process_name());
         Self {
-            program: ControllerId { since_ms, place },
-            _at_work: Arc::new(Registration(number)),
+            id: ControllerId { since_ms, instance },
+            _registration: Arc::new(Registration(number)),
         }
     }
 }
 
 impl ControllerId {
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        let (since, place) = text.split_once(' ')?;
+        let (since, instance) = text.split_once(' ')?;
         Some(Self {
             since_ms: since.parse().ok()?,
-            place: place.to_owned(),
+            instance: instance.to_owned(),
         })
     }
 
     /// Whether this is a finished operation of the current process. For other processes, only lease expiry shows that.
     pub(crate) fn has_ended(&self) -> bool {
-        let Some((place, number)) = self.place.rsplit_once('.') else {
+        let Some((instance, number)) = self.instance.rsplit_once('.') else {
             return false;
         };
-        let at_work = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_at_work = number.parse().is_ok_and(|number| at_work.contains(&number));
-        place == process_name() && !is_at_work
+        let active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_active = number.parse().is_ok_and(|number| active.contains(&number));
+        instance == process_name() && !is_active
     }
 }
 
 /// Formats the ID as an annotation value.
 impl fmt::Display for ControllerId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.since_ms, self.place)
+        write!(f, "{} {}", self.since_ms, self.instance)
     }
 }
 
-/// Returns the other controller that holds a lease on this machine. Only that controller may release it or cancel its
-/// drain.
+/// Returns the other controller that holds this machine's lease, and alone may release it or cancel its drain.
 pub(crate) fn other_lease_holder(
     machine: &Machine,
     own: &ControllerId,
     now: Millis,
 ) -> Option<ControllerId> {
-    let notes = &machine.workload_annotations;
-    let since = parse_timestamp(notes, LEAVING)?;
-    let other = notes.get(BY).and_then(|text| ControllerId::parse(text))?;
-    let renewed = parse_timestamp(notes, RENEWED).map_or(since, |renewed| renewed.max(since));
+    let annotations = &machine.workload_annotations;
+    let since = parse_timestamp(annotations, LEAVING)?;
+    let other = annotations
+        .get(BY)
+        .and_then(|text| ControllerId::parse(text))?;
+    let renewed = parse_timestamp(annotations, RENEWED).map_or(since, |renewed| renewed.max(since));
     let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended();
     (other != *own && is_alive).then_some(other)
 }
@@ -132,32 +134,30 @@ pub(crate) fn is_leased_by_other(snapshot: &Snapshot, system_id: &str, own: &Con
 
 /// Evidence of another controller's work on a machine.
 pub(crate) struct ForeignWrite {
-    pub(crate) program: ControllerId,
-    pub(crate) hostname: String,
-    pub(crate) at_ms: Millis,
-    /// The fingerprint of its document. Older releases do not write it.
-    pub(crate) wanted: Option<String>,
+    controller: ControllerId,
+    hostname: String,
+    at_ms: Millis,
+    /// The fingerprint of its document. Older versions do not write it.
+    fingerprint: Option<String>,
     /// Whether the machine's revision differs from the desired one.
-    pub(crate) differs: bool,
+    differs: bool,
 }
 
 impl ForeignWrite {
     fn from_annotations(machine: &Machine, owner: &Owner, desired: &DesiredState) -> Option<Self> {
-        let notes = &machine.workload_annotations;
-        let (created, leaving) = (
-            parse_timestamp(notes, CREATED),
-            parse_timestamp(notes, LEAVING),
-        );
+        let annotations = &machine.workload_annotations;
+        let created = parse_timestamp(annotations, CREATED);
+        let leaving = parse_timestamp(annotations, LEAVING);
         let template = desired.template_for(owner);
         // A departing machine's revision says nothing about the controller that drains it.
-        let made_of = notes.get(REVISION).filter(|_| leaving.is_none());
-        let compared = template.zip(made_of);
+        let revision = annotations.get(REVISION).filter(|_| leaving.is_none());
+        let compared = template.zip(revision);
         Some(Self {
-            program: ControllerId::parse(notes.get(BY)?)?,
+            controller: ControllerId::parse(annotations.get(BY)?)?,
             hostname: machine.hostname.clone(),
             at_ms: created.max(leaving)?,
-            wanted: notes.get(DOCUMENT).cloned(),
-            differs: compared.is_some_and(|(template, made_of)| template.revision != *made_of),
+            fingerprint: annotations.get(DOCUMENT).cloned(),
+            differs: compared.is_some_and(|(template, revision)| template.revision != *revision),
         })
     }
 }
@@ -168,26 +168,26 @@ pub(crate) async fn find_foreign_releases(
     snapshot: &Snapshot,
     departed: Hosts,
 ) -> Result<Vec<ForeignWrite>, Error> {
-    let mut traces = Vec::new();
+    let mut writes = Vec::new();
     for (id, hostname) in departed {
         let Some(event) = last_own_event(ctx, &id, RELEASE_EVENT).await? else {
             continue;
         };
         let by = parse_comment(&event.description, BY);
-        let Some(program) = by.and_then(|by| ControllerId::parse(&by)) else {
+        let Some(controller) = by.and_then(|by| ControllerId::parse(&by)) else {
             continue;
         };
-        traces.push(ForeignWrite {
-            program,
+        writes.push(ForeignWrite {
+            controller,
             hostname,
             at_ms: event
                 .created
                 .map_or(snapshot.at_ms, Timestamp::as_millisecond),
-            wanted: parse_comment(&event.description, DOCUMENT),
+            fingerprint: parse_comment(&event.description, DOCUMENT),
             differs: false,
         });
     }
-    Ok(traces)
+    Ok(writes)
 }
 
 /// The identity under which this operation takes leases, and its knowledge of other controllers.
@@ -230,8 +230,8 @@ impl Lease {
     }
 
     pub(crate) fn controller_id(&mut self, report: &Reporter) -> &ControllerId {
-        let began = || ActiveController::register(report.now_ms());
-        &self.controller.get_or_insert_with(began).program
+        let register = || ActiveController::register(report.now_ms());
+        &self.controller.get_or_insert_with(register).id
     }
 
     /// Returns the annotations that identify this controller and its document.
@@ -248,8 +248,8 @@ impl Lease {
 
     pub(crate) fn track_unannotated(&mut self, snapshot: &Snapshot) {
         let known = std::mem::take(&mut self.just_allocated);
-        let nameless = snapshot.members().filter(|(_, owner)| owner.node.is_none());
-        let since = nameless.map(|(machine, _)| {
+        let unannotated = snapshot.members().filter(|(_, owner)| owner.node.is_none());
+        let since = unannotated.map(|(machine, _)| {
             let id = machine.system_id.clone();
             let since = known.get(&id).copied().unwrap_or(snapshot.at_ms);
             (id, since)
@@ -262,45 +262,41 @@ impl Lease {
         &mut self,
         desired: &DesiredState,
         snapshot: &Snapshot,
-        given_back: Vec<ForeignWrite>,
+        releases: Vec<ForeignWrite>,
         report: &Reporter,
     ) -> Result<(), Error> {
         let own = self.controller_id(report).clone();
         let name = &desired.spec.id;
-        let ours = snapshot.members();
-        let traces = ours
+        let members = snapshot.members();
+        let writes = members
             .filter_map(|(machine, owner)| ForeignWrite::from_annotations(machine, owner, desired));
-        for trace in traces.chain(given_back) {
-            if trace.program == own || trace.at_ms <= own.since_ms {
+        for write in writes.chain(releases) {
+            if write.controller == own || write.at_ms <= own.since_ms {
                 continue;
             }
-            let differs = match &trace.wanted {
-                Some(wanted) => *wanted != desired.fingerprint,
-                None => trace.differs,
+            let differs = match &write.fingerprint {
+                Some(fingerprint) => *fingerprint != desired.fingerprint,
+                None => write.differs,
             };
-            let (place, hostname) = (&trace.program.place, &trace.hostname);
-            let deletes = trace.wanted.as_deref() == Some(DELETION_FINGERPRINT);
-            // If the start times are equal, a deletion counts as later. Otherwise any order works if both controllers
-            // use it.
-            let is_later = (trace.program.since_ms, deletes, place)
-                > (
-                    own.since_ms,
-                    desired.fingerprint == DELETION_FINGERPRINT,
-                    &own.place,
-                );
+            let (instance, hostname) = (&write.controller.instance, &write.hostname);
+            let deletes = write.fingerprint.as_deref() == Some(DELETION_FINGERPRINT);
+            // With equal start times, a deletion counts as later. The name breaks ties the same way for both.
+            let own_deletes = desired.fingerprint == DELETION_FINGERPRINT;
+            let is_later = (write.controller.since_ms, deletes, instance)
+                > (own.since_ms, own_deletes, &own.instance);
             if differs && is_later {
                 self.is_deleted_by_other = deletes;
-                let does = if self.is_deleted_by_other {
+                let activity = if self.is_deleted_by_other {
                     format!("gives the machines of {name} back")
                 } else {
                     format!("applies another document named {name}")
                 };
-                let message = format!("{place} {does} (see {hostname})");
+                let message = format!("{instance} {activity} (see {hostname})");
                 return Err(Error::refused(OTHER_DOCUMENT, message)
                     .with_hint("apply one document only, or give one of them another name"));
             }
-            if self.known_controllers.insert(place.clone()) {
-                let message = format!("{place} works on {name}, too: both go on");
+            if self.known_controllers.insert(instance.clone()) {
+                let message = format!("{instance} works on {name}, too: both go on");
                 report.warn(Problem::warning(OTHER_PROGRAM, message));
             }
         }
@@ -313,13 +309,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn another_container_with_the_same_host_name_and_process_id_has_not_ended() {
-        let own = ActiveController::register(0).program;
+    fn controller_with_same_hostname_and_pid_is_not_treated_as_ended() {
+        let own = ActiveController::register(0).id;
         assert!(own.has_ended());
-        let (process, _) = own.place.rsplit_once('.').unwrap();
-        let (host_and_id, drawn) = process.rsplit_once('.').unwrap();
+        let (process, _) = own.instance.rsplit_once('.').unwrap();
+        let (host_and_id, random) = process.rsplit_once('.').unwrap();
         assert!(host_and_id.ends_with(&format!("/{}", std::process::id())));
-        let place = format!("{host_and_id}.1{drawn}.{}", u32::MAX);
-        assert!(!ControllerId { place, ..own }.has_ended());
+        let instance = format!("{host_and_id}.1{random}.{}", u32::MAX);
+        assert!(!ControllerId { instance, ..own }.has_ended());
     }
 }

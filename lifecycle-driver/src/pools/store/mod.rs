@@ -14,8 +14,7 @@ use super::context::Context;
 use super::snapshot::Snapshot;
 use crate::problem::{if_found, tolerate};
 
-/// Reads a machine again, and returns it if it is still allocated for the same node. Other processes may use the same
-/// API key.
+/// Reads a machine again, and returns it if it is still the same allocation. Other processes may share the API key.
 pub(super) async fn reload_if_owned(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -45,10 +44,10 @@ pub(super) async fn annotate_if_owned(
     ctx: &Context,
     snapshot: &Snapshot,
     machine: &Machine,
-    marks: Vec<(&str, String)>,
+    updates: Vec<(&str, String)>,
 ) -> Result<(), Error> {
     match reload_if_owned(ctx, snapshot, machine).await? {
-        Some(now) if !now.locked => ctx.annotate(&machine.system_id, marks).await,
+        Some(now) if !now.locked => ctx.annotate(&machine.system_id, updates).await,
         _ => Ok(()),
     }
 }
@@ -56,8 +55,8 @@ pub(super) async fn annotate_if_owned(
 /// Removes the driver's annotations from a machine that leaves its pool without a release.
 pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Result<(), Error> {
     let keys = machine.workload_annotations.keys();
-    let ours = keys.filter(|key| key.starts_with(PREFIX));
-    let emptied = ours.map(|key| (&**key, String::new())).collect();
+    let own_keys = keys.filter(|key| key.starts_with(PREFIX));
+    let emptied = own_keys.map(|key| (&**key, String::new())).collect();
     ctx.annotate(&machine.system_id, emptied).await
 }
 
@@ -65,16 +64,16 @@ pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Resu
 pub(super) async fn annotate_all(
     ctx: &Context,
     machines: &[&Machine],
-    marks: &[(&str, String)],
+    updates: &[(&str, String)],
 ) -> Result<bool, Error> {
-    let mut is_noted = false;
+    let mut is_stored = false;
     for machine in machines {
-        let marked = ctx.annotate(&machine.system_id, marks.to_vec()).await;
+        let result = ctx.annotate(&machine.system_id, updates.to_vec()).await;
         // The machine may have been released since the snapshot.
-        let is_marked = tolerate(&[ErrorKind::StateConflict], marked)?.is_some();
-        is_noted |= is_marked && !RELEASE_STATUSES.contains(&machine.status);
+        let is_written = tolerate(&[ErrorKind::StateConflict], result)?.is_some();
+        is_stored |= is_written && !RELEASE_STATUSES.contains(&machine.status);
     }
-    Ok(is_noted)
+    Ok(is_stored)
 }
 
 /// Adds machines to a tag or removes them. Creates the tag if it does not exist.
@@ -99,8 +98,8 @@ pub(super) async fn remove_from_tag(
     system_ids: Vec<String>,
 ) -> Result<(), Error> {
     let options = UpdateTagNodes::new().remove(system_ids);
-    let left = ctx.maas.tags().update_nodes(tag, &options).await;
-    left.map(drop)
+    let updated = ctx.maas.tags().update_nodes(tag, &options).await;
+    updated.map(drop)
 }
 
 /// Returns the comment of a tag, or `None` if the tag does not exist.

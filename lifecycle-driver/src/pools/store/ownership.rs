@@ -167,10 +167,10 @@ pub(crate) fn is_running(machine: &Machine) -> bool {
 
 /// Whether two reads of a machine show the same allocation. It may have been released and allocated again in between.
 pub(crate) fn is_same_node(before: &Machine, now: &Machine) -> bool {
-    let of = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
+    let value = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
     [NODE_ANNOTATION, CREATED]
         .iter()
-        .all(|key| of(before, key) == of(now, key))
+        .all(|key| value(before, key) == value(now, key))
         && before.owner == now.owner
 }
 
@@ -234,12 +234,15 @@ pub(crate) fn has_left_pool(machine: &Machine) -> bool {
 
 /// Whether a member accepts annotations and is not about to leave.
 pub(crate) fn is_stable_member(machine: &Machine) -> bool {
-    let marks: &BTreeMap<String, String> = &machine.workload_annotations;
-    let is_held = matches!(
+    let annotations: &BTreeMap<String, String> = &machine.workload_annotations;
+    let is_allocated = matches!(
         machine.status,
         NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Deployed
     );
-    is_held && !machine.locked && !marks.contains_key(LEAVING) && !marks.contains_key(REMOVED)
+    is_allocated
+        && !machine.locked
+        && !annotations.contains_key(LEAVING)
+        && !annotations.contains_key(REMOVED)
 }
 
 /// Checks that none of these machines is locked.
@@ -273,8 +276,8 @@ pub fn owner_of(machine: &Machine) -> Option<Owner> {
 /// Returns the MAAS agent name of a machine pool member. MAAS never returns it, and clears it when a release starts.
 #[must_use]
 pub fn agent_name_of(machine: &Machine) -> Option<String> {
-    let is_kept = !RELEASE_STATUSES.contains(&machine.status);
-    let owner = owner_of(machine).filter(|_| is_kept)?;
+    let has_agent_name = !RELEASE_STATUSES.contains(&machine.status);
+    let owner = owner_of(machine).filter(|_| has_agent_name)?;
     Some(agent_name(&owner.cluster))
 }
 

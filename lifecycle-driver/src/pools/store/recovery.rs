@@ -12,7 +12,7 @@ use super::annotations::{
     COMPLETE, CREATED, DeploymentRecord, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
     parse_timestamp,
 };
-use super::ownership::{is_in_use, is_stable_member, node_name};
+use super::ownership::{is_in_use, node_name};
 use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_own_event};
 use crate::pools::context::{Context, may_succeed_later};
 use crate::pools::snapshot::Snapshot;
@@ -27,28 +27,27 @@ pub(crate) struct Recovery {
 /// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.
 fn missing_annotations(
     machine: &Machine,
-    origin: Option<&DeploymentRecord>,
+    deployment: Option<&DeploymentRecord>,
     name: &str,
     spec: &ClusterSpec,
 ) -> Vec<(&'static str, String)> {
-    let notes = &machine.workload_annotations;
+    let annotations = &machine.workload_annotations;
     let own = format!("{name}/");
-    let origin = origin.filter(|it| it.node.starts_with(&own));
+    let deployment = deployment.filter(|it| it.node.starts_with(&own));
     let mut found = Vec::new();
-    if !notes.contains_key(NODE_ANNOTATION) {
-        // The agent name shows membership. The pool is unambiguous if there is only one, and irrelevant if all have
-        // size 0.
+    if !annotations.contains_key(NODE_ANNOTATION) {
+        // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
         let pools = &spec.workers;
         let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
         let only = pools.first().filter(|_| is_clear).map(|pool| {
             let node = node_name(&pool.id, &machine.system_id);
             format!("{name}/{}/{node}", pool.id)
         });
-        let node = origin.map(|it| it.node.clone()).or(only);
+        let node = deployment.map(|it| it.node.clone()).or(only);
         found.extend(node.map(|node| (NODE_ANNOTATION, node)));
     }
-    if !notes.contains_key(REVISION) {
-        found.extend(origin.map(|it| (REVISION, it.revision.clone())));
+    if !annotations.contains_key(REVISION) {
+        found.extend(deployment.map(|it| (REVISION, it.revision.clone())));
     }
     found
 }
@@ -61,13 +60,13 @@ impl Recovery {
         ctx: &Context,
         snapshot: &mut Snapshot,
         spec: &ClusterSpec,
-
         writes: bool,
     ) -> Result<(), Error> {
         let is_incomplete = |machine: &Machine| {
-            let notes = &machine.workload_annotations;
+            let annotations = &machine.workload_annotations;
             is_in_use(machine)
-                && !(notes.contains_key(NODE_ANNOTATION) && notes.contains_key(REVISION))
+                && !(annotations.contains_key(NODE_ANNOTATION)
+                    && annotations.contains_key(REVISION))
         };
         let incomplete = snapshot.member_machines().filter(|it| is_incomplete(it));
         let incomplete: Vec<Machine> = incomplete.cloned().collect();
@@ -161,10 +160,11 @@ impl EngineMemory {
     }
 
     fn merge_stored(&mut self, snapshot: &Snapshot) {
-        let notes = snapshot
-            .members()
-            .filter_map(|(machine, _)| read_memory_annotation(machine));
-        let Some((_, text)) = notes.max() else { return };
+        let machines = snapshot.member_machines();
+        let annotations = machines.filter_map(read_memory_annotation);
+        let Some((_, text)) = annotations.max() else {
+            return;
+        };
         if text == self.stored {
             return;
         }
@@ -183,8 +183,8 @@ impl EngineMemory {
         for (key, theirs) in theirs.pools {
             let own = self.memory.pools.entry(key).or_default();
             let known = own.rollout.as_ref().map(|it| (it.frozen_ms, it.failures));
-            let is_news = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
-            if let Some(rollout) = theirs.rollout.filter(is_news) {
+            let is_newer = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
+            if let Some(rollout) = theirs.rollout.filter(is_newer) {
                 own.rollout = Some(RolloutMemory {
                     // Time without a running controller does not count as a lack of progress.
                     last_progress_ms: snapshot.at_ms,
@@ -196,32 +196,24 @@ impl EngineMemory {
 
     /// Writes the memory to the oldest stable member, unless a stable member already has it.
     pub(crate) async fn save(&mut self, ctx: &Context, snapshot: &Snapshot) -> Result<(), Error> {
-        let essence = persistent_part(&self.memory);
-        let text = serde_json::to_string(&essence).unwrap_or_default();
-        let staying = || {
-            snapshot
-                .members()
-                .map(|(it, _)| it)
-                .filter(|it| is_stable_member(it))
-        };
-        let is_known = if essence == Memory::default() {
+        let persistent = persistent_part(&self.memory);
+        let text = serde_json::to_string(&persistent).unwrap_or_default();
+        let is_known = if persistent == Memory::default() {
             self.stored.is_empty() || self.stored == text
         } else {
-            let mut notes = staying().filter_map(read_memory_annotation);
-            notes.any(|(_, stored)| stored == text)
+            let mut annotations = snapshot.stable_members().filter_map(read_memory_annotation);
+            annotations.any(|(_, stored)| stored == text)
         };
         if is_known {
             return Ok(());
         }
         let oldest = |it: &&Machine| {
-            (
-                parse_timestamp(&it.workload_annotations, CREATED),
-                it.system_id.clone(),
-            )
+            let created = parse_timestamp(&it.workload_annotations, CREATED);
+            (created, it.system_id.clone())
         };
-        if let Some(machine) = staying().min_by_key(oldest) {
-            let marks = vec![(MEMORY, format!("{} {text}", snapshot.at_ms))];
-            match annotate_if_owned(ctx, snapshot, machine, marks).await {
+        if let Some(machine) = snapshot.stable_members().min_by_key(oldest) {
+            let updates = vec![(MEMORY, format!("{} {text}", snapshot.at_ms))];
+            match annotate_if_owned(ctx, snapshot, machine, updates).await {
                 Err(error) if !may_succeed_later(&error) => return Err(error),
                 Err(_) => {}
                 Ok(()) => self.stored = text,
@@ -234,13 +226,13 @@ impl EngineMemory {
 /// Returns the failures of machines and rolling updates. The engine can derive the rest of its memory from MAAS.
 fn persistent_part(memory: &Memory) -> Memory {
     let machines = memory.machines.iter().filter_map(|(id, it)| {
-        let essence = MachineMemory {
+        let persistent = MachineMemory {
             failures: it.failures.clone(),
             quarantined_until_ms: it.quarantined_until_ms,
             excluded: it.excluded.clone(),
             ..MachineMemory::default()
         };
-        (essence != MachineMemory::default()).then(|| (id.clone(), essence))
+        (persistent != MachineMemory::default()).then(|| (id.clone(), persistent))
     });
     let pools = memory.pools.iter().filter_map(|(key, pool)| {
         let fails = |it: &&RolloutMemory| it.failures > 0 || it.frozen_ms.is_some();
