@@ -7,10 +7,9 @@ use lifecycle_core::Code;
 use sdk_transport::{Error, ErrorKind};
 
 use super::ClusterApiDriver;
-use super::kinds::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, RESOURCE_SET, SECRET};
-use super::object::Object;
-use super::observed::{Observed, in_one_line};
-use super::server::MANAGER;
+use super::context::MANAGER;
+use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
+use super::observe::{Observed, in_one_line};
 use super::watch::{Watch, machine};
 use crate::deletion::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
 use crate::inventory::vm_hosts::check_no_guests;

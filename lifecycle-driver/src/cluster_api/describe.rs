@@ -11,11 +11,10 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
 use super::ClusterApiDriver;
-use super::kinds::{
-    CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, templates_of,
+use super::object::{
+    CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, Object, RESOURCE_SET, SECRET, templates_of,
 };
-use super::object::Object;
-use super::observed::Observed;
+use super::observe::Observed;
 use crate::Problem;
 use crate::problem::problems_to_error;
 use crate::status::Look;

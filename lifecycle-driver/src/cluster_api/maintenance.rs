@@ -1,17 +1,238 @@
-//! What stands against giving a server back. Cluster API knows neither of maintenance nor of the guests of a VM host.
+//! Workers of a cluster that are out of service for a while: neither the provider nor a health check replaces them meanwhile.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use async_trait::async_trait;
 use lifecycle_core::spec::ClusterDocument;
-use sdk_transport::Error;
+use maas_client::NodeStatus;
+use palette_client::Kubeconfig;
+use sdk_transport::{Error, ErrorKind};
+use serde_json::{Value, json};
 
 use super::ClusterApiDriver;
-use super::observed::{Observed, pool_of};
+use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
+use super::observe::{Observed, pool_of};
 use super::stages::Work;
+use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{IN_MAINTENANCE, list_ids_in_maintenance, reject_machines_in_maintenance};
+use crate::kubernetes::drain::DrainRule;
+use crate::problem::tolerate;
 use crate::status::count;
 use crate::{Change, Problem};
+
+/// Whatever its value, the provider leaves a MaasMachine with it as it is.
+const PAUSED: &str = "cluster.x-k8s.io/paused";
+/// The same for health checks and Machines.
+const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
+
+/// How the value of both begins where this program has set them.
+const OURS: &str = "palette-maas ";
+
+fn is_held(object: &Object, key: &str) -> bool {
+    object
+        .annotation(key)
+        .is_some_and(|it| it.starts_with(OURS))
+}
+
+impl Observed {
+    /// Its workers, and whether one may be missing now; these rules say how pods leave them.
+    fn kept_workers(&self, rules: &[DrainRule]) -> ManagedWorkers {
+        let of_cluster = self.cluster.as_ref().map(Object::labels);
+        let of_cluster = of_cluster.unwrap_or_default();
+        let pools = self.deployments.iter().map(|pool| {
+            let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
+            let limit = limit.filter(|seconds| *seconds > 0);
+            let limit = limit.unwrap_or(ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S);
+            (pool_of(pool).to_owned(), limit)
+        });
+        let pools: BTreeMap<String, u32> = pools.collect();
+        let mut workers = Vec::new();
+        for machine in &self.machines {
+            let Some(of_maas) = self.maas_machine(machine) else {
+                continue;
+            };
+            let (system_id, pool) = (of_maas.text("/spec/systemID"), pool_of(machine));
+            if system_id.is_empty() || !pools.contains_key(pool) {
+                continue;
+            }
+            let is_held = is_held(of_maas, PAUSED);
+            let is_leaving = machine.leaving_since_ms().is_some();
+            if is_leaving && !is_held {
+                continue;
+            }
+            let is_paused = of_maas.annotation(PAUSED).is_some() && !is_held;
+            let labels = machine.labels();
+            let rules = rules.iter();
+            let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &of_cluster));
+            workers.push(ManagedWorker {
+                system_id: system_id.to_owned(),
+                pool: pool.to_owned(),
+                is_stranded: is_leaving,
+                skip_reason: is_paused
+                    .then(|| format!("somebody has set {PAUSED} on its MaasMachine")),
+                drain_rules: rules.cloned().collect(),
+            });
+        }
+        ManagedWorkers {
+            pools,
+            workers,
+            busy_reason: self.why_busy(),
+            ..ManagedWorkers::default()
+        }
+    }
+
+    /// What is under way that has servers come or go.
+    fn why_busy(&self) -> Option<String> {
+        let outdated = self.outdated();
+        let leaving = self
+            .machines
+            .iter()
+            .find(|it| it.leaving_since_ms().is_some());
+        let leaving = leaving.map(|it| self.node(it).name);
+        if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
+            return Some(format!("{name} is being replaced"));
+        }
+        let (there, wanted) = (self.machines.len(), self.wanted());
+        let is_complete =
+            there == wanted as usize && self.machines.iter().all(|it| self.has_machine(it.uid()));
+        (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
+    }
+
+    /// The Machine and the MaasMachine of a server.
+    fn objects_of(&self, system_id: &str) -> Option<(&Object, &Object)> {
+        let machines = self.machines.iter();
+        let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
+        pairs.find(|(_, of_maas)| of_maas.text("/spec/systemID") == system_id)
+    }
+}
+
+impl ClusterApiDriver {
+    /// Has the controllers look after all servers of a cluster again that are out of service, so that they can be given back.
+    pub(super) async fn end_service(&self, seen: &Observed) -> Result<(), Error> {
+        for machine in &seen.machines {
+            let of_maas = seen.maas_machine(machine);
+            if let Some(of_maas) = of_maas.filter(|it| is_held(it, PAUSED)) {
+                self.end_hold(machine, of_maas).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The rules for drains by name, or why they are not known. Older versions of Cluster API have none.
+    async fn drain_rules(&self) -> Result<(Vec<DrainRule>, Option<String>), Error> {
+        let path = DRAIN_RULE.path(&self.namespace);
+        let found = self.api.list("kubernetes.drain_rules", &path, "").await;
+        let mut rules: Vec<DrainRule> = match found {
+            Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
+            Err(error) if error.kind() == ErrorKind::Forbidden => {
+                let (file, namespace) = (&self.api.file, &self.namespace);
+                let why = format!(
+                    "the user of {file} may not list {}s in {namespace}: servers are drained as if there were none",
+                    DRAIN_RULE.name()
+                );
+                return Ok((Vec::new(), Some(why)));
+            }
+            found => found?,
+        };
+        rules.sort_by(|one, other| one.name().cmp(other.name()));
+        Ok((rules, None))
+    }
+
+    /// The shortest time after which a health check of a cluster replaces a silent server.
+    async fn given_up_s(&self, cluster: &str) -> Result<Option<u32>, Error> {
+        let path = MACHINE_HEALTH_CHECK.path(&self.namespace);
+        let found = self.api.list("kubernetes.health_checks", &path, "").await;
+        let checks = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+        let checks: Vec<Value> = checks.unwrap_or_default();
+        let ours = checks
+            .iter()
+            .filter(|it| it["spec"]["clusterName"] == *cluster);
+        let lost = ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
+        let lost = lost.flatten().filter(|it| it["type"] == "Ready");
+        let times = lost.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
+        Ok(times.min())
+    }
+
+    async fn end_hold(&self, machine: &Object, of_maas: &Object) -> Result<(), Error> {
+        let server = self.maas.machine(of_maas.text("/spec/systemID"));
+        // MAAS releases no server in one of these states, and the provider would take another one for it.
+        match server.get().await.map(|it| it.status) {
+            Ok(NodeStatus::Testing) => drop(server.abort(None).await?),
+            Ok(NodeStatus::FailedTesting) => drop(server.override_failed_testing(None).await?),
+            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
+            _ => {}
+        }
+        self.annotate(&MAAS_MACHINE, of_maas, PAUSED, None).await?;
+        self.annotate(&MACHINE, machine, SKIP_REMEDIATION, None)
+            .await
+    }
+
+    /// Sets or removes an annotation, but not one that somebody else has set.
+    async fn annotate(
+        &self,
+        kind: &Kind,
+        object: &Object,
+        key: &str,
+        value: Option<&str>,
+    ) -> Result<(), Error> {
+        if object.annotation(key).is_some() && !is_held(object, key) {
+            return Ok(());
+        }
+        let value = value.map(|value| format!("{OURS}{value}"));
+        let change = json!({key: value});
+        let noted = self.set_annotations("kubernetes.annotate", kind, object.name(), change);
+        match noted.await {
+            Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
+            outcome => outcome,
+        }
+    }
+}
+
+#[async_trait]
+impl ClusterManager for ClusterApiDriver {
+    async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
+        self.kubeconfig(cluster).await
+    }
+
+    async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
+        let (seen, _) = self.existing(cluster).await?;
+        let (rules, unread_rules) = self.drain_rules().await?;
+        Ok(ManagedWorkers {
+            drain_rules_error: unread_rules,
+            remediation_timeout_s: self.given_up_s(cluster).await?,
+            ..seen.kept_workers(&rules)
+        })
+    }
+
+    async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
+        let seen = self.observe(cluster).await?;
+        let Some((machine, _)) = seen.objects_of(system_id) else {
+            return Ok(());
+        };
+        let permit = self.limits.permit_requested_replacement(cluster)?;
+        self.remove(machine, permit).await
+    }
+
+    async fn set_remediation_hold(
+        &self,
+        cluster: &str,
+        system_id: &str,
+        run: Option<&str>,
+    ) -> Result<(), Error> {
+        let seen = self.observe(cluster).await?;
+        let Some((machine, of_maas)) = seen.objects_of(system_id) else {
+            return Ok(());
+        };
+        if run.is_none() {
+            return self.end_hold(machine, of_maas).await;
+        }
+        // First the one without which the server would be given back.
+        self.annotate(&MAAS_MACHINE, of_maas, PAUSED, run).await?;
+        self.annotate(&MACHINE, machine, SKIP_REMEDIATION, run)
+            .await
+    }
+}
 
 impl ClusterApiDriver {
     /// Whether nobody works on one of these machines, which are about to be given back; `then` is what cannot be otherwise.
@@ -83,4 +304,54 @@ fn shrinking<'w>(document: &'w ClusterDocument, work: &'w Work) -> BTreeSet<&'w 
         pool.max_size.is_none() && now.saturating_sub(pool.size) > count(named)
     });
     removed.chain(smaller.map(|pool| &*pool.name)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::{PAUSED, SKIP_REMEDIATION};
+    use crate::cluster_api::observe::snapshots::snapshot;
+
+    #[test]
+    fn workers_are_serviced_while_nothing_else_is_under_way() {
+        let seen = snapshot!("created");
+        let kept = seen.kept_workers(&[]);
+        assert_eq!(
+            (kept.workers.len(), &kept.busy_reason),
+            (seen.machines.len() - 1, &None)
+        );
+        assert!(
+            kept.workers
+                .iter()
+                .all(|it| kept.pools.contains_key(&it.pool))
+        );
+        let busy = snapshot!("rolling").kept_workers(&[]).busy_reason;
+        assert!(busy.unwrap().contains("is being replaced"));
+    }
+
+    #[test]
+    fn what_somebody_else_has_paused_stays_so() {
+        let mut seen = snapshot!("created");
+        let annotate = |object: &mut crate::cluster_api::object::Object, key: &str, value: &str| {
+            object.0["metadata"]["annotations"][key] = json!(value);
+        };
+        let place = seen
+            .maas_machines
+            .iter()
+            .position(|it| it.label("cluster.x-k8s.io/control-plane").is_none());
+        annotate(&mut seen.maas_machines[place.unwrap()], PAUSED, "");
+        let left_out = |seen: &super::Observed| {
+            let workers = seen.kept_workers(&[]).workers;
+            workers.iter().filter(|it| it.skip_reason.is_some()).count()
+        };
+        assert_eq!(left_out(&seen), 1);
+        annotate(
+            &mut seen.maas_machines[place.unwrap()],
+            PAUSED,
+            "palette-maas 1 host/2.3",
+        );
+        annotate(&mut seen.machines[0], SKIP_REMEDIATION, "");
+        assert_eq!(left_out(&seen), 0);
+    }
 }

@@ -11,33 +11,23 @@
 //!
 //! Nothing is remembered but the objects themselves: any program can go on with what another one left.
 
-mod agreed;
-mod apply;
-mod changes;
-mod check;
+mod context;
 mod delete;
 mod describe;
-mod follow;
+mod diff;
 mod interop;
-mod kinds;
 mod maintenance;
 mod object;
-mod observed;
+mod observe;
+mod plan;
 mod preflight;
 mod preview;
-mod remove_first;
-mod rollout;
-mod server;
-mod service;
+mod reconciler;
 mod stages;
-mod tidy;
-mod upgrade;
-mod waits;
+mod stalls;
 mod watch;
-mod words;
-mod work;
 
-pub(crate) use self::check::without_management;
+pub(crate) use self::preview::without_management;
 
 pub use self::preflight::check;
 

@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::Version;
+use cluster_api::kubernetes_of_image;
 use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::{Code, Version};
 
 use super::object::{Object, is_worker_pool};
-use super::observed::{Observed, pool_of};
-use super::remove_first::Leaving;
-use super::upgrade::WORKERS_BEHIND;
+use super::observe::{DEPLOYMENT, Observed, pool_of};
 use crate::{Change, Problem};
 
 /// What makes a cluster as described.
@@ -169,12 +168,164 @@ fn of_pools(pools: &BTreeSet<String>) -> String {
     }
 }
 
+/// Workers may be so many minor versions behind their control plane.
+pub(super) const WORKERS_BEHIND: u32 = 3;
+
+/// The documents to apply one after the other, the wanted one last. `images` are those of MAAS.
+pub(super) fn steps(
+    document: &ClusterDocument,
+    now: Option<Version>,
+    images: &[String],
+) -> Result<Vec<ClusterDocument>, Box<Problem>> {
+    let last = || vec![document.clone()];
+    let (Some(now), Some(wanted)) = (now, document.kubernetes_version) else {
+        return Ok(last());
+    };
+    if wanted < now && wanted.minor < now.minor {
+        let message =
+            format!("the control plane has Kubernetes {now}, and cannot go back to {wanted}");
+        let problem = Problem::new(Code::Downgrade, "/kubernetes_version", message);
+        return Err(Box::new(
+            problem.hint("create another cluster with the earlier version"),
+        ));
+    }
+    let mut steps = Vec::new();
+    for minor in now.minor + 1..wanted.minor {
+        let (version, image) = image_of(document, images, minor).ok_or_else(|| {
+            let message = format!(
+                "from Kubernetes {now} to {wanted} the way leads over 1.{minor}, and MAAS has no image with it"
+            );
+            let problem = Problem::new(Code::VersionSkip, "/kubernetes_version", message);
+            Box::new(problem.hint(
+                "import one that is named like `custom/u-2204-0-k-1335-0`, or apply one minor version at a time with its `image`",
+            ))
+        })?;
+        steps.push(ClusterDocument {
+            kubernetes_version: Some(version),
+            image: Some(image),
+            ..document.clone()
+        });
+    }
+    steps.extend(last());
+    Ok(steps)
+}
+
+/// That the control plane is replaced more than once, if it is.
+pub(super) fn detour(steps: &[ClusterDocument]) -> Option<Problem> {
+    let versions = steps.iter().filter_map(|step| step.kubernetes_version);
+    let versions: Vec<String> = versions.map(|version| version.to_string()).collect();
+    let count = versions.len();
+    let message = format!(
+        "the control plane's machines are replaced {count} times, with Kubernetes {}",
+        versions.join(", then ")
+    );
+    let problem = Problem::new(Code::VersionSkip, "/kubernetes_version", message);
+    let problem = problem.hint("Cluster API upgrades one minor version at a time; the workers are replaced once for up to three");
+    (count > 1).then(|| problem.into_warning())
+}
+
+/// The newest image with this minor version; one that is named like the wanted image comes first.
+fn image_of(
+    document: &ClusterDocument,
+    images: &[String],
+    minor: u32,
+) -> Option<(Version, String)> {
+    let family = |image: &str| image.split("-k-").next().unwrap_or_default().to_owned();
+    let wanted = document.image.as_deref().map(family);
+    let known = images
+        .iter()
+        .filter_map(|image| Some((kubernetes_of_image(image)?, image)));
+    let fitting = known.filter(|(version, _)| version.minor == minor);
+    let best = fitting.max_by_key(|(version, image)| (wanted == Some(family(image)), *version));
+    best.map(|(version, image)| (version, image.clone()))
+}
+
+/// A machine that goes before the others of its pool.
+#[derive(Debug, PartialEq)]
+pub(super) struct Leaving {
+    pub(super) pool: String,
+    node: String,
+    /// The name of its object.
+    pub(super) machine: String,
+}
+
+impl Leaving {
+    /// Says so where the change of its pool is told.
+    pub(super) fn tell(&self, changes: &mut [Change]) {
+        for change in changes {
+            match change {
+                Change::Pool { pool, fields, .. } if *pool == self.pool => {
+                    fields.push(format!("without {}", self.node));
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+/// As many machines as the pools lose, and what is to be said of names that choose none. Each zone of a pool has a size of its own.
+pub(super) fn first_to_go(
+    document: &ClusterDocument,
+    objects: &[Object],
+    seen: &Observed,
+) -> (Vec<Leaving>, Vec<Problem>) {
+    let (mut leaving, mut problems) = (Vec::new(), Vec::new());
+    for (index, pool) in document.workers.iter().enumerate() {
+        let mut less = BTreeMap::new();
+        for now in seen
+            .deployments
+            .iter()
+            .filter(|it| pool_of(it) == pool.name)
+        {
+            let mut wanted = objects.iter().filter(|it| is_worker_pool(it));
+            let wanted = wanted.find(|it| it.name() == now.name());
+            let size = |object: &Object| object.number("/spec/replicas");
+            if let Some((now_size, size)) = size(now).zip(wanted.and_then(size)) {
+                less.insert(now.name(), now_size.saturating_sub(size));
+            }
+        }
+        for name in &pool.remove_first {
+            if less.values().sum::<u32>() == 0 {
+                break;
+            }
+            // MAAS shows a machine with its domain.
+            let host = name.split('.').next().unwrap_or_default();
+            let mut machines = seen.machines.iter().filter(|it| pool_of(it) == pool.name);
+            let machine = machines.find(|it| seen.node(it).name == host);
+            let of_zone = machine.and_then(|it| less.get_mut(it.label(DEPLOYMENT)?));
+            match (machine, of_zone) {
+                (Some(machine), Some(count)) if *count > 0 => {
+                    *count -= 1;
+                    leaving.push(Leaving {
+                        pool: pool.name.clone(),
+                        node: host.to_owned(),
+                        machine: machine.name().to_owned(),
+                    });
+                }
+                (machine, _) => {
+                    let message = match machine {
+                        Some(_) => format!("{host} stays: its zone keeps its number of machines"),
+                        None => format!(
+                            "{} has no node {name}: Cluster API chooses which one goes",
+                            pool.name
+                        ),
+                    };
+                    let place = format!("/workers/{index}/remove_first");
+                    let problem = Problem::new(Code::LeftOut, place, message).into_warning();
+                    problems.push(problem.hint("name nodes of this pool by their host names, in the zones that lose machines"));
+                }
+            }
+        }
+    }
+    (leaving, problems)
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
 
-    use super::super::observed::POOL;
-    use super::super::observed::snapshots::snapshot;
+    use super::super::observe::POOL;
+    use super::super::observe::snapshots::snapshot;
     use super::*;
 
     #[test]
@@ -219,5 +370,83 @@ mod tests {
             [vec!["new", "canary"], vec!["workers"], vec!["late"]]
         );
         assert_eq!(names(&[]).len(), 1);
+    }
+
+    fn document(version: &str) -> ClusterDocument {
+        let text = include_str!("../../../examples/cluster.yaml");
+        let (mut document, _) = crate::document::read_cluster(text).unwrap();
+        document.kubernetes_version = version.parse().ok();
+        document.image = Some("custom/u-2204-0-k-1352-0".to_owned());
+        document
+    }
+
+    #[test]
+    fn each_minor_version_between_has_its_own_image() {
+        let images = [
+            "custom/u-2204-0-k-1341-0",
+            "custom/u-2404-0-k-1349-0",
+            "custom/u-2204-0-k-1343-0",
+            "ubuntu/jammy",
+        ];
+        let images = images.map(str::to_owned);
+        let way = steps(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap();
+        let way: Vec<_> = way
+            .iter()
+            .map(|it| {
+                (
+                    it.kubernetes_version.unwrap().to_string(),
+                    it.image.clone().unwrap(),
+                )
+            })
+            .collect();
+        let told =
+            detour(&steps(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap());
+        assert!(
+            told.unwrap()
+                .message
+                .ends_with("replaced 2 times, with Kubernetes 1.34.3, then 1.35.2")
+        );
+        let expected = [
+            ("1.34.3", "custom/u-2204-0-k-1343-0"),
+            ("1.35.2", "custom/u-2204-0-k-1352-0"),
+        ];
+        assert_eq!(way, expected.map(|(a, b)| (a.to_owned(), b.to_owned())));
+    }
+
+    #[test]
+    fn a_version_without_an_image_and_the_way_back_are_refused() {
+        let now = Some(Version::new(1, 33, 5));
+        let problem = steps(&document("1.35.2"), now, &[]).unwrap_err();
+        assert_eq!(problem.code, "E_VERSION_SKIP");
+        let problem = steps(&document("1.32.1"), now, &[]).unwrap_err();
+        assert_eq!(problem.code, "E_DOWNGRADE");
+        assert_eq!(steps(&document("1.33.1"), now, &[]).unwrap().len(), 1);
+    }
+
+    #[test]
+    fn nodes_that_are_named_go_as_long_as_their_pool_gets_smaller() {
+        let seen = snapshot!("created");
+        let mut wanted = seen.deployments.clone();
+        let before = wanted[0].number("/spec/replicas").unwrap();
+        let pool = pool_of(&wanted[0]).to_owned();
+        let nodes: Vec<_> = seen
+            .nodes()
+            .into_iter()
+            .filter(|it| it.pool == pool)
+            .collect();
+        let text = include_str!("../../../examples/cluster.yaml");
+        let (mut document, _) = crate::document::read_cluster(text).unwrap();
+        document.workers[0].name = pool;
+        let named = format!("{}.maas", nodes[0].name);
+        document.workers[0].remove_first = vec!["nobody".to_owned(), named, nodes[0].name.clone()];
+        assert_eq!(
+            first_to_go(&document, &wanted, &seen),
+            (Vec::new(), Vec::new())
+        );
+        wanted[0].0["spec"]["replicas"] = (before - 1).into();
+        let (going, problems) = first_to_go(&document, &wanted, &seen);
+        assert_eq!(going.len(), 1);
+        assert_eq!(going[0].node, nodes[0].name);
+        assert!(problems.len() == 1 && problems[0].message.contains("has no node nobody"));
     }
 }

@@ -1,18 +1,21 @@
 //! Looking at a cluster again and again, and reporting what is new.
 
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 
 use lifecycle_core::Millis;
 use maas_client::MachineFilter;
 use sdk_transport::{Error, ErrorKind};
 
 use super::ClusterApiDriver;
-use super::kinds::{CLUSTER, CONTROL_PLANE, MAAS_MACHINE, MACHINE, MACHINE_DEPLOYMENT};
-use super::observed::Observed;
-use super::waits::Wait;
+use super::object::{CLUSTER, CONTROL_PLANE, MAAS_MACHINE, MACHINE, MACHINE_DEPLOYMENT};
+use super::observe::Observed;
+use super::stalls::Wait;
 use crate::Resource;
 use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::operation::{Operation, Reporter};
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::machines::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, cluster_timeout_error};
 
@@ -191,9 +194,52 @@ impl<'a> Watch<'a> {
     }
 }
 
+impl ClusterApiDriver {
+    /// Reports what a cluster is like now, each change from there on, and the reasons for waiting, until it is gone. Nothing is changed.
+    ///
+    /// # Errors
+    /// [`NotFound`](ErrorKind::NotFound) at the beginning; those of the two clients that do not pass.
+    pub fn follow(&self, name: &str) -> Operation<()> {
+        let (driver, name) = (self.clone(), name.to_owned());
+        Operation::start(self.clock.clone(), |report| async move {
+            let (seen, _) = driver.existing(&name).await?;
+            let there = driver.look(&seen, &Look::default()).await?;
+            let mut following = Following(Watch::new(&driver, &name, there));
+            // What is there is the first news.
+            following.0.last = Look::default();
+            let options = without_timeout(&driver.watch);
+            Box::pin(reconcile(&mut following, &driver.clock, &options, &report)).await
+        })
+    }
+}
+
+struct Following<'a>(Watch<'a>);
+
+impl Reconciler for Following<'_> {
+    /// Whether the cluster is there.
+    type Observation = bool;
+    type Step = Infallible;
+
+    async fn observe(&mut self, report: &Reporter) -> Result<bool, Error> {
+        match self.0.poll(report).await {
+            // Its reason was told: somebody may help.
+            Err(error) if error.kind() == ErrorKind::FailedState => Ok(true),
+            seen => Ok(seen?.cluster.is_some()),
+        }
+    }
+
+    fn plan(&mut self, is_there: bool) -> Result<Next<Infallible>, Error> {
+        Ok(if is_there { Next::Wait } else { Next::Done })
+    }
+
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
+        match step {}
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::super::observed::snapshots::snapshot;
+    use super::super::observe::snapshots::snapshot;
     use super::*;
 
     #[test]

@@ -7,7 +7,7 @@ use lifecycle_core::{Millis, duration_text};
 use sdk_transport::ErrorKind;
 
 use super::object::Object;
-use super::observed::{Observed, in_one_line, pool_of};
+use super::observe::{Observed, in_one_line, pool_of};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
@@ -295,7 +295,7 @@ impl Observed {
 
 #[cfg(test)]
 mod tests {
-    use super::super::observed::snapshots::snapshot;
+    use super::super::observe::snapshots::snapshot;
     use super::*;
 
     fn told(seen: &Observed) -> Vec<String> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use ::cluster_api::APPROVED_ANNOTATION;
+use cluster_api::APPROVED_ANNOTATION;
 use futures_util::future::try_join_all;
 use http::{Method, header};
 use jiff::fmt::rfc2822;
@@ -11,8 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::ClusterApiDriver;
-use super::kinds::{CLUSTER, Kind, MACHINE, NEEDED};
-use super::object::Object;
+use super::object::{CLUSTER, Kind, MACHINE, NEEDED, Object};
 use crate::plan::limits::Permit;
 use crate::problem::if_found;
 use crate::reconcile::operation::Reporter;

@@ -2,24 +2,33 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::Millis;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Positions;
 use sdk_transport::{Error, ErrorKind};
 
 use super::ClusterApiDriver;
-use super::kinds::CLUSTER;
-use super::object::Object;
-use super::observed::{Observed, pool_of};
+use super::context::MANAGER;
+use super::object::{
+    CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
+    MACHINE_TEMPLATE, Object, templates_of,
+};
+use super::observe::{CLONED_FROM, Observed, pool_of};
 use super::stages::{Stage, Work};
 use super::watch::Watch;
 use crate::deletion::being_deleted_error;
 use crate::plan::agreement::Place;
-use crate::plan::approval::{ApprovalPolicy, approval_needed_error};
+use crate::plan::approval::{
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_warning,
+    approval_needed_error, describe_replacement,
+};
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::limits::{ClusterLosses, Permit};
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::operation::{Operation, Reporter};
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
-use crate::status::Look;
-use crate::{DocumentRef, Resource};
+use crate::status::{Look, count};
+use crate::{AppliedCluster, ApplyOptions, DocumentRef, Resource};
 
 /// A controller may need a moment to begin: then one poll that finds all well says nothing.
 const SETTLED_POLLS: u32 = 2;
@@ -268,5 +277,185 @@ impl ClusterApiRollout<'_> {
             report.record_created(cluster.in_namespace(&driver.namespace));
         }
         Ok(())
+    }
+}
+
+impl ClusterApiDriver {
+    /// Creates the cluster that a document describes, makes the one that there is as described, or goes on with what an earlier run left. It can
+    /// be called again at any time: what is done already is not done twice.
+    ///
+    /// The control plane's machines are replaced before those of the workers, and one minor version of Kubernetes after the other. The objects stay
+    /// those of a field manager of this program's own: what others have written is never overwritten.
+    ///
+    /// No machine is replaced unless [`ApplyOptions::approve_repave`] allows it. Machines that an approved operation has left to replace need no second
+    /// approval. Cluster API itself asks nobody, so that `wait_for_approval` has nothing to wait for.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with everything that stands in the way, before anything is changed, or with the code `APPROVAL_NEEDED` and the nodes that
+    /// would be replaced; [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if
+    /// the cluster or its namespace is being deleted; [`FailedState`](sdk_transport::ErrorKind::FailedState) where waiting does harm; [`Timeout`](sdk_transport::ErrorKind::Timeout);
+    /// those of the clients.
+    pub fn apply<'a>(
+        &self,
+        document: impl Into<DocumentRef<'a>>,
+        options: &ApplyOptions,
+    ) -> Operation<AppliedCluster> {
+        self.begin_apply(document.into().into_owned(), options.clone())
+    }
+
+    fn begin_apply(
+        &self,
+        (document, positions): (ClusterDocument, Positions),
+        options: ApplyOptions,
+    ) -> Operation<AppliedCluster> {
+        let driver = self.clone();
+        Operation::start(self.clock.clone(), move |report| async move {
+            let written = DocumentRef::from((&document, &positions));
+            driver.carry_out(written, &options, &report).await
+        })
+    }
+
+    async fn carry_out(
+        &self,
+        written: DocumentRef<'_>,
+        options: &ApplyOptions,
+        report: &Reporter,
+    ) -> Result<AppliedCluster, Error> {
+        let name = written.name();
+        report.step(format!("looking at {name}, and at what MAAS has for it"));
+        let work = self.work(written, Some(report)).await?;
+        let blockers = work.blockers.iter();
+        let blockers = blockers.filter(|it| !(options.despite_blockers && it.is_about_capacity()));
+        let blockers: Vec<_> = blockers.cloned().collect();
+        if !blockers.is_empty() {
+            return Err(problems_to_error(&blockers));
+        }
+        let place = self.place().await?;
+        let document = written.document();
+        let needed = work.needed(document, place.clone());
+        let in_use = count(work.seen.in_use().iter());
+        self.limits.check(&needed, in_use, document.max_lost)?;
+        let (replacement, _) = work.replacement(document);
+        let is_begun = replacement.is_approved_by(work.seen.approved());
+        let now = is_begun.then(|| work.pools_now(document));
+        self.limits.permit(&needed, now)?;
+        let is_noted = self.approve(written, &work, options, report).await?;
+        if work.seen.cluster.is_none() || !work.changes.is_empty() {
+            let plan = self.plan(written.document(), &work).await?;
+            if plan.feasible {
+                report.set_eta(plan.duration_p50_s);
+            }
+        }
+        let (is_new, at_ms) = (work.seen.cluster.is_none(), work.seen.at_ms);
+        if self.ensure_namespace().await? {
+            report.step(format!("made the namespace {}", self.namespace));
+        }
+        let before = self.look(&work.seen, &Default::default()).await?;
+        let (changes, warnings) = (work.changes.clone(), work.warnings.clone());
+        let approved = work.replacement(written.document()).0.to_string();
+        let (limit, planned) = (
+            self.limits.loss_limit(document.max_lost),
+            needed.machines_lost(),
+        );
+        let losses = ClusterLosses::new(limit, planned, in_use, work.pools_now(document));
+        let mut rollout = ClusterApiRollout::new(self, written, work, before);
+        rollout.losses = losses;
+        rollout.approved = approved;
+        rollout.place = place;
+        rollout.finish(report).await?;
+        self.tidy(name, at_ms, &rollout.applied).await;
+        if is_noted {
+            let forgotten = self.note_approval(name, None).await;
+            if let Err(error) = forgotten {
+                report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
+            }
+        }
+        Ok(AppliedCluster {
+            name: name.to_owned(),
+            uid: rollout.uid,
+            is_new,
+            changes: if is_new { Vec::new() } else { changes },
+            warnings,
+            duration_s: report.duration_s(),
+            look: rollout.watch.last,
+        })
+    }
+
+    /// Says which nodes go, and notes on the cluster that this is approved, before anything is changed. Whether there is such a note now.
+    async fn approve(
+        &self,
+        written: DocumentRef<'_>,
+        work: &Work,
+        options: &ApplyOptions,
+        report: &Reporter,
+    ) -> Result<bool, Error> {
+        let (name, note) = (written.name(), work.seen.approved());
+        let (replacement, nodes) = work.replacement(written.document());
+        if replacement.is_empty() {
+            return Ok(note.is_some());
+        }
+        let is_approved = replacement.is_approved_by(note);
+        if !is_approved && !options.approve_repave && !self.limits.approves_replacement() {
+            return Err(approval_needed_error(
+                name,
+                &nodes,
+                ApprovalPolicy::Fail.hint(),
+            ));
+        }
+        report.announce(describe_replacement(name, &nodes)).await;
+        if !is_approved {
+            let note = replacement.to_string();
+            let noted = self.note_approval(name, Some(&note)).await;
+            if let Err(error) = noted {
+                report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
+            }
+        }
+        Ok(true)
+    }
+}
+
+impl ClusterApiDriver {
+    /// Removes templates that nothing refers to, earlier ones and those that this operation `applied` itself. That they stay would do no harm, so no
+    /// failure is one of the operation.
+    pub(super) async fn tidy(&self, cluster: &str, started_ms: Millis, applied: &BTreeSet<String>) {
+        if let Ok(unused) = self.unused_templates(cluster, started_ms, applied).await {
+            for template in unused {
+                drop(
+                    self.remove(&template, self.limits.permit_unused_templates())
+                        .await,
+                );
+            }
+        }
+    }
+
+    async fn unused_templates(
+        &self,
+        cluster: &str,
+        started_ms: Millis,
+        applied: &BTreeSet<String>,
+    ) -> Result<Vec<Object>, Error> {
+        let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
+        let mut templates = self.all_of(&templates, cluster).await?;
+        // Sets without machines name theirs, too: Cluster API goes back to them.
+        let users = [
+            &CONTROL_PLANE,
+            &MACHINE_DEPLOYMENT,
+            &MACHINE_SET,
+            &MAAS_MACHINE,
+        ];
+        let users = self.all_of(&users, cluster).await?;
+        let named = users.iter().flat_map(templates_of).map(|(name, _)| name);
+        let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
+        let used: BTreeSet<&str> = named.chain(cloned).collect();
+        let is_unused = |template: &Object| {
+            // Another program may have made it a moment ago, and refer to it in the next.
+            let is_old = template
+                .created_ms()
+                .is_some_and(|at_ms| at_ms < started_ms);
+            let is_done = is_old || applied.contains(template.name());
+            is_done && template.managers().contains(&MANAGER) && !used.contains(template.name())
+        };
+        templates.retain(is_unused);
+        Ok(templates)
     }
 }

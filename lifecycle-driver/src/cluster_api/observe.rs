@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use cluster_api::APPROVED_ANNOTATION;
 use lifecycle_core::Millis;
 
-use super::kinds::{MACHINES_OF_CONTROL_PLANE, MACHINES_OF_WORKERS};
-use super::object::{Object, is_control_plane};
+use super::object::{MACHINES_OF_CONTROL_PLANE, MACHINES_OF_WORKERS, Object, is_control_plane};
 use crate::status::{ConditionSeen, Look, NodeSeen};
 
 /// The label with a machine's pool in the document.
@@ -360,7 +359,7 @@ pub(super) mod snapshots {
 
     macro_rules! snapshot {
         ($name:literal) => {
-            crate::cluster_api::observed::Observed::of_snapshot(include_str!(concat!(
+            crate::cluster_api::observe::Observed::of_snapshot(include_str!(concat!(
                 "../../../tests/fixtures/cluster-api/",
                 $name,
                 ".json"

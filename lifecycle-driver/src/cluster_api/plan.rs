@@ -10,24 +10,23 @@ use lifecycle_core::{Code, Version};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
-use super::changes::{Pair, catching_up, changes, replaced_owners};
-use super::kinds::{
+use super::context::{CLUSTER_NAME, MANAGER};
+use super::diff::{Pair, catching_up, changes, in_words, replaced_owners};
+use super::object::{
     CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
-    MACHINE_TEMPLATE, RESOURCE_SET, SECRET, templates_of,
+    MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool, templates_of,
 };
-use super::object::{Object, is_control_plane, is_worker_pool};
-use super::observed::{Observed, pool_of};
-use super::remove_first::first_to_go;
-use super::server::{CLUSTER_NAME, MANAGER};
-use super::stages::{Work, stages};
-use super::words::in_words;
-use super::{ClusterApiDriver, upgrade};
+use super::observe::{Observed, pool_of};
+use super::stages::{Work, detour, first_to_go, stages, steps};
+use super::{ClusterApiDriver, preflight};
 use crate::inventory::list_images;
-use crate::manifests::{check, with_addons};
-use crate::problem::problems_to_error;
+use crate::manifests::with_addons;
+use crate::plan::agreement::{Agreement, Place};
+use crate::plan::limits::PoolSize;
+use crate::problem::{problems_to_error, tolerate};
 use crate::reconcile::operation::Reporter;
-use crate::status::count;
-use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
+use crate::status::{NodeSeen, count};
+use crate::{Change, CheckName, DocumentRef, Preflight, Problem, ResourceKind};
 
 /// The objects of a document, marked with their cluster. What means the same as in one of the `earlier` ones stays as it is there.
 fn objects_of(
@@ -75,7 +74,7 @@ impl ClusterApiDriver {
         self.check_kinds().await?;
         let (seen, preflight, images) = tokio::join!(
             self.observe(name),
-            check(&self.maas, &document, &positions),
+            preflight::check(&self.maas, &document, &positions),
             list_images(&self.maas),
         );
         let (seen, images) = (seen?, images?);
@@ -91,7 +90,7 @@ impl ClusterApiDriver {
         blockers.extend(self.taken(&seen, &objects, name));
         let version = seen.control_plane.as_ref();
         let version = version.and_then(|it| it.text("/spec/version").parse::<Version>().ok());
-        let steps = upgrade::steps(&document, version, &images).unwrap_or_else(|problem| {
+        let steps = steps(&document, version, &images).unwrap_or_else(|problem| {
             blockers.push(*problem);
             vec![document.clone()]
         });
@@ -109,7 +108,7 @@ impl ClusterApiDriver {
             leaving,
             surplus,
             warnings: located(warnings, &positions),
-            detour: upgrade::detour(&steps).map(|it| it.located(&positions)),
+            detour: detour(&steps).map(|it| it.located(&positions)),
             versions_between: count(steps.iter()) - 1,
             blockers: located(blockers, &positions),
             ..Work::default()
@@ -321,4 +320,67 @@ fn in_maas(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Problem>
 fn located(problems: Vec<Problem>, positions: &Positions) -> Vec<Problem> {
     let problems = problems.into_iter();
     problems.map(|problem| problem.located(positions)).collect()
+}
+
+impl ClusterApiDriver {
+    /// The management cluster is known by the namespace that every cluster has from its beginning; where this key may not look at that, by its address.
+    pub(super) async fn place(&self) -> Result<Place, Error> {
+        let path = "/api/v1/namespaces/kube-system";
+        let found = self.api.get::<Object>("kubernetes.get", path).await;
+        let found = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+        let uid = found.as_ref().map_or(self.api.address(), Object::uid);
+        Ok(Place {
+            management_cluster: Some(format!("{uid}/{}", self.namespace)),
+            ..Place::for_maas(&self.maas)
+        })
+    }
+}
+
+impl Work {
+    /// The pools as Cluster API was asked to have them.
+    pub(super) fn pools_now(&self, document: &ClusterDocument) -> Vec<PoolSize> {
+        let (plan, replaced) = (document.plan(), self.replaced());
+        let owners = self.seen.owners().map(|owner| {
+            let name = pool_of(owner).to_owned();
+            PoolSize {
+                current: owner.size(),
+                desired: plan.pool(&name).map_or(0, |it| it.size),
+                is_replaced: replaced.contains(&*name),
+                name,
+            }
+        });
+        owners.collect()
+    }
+
+    /// What makes the cluster as described takes and costs.
+    pub(super) fn needed(&self, document: &ClusterDocument, place: Place) -> Agreement {
+        let mut needed = Agreement::for_apply(document, place);
+        needed.uid = self.seen.cluster.as_ref().map(|it| it.uid().to_owned());
+        let nodes = self.seen.in_use();
+        let outdated = self.seen.outdated();
+        let goes = |node: &NodeSeen| self.replaces(node) || outdated.contains(&node.name);
+        let plan = document.plan();
+        for pool in plan.pools() {
+            let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
+            needed.add_pool(&pool.id, of_pool, goes, pool.size);
+        }
+        needed.add_lost_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
+        needed.seal()
+    }
+}
+
+impl Observed {
+    /// The nodes that have a machine.
+    pub(super) fn in_use(&self) -> Vec<NodeSeen> {
+        let mut nodes = self.nodes();
+        nodes.retain(|node| self.has_machine(&node.uid));
+        nodes
+    }
+
+    /// What the deletion of the cluster costs.
+    pub(super) fn needed_to_delete(&self, name: &str, cluster: &Object, place: Place) -> Agreement {
+        let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
+        needed.add_lost_nodes(&self.in_use());
+        needed.seal()
+    }
 }
