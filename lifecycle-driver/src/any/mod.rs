@@ -54,7 +54,7 @@ impl AnyDriver {
     pub fn timeout(mut self, timeout: Duration) -> Self {
         let watch = match &mut self {
             Self::Clusters(driver) => &mut driver.context.watch,
-            Self::ClusterApi(driver) => &mut driver.watch,
+            Self::ClusterApi(driver) => &mut driver.context.watch,
             Self::Pools(driver) => &mut driver.context.watch,
         };
         *watch = watch.clone().timeout(timeout);
@@ -67,7 +67,7 @@ impl AnyDriver {
     pub fn with_limits(mut self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
         let limits = match &mut self {
             Self::Clusters(driver) => &mut driver.context.limits,
-            Self::ClusterApi(driver) => &mut driver.limits,
+            Self::ClusterApi(driver) => &mut driver.context.limits,
             Self::Pools(driver) => &mut driver.context.limits,
         };
         let agreed = agreed.map(|agreed| Arc::new(agreed.clone()));

@@ -6,14 +6,16 @@ use cluster_api::APPROVED_ANNOTATION;
 use futures_util::future::try_join_all;
 use http::{Method, header};
 use jiff::fmt::rfc2822;
-use lifecycle_core::Millis;
-use sdk_transport::{Error, ErrorKind};
+use lifecycle_core::{Millis, Policy};
+use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::ClusterApiDriver;
 use super::object::{CLUSTER, Kind, MACHINE, NEEDED, Object};
-use crate::plan::limits::Permit;
-use crate::problem::if_found;
+use crate::WatchOptions;
+use crate::kubernetes::ApiServer;
+use crate::plan::agreement::Place;
+use crate::plan::limits::{OperationLimits, Permit};
+use crate::problem::{if_found, tolerate};
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::poll::retry_up_to;
 
@@ -26,7 +28,35 @@ pub(super) const MANAGER: &str = "palette-maas";
 /// Every object of a cluster carries it; Cluster API looks for it, too.
 pub(super) const CLUSTER_NAME: &str = "cluster.x-k8s.io/cluster-name";
 
-impl ClusterApiDriver {
+/// The clients and settings that every operation of this back end reads.
+#[derive(Clone, Debug)]
+pub(crate) struct Context {
+    pub(super) maas: maas_client::Client,
+    pub(super) api: ApiServer,
+    pub(super) namespace: String,
+    pub(super) clock: Clock,
+    pub(super) policy: Policy,
+    pub(crate) watch: WatchOptions,
+    pub(crate) limits: OperationLimits,
+}
+
+impl Context {
+    pub(super) fn now_ms(&self) -> Millis {
+        self.clock.now().as_millisecond()
+    }
+
+    /// The management cluster is known by the namespace that every cluster has from its beginning; where this key may not look at that, by its address.
+    pub(super) async fn location(&self) -> Result<Place, Error> {
+        let path = "/api/v1/namespaces/kube-system";
+        let found = self.api.get::<Object>("kubernetes.get", path).await;
+        let found = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+        let uid = found.as_ref().map_or(self.api.address(), Object::uid);
+        Ok(Place {
+            management_cluster: Some(format!("{uid}/{}", self.namespace)),
+            ..Place::for_maas(&self.maas)
+        })
+    }
+
     /// An object by its name, with the management cluster's time.
     pub(super) async fn timed(
         &self,
@@ -36,8 +66,8 @@ impl ClusterApiDriver {
         let path = format!("{}/{name}", kind.path(&self.namespace));
         let call = self
             .api
-            .build_call("kubernetes.get", Method::GET, &path, None)?;
-        let Some(answer) = if_found(self.api.execute(&call).await)? else {
+            .build_call("kubernetes.get", Method::GET, &path, None);
+        let Some(answer) = if_found(self.api.execute(&call?).await)? else {
             return Ok((None, None));
         };
         let date = answer.headers().get(header::DATE);
@@ -89,8 +119,8 @@ impl ClusterApiDriver {
         );
         let call = self
             .api
-            .build_apply_call("kubernetes.apply", &path, &object.0)?;
-        let answer = self.api.json(&call).await;
+            .build_apply_call("kubernetes.apply", &path, &object.0);
+        let answer = self.api.json(&call?).await;
         answer.map_err(|error| about(&error, object))
     }
 
@@ -208,8 +238,8 @@ impl ClusterApiDriver {
         let path = format!("{path}?fieldManager={MANAGER}");
         let call = self
             .api
-            .build_apply_call("kubernetes.apply", &path, &namespace)?;
-        self.api.execute(&call).await?;
+            .build_apply_call("kubernetes.apply", &path, &namespace);
+        self.api.execute(&call?).await?;
         Ok(true)
     }
 }

@@ -11,7 +11,8 @@ impl ClusterApiDriver {
     /// Returns the worker machines of a cluster as the target of a rolling restart, hardware tests or a repair.
     #[must_use]
     pub fn workers(&self, cluster: &str) -> Servers {
-        let manager = Arc::new(self.clone());
-        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.limits)
+        let context = &self.context;
+        let (maas, manager) = (&context.maas, Arc::new(context.clone()));
+        Servers::of_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 }

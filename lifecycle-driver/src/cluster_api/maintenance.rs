@@ -9,9 +9,10 @@ use palette_client::Kubeconfig;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::ClusterApiDriver;
+use super::context::Context;
+use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
-use super::observe::{Observed, pool_of};
+use super::observe::{Observed, observe_cluster, observe_existing, pool_of};
 use super::stages::Work;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
@@ -35,179 +36,176 @@ fn is_held(object: &Object, key: &str) -> bool {
         .is_some_and(|it| it.starts_with(OURS))
 }
 
-impl Observed {
-    /// Its workers, and whether one may be missing now; these rules say how pods leave them.
-    fn kept_workers(&self, rules: &[DrainRule]) -> ManagedWorkers {
-        let of_cluster = self.cluster.as_ref().map(Object::labels);
-        let of_cluster = of_cluster.unwrap_or_default();
-        let pools = self.deployments.iter().map(|pool| {
-            let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
-            let limit = limit.filter(|seconds| *seconds > 0);
-            let limit = limit.unwrap_or(ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S);
-            (pool_of(pool).to_owned(), limit)
+/// Its workers, and whether one may be missing now; these rules say how pods leave them.
+fn managed_workers(seen: &Observed, rules: &[DrainRule]) -> ManagedWorkers {
+    let of_cluster = seen.cluster.as_ref().map(Object::labels);
+    let of_cluster = of_cluster.unwrap_or_default();
+    let pools = seen.deployments.iter().map(|pool| {
+        let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
+        let limit = limit.filter(|seconds| *seconds > 0);
+        let limit = limit.unwrap_or(ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S);
+        (pool_of(pool).to_owned(), limit)
+    });
+    let pools: BTreeMap<String, u32> = pools.collect();
+    let mut workers = Vec::new();
+    for machine in &seen.machines {
+        let Some(of_maas) = seen.maas_machine(machine) else {
+            continue;
+        };
+        let (system_id, pool) = (of_maas.text("/spec/systemID"), pool_of(machine));
+        if system_id.is_empty() || !pools.contains_key(pool) {
+            continue;
+        }
+        let is_held = is_held(of_maas, PAUSED);
+        let is_leaving = machine.leaving_since_ms().is_some();
+        if is_leaving && !is_held {
+            continue;
+        }
+        let is_paused = of_maas.annotation(PAUSED).is_some() && !is_held;
+        let labels = machine.labels();
+        let rules = rules.iter();
+        let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &of_cluster));
+        workers.push(ManagedWorker {
+            system_id: system_id.to_owned(),
+            pool: pool.to_owned(),
+            is_stranded: is_leaving,
+            skip_reason: is_paused.then(|| format!("somebody has set {PAUSED} on its MaasMachine")),
+            drain_rules: rules.cloned().collect(),
         });
-        let pools: BTreeMap<String, u32> = pools.collect();
-        let mut workers = Vec::new();
-        for machine in &self.machines {
-            let Some(of_maas) = self.maas_machine(machine) else {
-                continue;
-            };
-            let (system_id, pool) = (of_maas.text("/spec/systemID"), pool_of(machine));
-            if system_id.is_empty() || !pools.contains_key(pool) {
-                continue;
-            }
-            let is_held = is_held(of_maas, PAUSED);
-            let is_leaving = machine.leaving_since_ms().is_some();
-            if is_leaving && !is_held {
-                continue;
-            }
-            let is_paused = of_maas.annotation(PAUSED).is_some() && !is_held;
-            let labels = machine.labels();
-            let rules = rules.iter();
-            let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &of_cluster));
-            workers.push(ManagedWorker {
-                system_id: system_id.to_owned(),
-                pool: pool.to_owned(),
-                is_stranded: is_leaving,
-                skip_reason: is_paused
-                    .then(|| format!("somebody has set {PAUSED} on its MaasMachine")),
-                drain_rules: rules.cloned().collect(),
-            });
-        }
-        ManagedWorkers {
-            pools,
-            workers,
-            busy_reason: self.why_busy(),
-            ..ManagedWorkers::default()
-        }
     }
-
-    /// What is under way that has servers come or go.
-    fn why_busy(&self) -> Option<String> {
-        let outdated = self.outdated();
-        let leaving = self
-            .machines
-            .iter()
-            .find(|it| it.leaving_since_ms().is_some());
-        let leaving = leaving.map(|it| self.node(it).name);
-        if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
-            return Some(format!("{name} is being replaced"));
-        }
-        let (there, wanted) = (self.machines.len(), self.wanted());
-        let is_complete =
-            there == wanted as usize && self.machines.iter().all(|it| self.has_machine(it.uid()));
-        (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
-    }
-
-    /// The Machine and the MaasMachine of a server.
-    fn objects_of(&self, system_id: &str) -> Option<(&Object, &Object)> {
-        let machines = self.machines.iter();
-        let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
-        pairs.find(|(_, of_maas)| of_maas.text("/spec/systemID") == system_id)
+    ManagedWorkers {
+        pools,
+        workers,
+        busy_reason: busy_reason(seen),
+        ..ManagedWorkers::default()
     }
 }
 
-impl ClusterApiDriver {
-    /// Has the controllers look after all servers of a cluster again that are out of service, so that they can be given back.
-    pub(super) async fn end_service(&self, seen: &Observed) -> Result<(), Error> {
-        for machine in &seen.machines {
-            let of_maas = seen.maas_machine(machine);
-            if let Some(of_maas) = of_maas.filter(|it| is_held(it, PAUSED)) {
-                self.end_hold(machine, of_maas).await?;
-            }
-        }
-        Ok(())
+/// What is under way that has servers come or go.
+fn busy_reason(seen: &Observed) -> Option<String> {
+    let outdated = seen.outdated();
+    let leaving = seen
+        .machines
+        .iter()
+        .find(|it| it.leaving_since_ms().is_some());
+    let leaving = leaving.map(|it| seen.node(it).name);
+    if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
+        return Some(format!("{name} is being replaced"));
     }
+    let (there, wanted) = (seen.machines.len(), seen.wanted());
+    let is_complete =
+        there == wanted as usize && seen.machines.iter().all(|it| seen.has_machine(it.uid()));
+    (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
+}
 
-    /// The rules for drains by name, or why they are not known. Older versions of Cluster API have none.
-    async fn drain_rules(&self) -> Result<(Vec<DrainRule>, Option<String>), Error> {
-        let path = DRAIN_RULE.path(&self.namespace);
-        let found = self.api.list("kubernetes.drain_rules", &path, "").await;
-        let mut rules: Vec<DrainRule> = match found {
-            Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
-            Err(error) if error.kind() == ErrorKind::Forbidden => {
-                let (file, namespace) = (&self.api.file, &self.namespace);
-                let why = format!(
-                    "the user of {file} may not list {}s in {namespace}: servers are drained as if there were none",
-                    DRAIN_RULE.name()
-                );
-                return Ok((Vec::new(), Some(why)));
-            }
-            found => found?,
-        };
-        rules.sort_by(|one, other| one.name().cmp(other.name()));
-        Ok((rules, None))
-    }
-
-    /// The shortest time after which a health check of a cluster replaces a silent server.
-    async fn given_up_s(&self, cluster: &str) -> Result<Option<u32>, Error> {
-        let path = MACHINE_HEALTH_CHECK.path(&self.namespace);
-        let found = self.api.list("kubernetes.health_checks", &path, "").await;
-        let checks = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
-        let checks: Vec<Value> = checks.unwrap_or_default();
-        let ours = checks
-            .iter()
-            .filter(|it| it["spec"]["clusterName"] == *cluster);
-        let lost = ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
-        let lost = lost.flatten().filter(|it| it["type"] == "Ready");
-        let times = lost.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
-        Ok(times.min())
-    }
-
-    async fn end_hold(&self, machine: &Object, of_maas: &Object) -> Result<(), Error> {
-        let server = self.maas.machine(of_maas.text("/spec/systemID"));
-        // MAAS releases no server in one of these states, and the provider would take another one for it.
-        match server.get().await.map(|it| it.status) {
-            Ok(NodeStatus::Testing) => drop(server.abort(None).await?),
-            Ok(NodeStatus::FailedTesting) => drop(server.override_failed_testing(None).await?),
-            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
-            _ => {}
+/// Has the controllers look after all servers of a cluster again that are out of service, so that they can be given back.
+pub(super) async fn clear_remediation_holds(
+    context: &Context,
+    seen: &Observed,
+) -> Result<(), Error> {
+    for machine in &seen.machines {
+        let of_maas = seen.maas_machine(machine);
+        if let Some(of_maas) = of_maas.filter(|it| is_held(it, PAUSED)) {
+            clear_remediation_hold(context, machine, of_maas).await?;
         }
-        self.annotate(&MAAS_MACHINE, of_maas, PAUSED, None).await?;
-        self.annotate(&MACHINE, machine, SKIP_REMEDIATION, None)
-            .await
     }
+    Ok(())
+}
 
-    /// Sets or removes an annotation, but not one that somebody else has set.
-    async fn annotate(
-        &self,
-        kind: &Kind,
-        object: &Object,
-        key: &str,
-        value: Option<&str>,
-    ) -> Result<(), Error> {
-        if object.annotation(key).is_some() && !is_held(object, key) {
-            return Ok(());
+/// The rules for drains by name, or why they are not known. Older versions of Cluster API have none.
+async fn list_drain_rules(context: &Context) -> Result<(Vec<DrainRule>, Option<String>), Error> {
+    let path = DRAIN_RULE.path(&context.namespace);
+    let found = context.api.list("kubernetes.drain_rules", &path, "").await;
+    let mut rules: Vec<DrainRule> = match found {
+        Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
+        Err(error) if error.kind() == ErrorKind::Forbidden => {
+            let (file, namespace) = (&context.api.file, &context.namespace);
+            let why = format!(
+                "the user of {file} may not list {}s in {namespace}: servers are drained as if there were none",
+                DRAIN_RULE.name()
+            );
+            return Ok((Vec::new(), Some(why)));
         }
-        let value = value.map(|value| format!("{OURS}{value}"));
-        let change = json!({key: value});
-        let noted = self.set_annotations("kubernetes.annotate", kind, object.name(), change);
-        match noted.await {
-            Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
-            outcome => outcome,
-        }
+        found => found?,
+    };
+    rules.sort_by(|one, other| one.name().cmp(other.name()));
+    Ok((rules, None))
+}
+
+/// The shortest time after which a health check of a cluster replaces a silent server.
+async fn min_remediation_timeout_s(context: &Context, cluster: &str) -> Result<Option<u32>, Error> {
+    let path = MACHINE_HEALTH_CHECK.path(&context.namespace);
+    let found = context
+        .api
+        .list("kubernetes.health_checks", &path, "")
+        .await;
+    let checks = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+    let checks: Vec<Value> = checks.unwrap_or_default();
+    let ours = checks
+        .iter()
+        .filter(|it| it["spec"]["clusterName"] == *cluster);
+    let lost = ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
+    let lost = lost.flatten().filter(|it| it["type"] == "Ready");
+    let times = lost.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
+    Ok(times.min())
+}
+
+async fn clear_remediation_hold(
+    context: &Context,
+    machine: &Object,
+    of_maas: &Object,
+) -> Result<(), Error> {
+    let server = context.maas.machine(of_maas.text("/spec/systemID"));
+    // MAAS releases no server in one of these states, and the provider would take another one for it.
+    match server.get().await.map(|it| it.status) {
+        Ok(NodeStatus::Testing) => drop(server.abort(None).await?),
+        Ok(NodeStatus::FailedTesting) => drop(server.override_failed_testing(None).await?),
+        Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
+        _ => {}
+    }
+    set_hold_annotation(context, &MAAS_MACHINE, of_maas, PAUSED, None).await?;
+    set_hold_annotation(context, &MACHINE, machine, SKIP_REMEDIATION, None).await
+}
+
+/// Sets or removes an annotation, but not one that somebody else has set.
+async fn set_hold_annotation(
+    context: &Context,
+    kind: &Kind,
+    object: &Object,
+    key: &str,
+    value: Option<&str>,
+) -> Result<(), Error> {
+    if object.annotation(key).is_some() && !is_held(object, key) {
+        return Ok(());
+    }
+    let value = value.map(|value| format!("{OURS}{value}"));
+    let change = json!({key: value});
+    let noted = context.set_annotations("kubernetes.annotate", kind, object.name(), change);
+    match noted.await {
+        Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
+        outcome => outcome,
     }
 }
 
 #[async_trait]
-impl ClusterManager for ClusterApiDriver {
+impl ClusterManager for Context {
     async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
-        self.kubeconfig(cluster).await
+        read_kubeconfig(self, cluster).await
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let (seen, _) = self.existing(cluster).await?;
-        let (rules, unread_rules) = self.drain_rules().await?;
+        let (seen, _) = observe_existing(self, cluster).await?;
+        let (rules, unread_rules) = list_drain_rules(self).await?;
         Ok(ManagedWorkers {
             drain_rules_error: unread_rules,
-            remediation_timeout_s: self.given_up_s(cluster).await?,
-            ..seen.kept_workers(&rules)
+            remediation_timeout_s: min_remediation_timeout_s(self, cluster).await?,
+            ..managed_workers(&seen, &rules)
         })
     }
 
     async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
-        let seen = self.observe(cluster).await?;
-        let Some((machine, _)) = seen.objects_of(system_id) else {
+        let seen = observe_cluster(self, cluster).await?;
+        let Some((machine, _)) = seen.find_by_system_id(system_id) else {
             return Ok(());
         };
         let permit = self.limits.permit_requested_replacement(cluster)?;
@@ -220,73 +218,70 @@ impl ClusterManager for ClusterApiDriver {
         system_id: &str,
         run: Option<&str>,
     ) -> Result<(), Error> {
-        let seen = self.observe(cluster).await?;
-        let Some((machine, of_maas)) = seen.objects_of(system_id) else {
+        let seen = observe_cluster(self, cluster).await?;
+        let Some((machine, of_maas)) = seen.find_by_system_id(system_id) else {
             return Ok(());
         };
         if run.is_none() {
-            return self.end_hold(machine, of_maas).await;
+            return clear_remediation_hold(self, machine, of_maas).await;
         }
         // First the one without which the server would be given back.
-        self.annotate(&MAAS_MACHINE, of_maas, PAUSED, run).await?;
-        self.annotate(&MACHINE, machine, SKIP_REMEDIATION, run)
-            .await
+        set_hold_annotation(self, &MAAS_MACHINE, of_maas, PAUSED, run).await?;
+        set_hold_annotation(self, &MACHINE, machine, SKIP_REMEDIATION, run).await
     }
 }
 
-impl ClusterApiDriver {
-    /// Whether nobody works on one of these machines, which are about to be given back; `then` is what cannot be otherwise.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with their host names; those of the client.
-    pub(super) async fn check_maintenance(
-        &self,
-        seen: &Observed,
-        system_ids: &BTreeSet<&str>,
-        then: &str,
-    ) -> Result<(), Error> {
-        if system_ids.is_empty() {
-            return Ok(());
-        }
-        let worked_on = list_ids_in_maintenance(&self.maas, &self.policy).await?;
-        let machines = seen.maas_machines.iter().filter(|machine| {
-            let id = machine.text("/spec/systemID");
-            system_ids.contains(id) && worked_on.contains(id)
-        });
-        let hostnames = machines.map(|machine| machine.text("/status/hostname"));
-        reject_machines_in_maintenance(hostnames.collect(), then)
+/// Whether nobody works on one of these machines, which are about to be given back; `then` is what cannot be otherwise.
+///
+/// # Errors
+/// [`Refused`](sdk_transport::ErrorKind::Refused) with their host names; those of the client.
+pub(super) async fn check_maintenance(
+    context: &Context,
+    seen: &Observed,
+    system_ids: &BTreeSet<&str>,
+    then: &str,
+) -> Result<(), Error> {
+    if system_ids.is_empty() {
+        return Ok(());
     }
+    let worked_on = list_ids_in_maintenance(&context.maas, &context.policy).await?;
+    let machines = seen.maas_machines.iter().filter(|machine| {
+        let id = machine.text("/spec/systemID");
+        system_ids.contains(id) && worked_on.contains(id)
+    });
+    let hostnames = machines.map(|machine| machine.text("/status/hostname"));
+    reject_machines_in_maintenance(hostnames.collect(), then)
+}
 
-    /// What is to be said of the servers that would go with a change, or might: somebody works on one, or virtual machines run on it.
-    ///
-    /// # Errors
-    /// Those of the client.
-    pub(super) async fn of_servers_that_go(
-        &self,
-        document: &ClusterDocument,
-        work: &Work,
-    ) -> Result<Vec<Problem>, Error> {
-        let seen = &work.seen;
-        let shrinking = shrinking(document, work);
-        let (mut going, mut leaving) = (BTreeSet::new(), BTreeSet::new());
-        for machine in &seen.machines {
-            let is_named = work.leaving.iter().any(|it| it.machine == machine.name());
-            let leaves = is_named || shrinking.contains(pool_of(machine));
-            let goes = leaves || work.replaces(&seen.node(machine));
-            let id = seen.maas_machine(machine).filter(|_| goes);
-            let id = id.map(|of_maas| of_maas.text("/spec/systemID"));
-            going.extend(id);
-            leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
-        }
-        let then = "Cluster API would give it back";
-        let worked_on = match self.check_maintenance(seen, &going, then).await {
-            Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
-            checked => checked.map(|()| None)?,
-        };
-        let guests = Guests::list(&self.maas, &going).await?;
-        let guests = guests.check_change(leaving, going);
-        Ok(worked_on.into_iter().chain(guests).collect())
+/// What is to be said of the servers that would go with a change, or might: somebody works on one, or virtual machines run on it.
+///
+/// # Errors
+/// Those of the client.
+pub(super) async fn check_machines_to_release(
+    context: &Context,
+    document: &ClusterDocument,
+    work: &Work,
+) -> Result<Vec<Problem>, Error> {
+    let seen = &work.seen;
+    let shrinking = shrinking(document, work);
+    let (mut going, mut leaving) = (BTreeSet::new(), BTreeSet::new());
+    for machine in &seen.machines {
+        let is_named = work.leaving.iter().any(|it| it.machine == machine.name());
+        let leaves = is_named || shrinking.contains(pool_of(machine));
+        let goes = leaves || work.replaces(&seen.node(machine));
+        let id = seen.maas_machine(machine).filter(|_| goes);
+        let id = id.map(|of_maas| of_maas.text("/spec/systemID"));
+        going.extend(id);
+        leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
     }
+    let then = "Cluster API would give it back";
+    let worked_on = match check_maintenance(context, seen, &going, then).await {
+        Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
+        checked => checked.map(|()| None)?,
+    };
+    let guests = Guests::list(&context.maas, &going).await?;
+    let guests = guests.check_change(leaving, going);
+    Ok(worked_on.into_iter().chain(guests).collect())
 }
 
 /// The pools from which Cluster API removes machines of its own choice: those that go, and those that get smaller by more than the document names.
@@ -308,15 +303,13 @@ fn shrinking<'w>(document: &'w ClusterDocument, work: &'w Work) -> BTreeSet<&'w 
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
-    use super::{PAUSED, SKIP_REMEDIATION};
+    use super::*;
     use crate::cluster_api::observe::snapshots::snapshot;
 
     #[test]
     fn workers_are_serviced_while_nothing_else_is_under_way() {
         let seen = snapshot!("created");
-        let kept = seen.kept_workers(&[]);
+        let kept = managed_workers(&seen, &[]);
         assert_eq!(
             (kept.workers.len(), &kept.busy_reason),
             (seen.machines.len() - 1, &None)
@@ -326,14 +319,14 @@ mod tests {
                 .iter()
                 .all(|it| kept.pools.contains_key(&it.pool))
         );
-        let busy = snapshot!("rolling").kept_workers(&[]).busy_reason;
+        let busy = managed_workers(&snapshot!("rolling"), &[]).busy_reason;
         assert!(busy.unwrap().contains("is being replaced"));
     }
 
     #[test]
     fn what_somebody_else_has_paused_stays_so() {
         let mut seen = snapshot!("created");
-        let annotate = |object: &mut crate::cluster_api::object::Object, key: &str, value: &str| {
+        let annotate = |object: &mut Object, key: &str, value: &str| {
             object.0["metadata"]["annotations"][key] = json!(value);
         };
         let place = seen
@@ -341,8 +334,8 @@ mod tests {
             .iter()
             .position(|it| it.label("cluster.x-k8s.io/control-plane").is_none());
         annotate(&mut seen.maas_machines[place.unwrap()], PAUSED, "");
-        let left_out = |seen: &super::Observed| {
-            let workers = seen.kept_workers(&[]).workers;
+        let left_out = |seen: &Observed| {
+            let workers = managed_workers(seen, &[]).workers;
             workers.iter().filter(|it| it.skip_reason.is_some()).count()
         };
         assert_eq!(left_out(&seen), 1);

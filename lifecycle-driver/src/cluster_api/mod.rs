@@ -1,15 +1,7 @@
-//! Clusters through Cluster API, without Palette: the same documents, calls and events, on a management cluster of one's own.
+//! The Cluster API back end: manages clusters through a management cluster, without Palette.
 //!
-//! | File | What it does |
-//! |---|---|
-//! | `server`, `kinds`, `object` | calls to the management cluster, and what an object says |
-//! | `observed`, `waits` | reads a cluster off the conditions of its objects: nodes, state, reasons for waiting |
-//! | `work`, `upgrade`, `changes` | from a document to the objects to apply, in their order, and what differs |
-//! | `apply`, `check`, `preview`, `delete`, `describe`, `follow` | the calls |
-//! | `rollout`, `watch` | applies stage by stage, and reports what is new |
-//! | `service` | keeps the controllers from replacing servers that are out of service |
-//!
-//! Nothing is remembered but the objects themselves: any program can go on with what another one left.
+//! `observe` reads a cluster, `plan` compares it with a document, and `reconciler` applies the resulting `stages`.
+//! All state is in the cluster's objects, so any process can resume an operation that another one started.
 
 mod context;
 mod delete;
@@ -34,13 +26,20 @@ pub use self::preflight::check;
 use std::path::{Path, PathBuf};
 
 use call_definitions::Setters;
-use lifecycle_core::{Millis, Policy};
-use sdk_transport::{Clock, Error};
+use futures_util::future::BoxFuture;
+use lifecycle_core::Policy;
+use lifecycle_core::spec::ClusterDocument;
+use palette_client::Kubeconfig;
+use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
-use crate::WatchOptions;
+use self::context::Context;
 use crate::kubernetes::ApiServer;
 use crate::plan::limits::{OperationLimits, limit_setters};
+use crate::{
+    AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview, DocumentRef,
+    Look, Operation, Preflight, WatchOptions,
+};
 
 /// Where Cluster API's controllers run, and in which namespace a cluster's objects are.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -82,13 +81,7 @@ impl<P: AsRef<Path>> From<P> for ManagementCluster {
 /// ```
 #[derive(Clone, Debug)]
 pub struct ClusterApiDriver {
-    pub(crate) maas: maas_client::Client,
-    api: ApiServer,
-    namespace: String,
-    clock: Clock,
-    policy: Policy,
-    pub(crate) watch: WatchOptions,
-    pub(crate) limits: OperationLimits,
+    pub(crate) context: Context,
 }
 
 impl ClusterApiDriver {
@@ -102,7 +95,7 @@ impl ClusterApiDriver {
             None => ApiServer::discover(context),
         }?;
         let namespace = management.namespace.as_ref().or(api.namespace.as_ref());
-        Ok(Self {
+        let context = Context {
             clock: maas.clock().clone(),
             maas,
             namespace: namespace.map_or("default", String::as_str).to_owned(),
@@ -110,26 +103,118 @@ impl ClusterApiDriver {
             policy: Policy::default(),
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
-        })
+        };
+        Ok(Self { context })
     }
 
-    /// Sets step times, by which it is told how long something still takes.
+    /// Sets the policy, whose step durations are used to estimate the remaining time.
     #[must_use]
     pub fn policy(mut self, policy: Policy) -> Self {
-        self.policy = policy;
+        self.context.policy = policy;
         self
     }
 
-    /// Sets how operations are watched.
+    /// Sets the poll interval and the timeout of operations.
     #[must_use]
     pub fn watch(mut self, options: WatchOptions) -> Self {
-        self.watch = options;
+        self.context.watch = options;
         self
     }
 
-    limit_setters!();
+    limit_setters!(context);
 
-    fn now_ms(&self) -> Millis {
-        self.clock.now().as_millisecond()
+    /// Checks that MAAS has what the provider needs and that the management cluster accepts the document's objects.
+    ///
+    /// Changes nothing and never fails: errors become findings. An unreachable management cluster is skipped.
+    pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
+        preview::check_document(&self.context, document.into()).await
+    }
+
+    /// Returns what [`apply`](Self::apply) would do: the changes, the replaced nodes and the estimated duration.
+    /// The management cluster validates the objects in a server-side dry run.
+    ///
+    /// # Errors
+    /// A request fails, or Cluster API is not installed. Blocking problems are in [`ClusterPreview::blockers`].
+    pub async fn preview<'a>(
+        &self,
+        document: impl Into<DocumentRef<'a>>,
+    ) -> Result<ClusterPreview, Error> {
+        preview::preview_apply(&self.context, document.into()).await
+    }
+
+    /// Creates or updates the cluster that a document describes, or resumes an interrupted run. Safe to repeat.
+    ///
+    /// The control plane is replaced before the workers, one Kubernetes minor version at a time. Server-side apply
+    /// never overwrites fields that another field manager owns.
+    ///
+    /// Replacing machines requires [`ApplyOptions::approve_repave`], except when resuming an approved operation.
+    /// Cluster API has no approval step of its own, so `wait_for_approval` has no effect.
+    ///
+    /// # Errors
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with all blocking problems, before any change, or with the code
+    ///   `APPROVAL_NEEDED` and the nodes that would be replaced.
+    /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster or its namespace is being deleted.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) if the rollout cannot succeed, as with a missing image.
+    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout), or a failed request.
+    pub fn apply<'a>(
+        &self,
+        document: impl Into<DocumentRef<'a>>,
+        options: &ApplyOptions,
+    ) -> Operation<AppliedCluster> {
+        reconciler::start_apply(&self.context, document.into().into_owned(), options.clone())
+    }
+
+    /// Returns the document of an existing cluster. Applying that document changes nothing.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if no document
+    /// can express the cluster; a failed request.
+    pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
+        Box::pin(describe::read_document(&self.context, name))
+    }
+
+    /// Returns a cluster's current state, nodes and MAAS machines. Emits a warning for each reason why it is stalled.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or a failed request.
+    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+        Box::pin(describe::current_status(&self.context, name))
+    }
+
+    /// Returns a cluster's admin kubeconfig, which prints as `***`.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the cluster or its kubeconfig is missing; a failed request.
+    pub fn kubeconfig<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Kubeconfig, Error>> {
+        Box::pin(describe::read_kubeconfig(&self.context, name))
+    }
+
+    /// Reports a cluster's current state, then every change and stall, until the cluster is deleted. Changes nothing.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) at the start, or a request that fails permanently.
+    pub fn follow(&self, name: &str) -> Operation<()> {
+        watch::follow_cluster(&self.context, name)
+    }
+
+    /// Returns what [`delete`](Self::delete) would do. Blocking problems are in [`DeletionPreview::blockers`].
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or a failed request.
+    pub fn preview_delete<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
+        Box::pin(delete::preview_deletion(&self.context, name))
+    }
+
+    /// Deletes a cluster, waits until MAAS has released its machines, and lists the leftover resources.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if the cluster was
+    /// not created from a document, is managed by a GitOps tool or hosts the Cluster API controllers;
+    /// [`Timeout`](sdk_transport::ErrorKind::Timeout); a failed request.
+    pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
+        delete::start_delete(&self.context, name)
     }
 }

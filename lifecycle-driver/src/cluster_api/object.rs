@@ -191,31 +191,12 @@ kinds! {
 }
 
 /// What a management cluster has to serve: group, version, a kind of each, and what brings it.
+#[rustfmt::skip]
 pub(super) const NEEDED: [(&str, &str, &str, &str); 4] = [
-    (
-        "cluster.x-k8s.io",
-        "v1beta2",
-        "clusters",
-        "Cluster API 1.11 or newer",
-    ),
-    (
-        "controlplane.cluster.x-k8s.io",
-        "v1beta2",
-        "kubeadmcontrolplanes",
-        "Cluster API's kubeadm control plane",
-    ),
-    (
-        "bootstrap.cluster.x-k8s.io",
-        "v1beta2",
-        "kubeadmconfigtemplates",
-        "Cluster API's kubeadm bootstrap",
-    ),
-    (
-        "infrastructure.cluster.x-k8s.io",
-        "v1beta1",
-        "maasclusters",
-        "Cluster API's provider for MAAS",
-    ),
+    ("cluster.x-k8s.io", "v1beta2", "clusters", "Cluster API 1.11 or newer"),
+    ("controlplane.cluster.x-k8s.io", "v1beta2", "kubeadmcontrolplanes", "Cluster API's kubeadm control plane"),
+    ("bootstrap.cluster.x-k8s.io", "v1beta2", "kubeadmconfigtemplates", "Cluster API's kubeadm bootstrap"),
+    ("infrastructure.cluster.x-k8s.io", "v1beta1", "maasclusters", "Cluster API's provider for MAAS"),
 ];
 
 impl Kind {

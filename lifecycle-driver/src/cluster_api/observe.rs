@@ -1,12 +1,19 @@
 //! A cluster as its objects show it at one moment, read off their conditions. Pure.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_api::APPROVED_ANNOTATION;
 use lifecycle_core::Millis;
+use maas_client::MachineFilter;
+use sdk_transport::{Error, ErrorKind};
 
-use super::object::{MACHINES_OF_CONTROL_PLANE, MACHINES_OF_WORKERS, Object, is_control_plane};
-use crate::status::{ConditionSeen, Look, NodeSeen};
+use super::context::Context;
+use super::object::{
+    CLUSTER, CONTROL_PLANE, MAAS_MACHINE, MACHINE, MACHINE_DEPLOYMENT, MACHINES_OF_CONTROL_PLANE,
+    MACHINES_OF_WORKERS, Object, is_control_plane,
+};
+use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
+use crate::status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
 /// The label with a machine's pool in the document.
 pub(super) const POOL: &str = "palette-maas/pool";
@@ -22,6 +29,29 @@ const MILESTONES: [&str; 4] = [
     "ControlPlaneAvailable",
     "WorkersAvailable",
 ];
+
+/// The lifecycle state of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ClusterState {
+    Provisioning,
+    Running,
+    Updating,
+    Deleting,
+    Deleted,
+}
+
+impl ClusterState {
+    /// Returns the name that Palette uses for this state.
+    pub(super) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Provisioning => "Provisioning",
+            Self::Running => "Running",
+            Self::Updating => "Updating",
+            Self::Deleting => "Deleting",
+            Self::Deleted => "Deleted",
+        }
+    }
+}
 
 /// The objects of a cluster.
 #[derive(Clone, Debug, Default)]
@@ -140,20 +170,20 @@ impl Observed {
     }
 
     /// One word, as Palette has them for its clusters.
-    pub(super) fn state(&self) -> &'static str {
+    pub(super) fn state(&self) -> ClusterState {
         let Some(cluster) = &self.cluster else {
-            return "Deleted";
+            return ClusterState::Deleted;
         };
         let replaces =
             |machine: &Object| machine.leaving_since_ms().is_some() || machine.is_outdated();
         if cluster.leaving_since_ms().is_some() {
-            "Deleting"
+            ClusterState::Deleting
         } else if self.is_settled() {
-            "Running"
+            ClusterState::Running
         } else if self.machines.iter().any(replaces) {
-            "Updating"
+            ClusterState::Updating
         } else {
-            "Provisioning"
+            ClusterState::Provisioning
         }
     }
 
@@ -320,7 +350,7 @@ impl Observed {
         let leaving = self.cluster.as_ref().and_then(Object::leaving_since_ms);
         Look {
             at_ms,
-            state: Some(self.state().to_owned()),
+            state: Some(self.state().as_str().to_owned()),
             health: self.health(),
             conditions: self.conditions(),
             deletion_started_ms: leaving,
@@ -351,6 +381,86 @@ impl Observed {
         }
         seen
     }
+
+    /// The nodes that have a machine.
+    pub(super) fn in_use(&self) -> Vec<NodeSeen> {
+        let mut nodes = self.nodes();
+        nodes.retain(|node| self.has_machine(&node.uid));
+        nodes
+    }
+
+    /// The Machine and the MaasMachine of a server.
+    pub(super) fn find_by_system_id(&self, system_id: &str) -> Option<(&Object, &Object)> {
+        let machines = self.machines.iter();
+        let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
+        pairs.find(|(_, of_maas)| of_maas.text("/spec/systemID") == system_id)
+    }
+}
+
+/// The objects of a cluster as they are now.
+pub(super) async fn observe_cluster(context: &Context, name: &str) -> Result<Observed, Error> {
+    let ((cluster, at_ms), control_planes, deployments, machines, maas_machines) = tokio::try_join!(
+        context.timed(&CLUSTER, name),
+        context.of_cluster(&CONTROL_PLANE, name),
+        context.of_cluster(&MACHINE_DEPLOYMENT, name),
+        context.of_cluster(&MACHINE, name),
+        context.of_cluster(&MAAS_MACHINE, name),
+    )?;
+    Ok(Observed {
+        at_ms: at_ms.unwrap_or_else(|| context.now_ms()),
+        cluster,
+        control_plane: control_planes.into_iter().next(),
+        deployments,
+        machines,
+        maas_machines,
+    })
+}
+
+/// The same for people, with the machines as MAAS shows them. Those of the look before are followed until MAAS has them back.
+pub(super) async fn read_status(
+    context: &Context,
+    seen: &Observed,
+    before: &Look,
+) -> Result<Look, Error> {
+    let at_ms = context.now_ms();
+    let taken: BTreeMap<String, String> = seen.system_ids().collect();
+    let earlier = before.machines.iter();
+    let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
+    let pools: BTreeMap<String, String> = earlier.chain(taken.clone()).collect();
+    let ids: Vec<String> = pools.keys().cloned().collect();
+    let machines = list_machines_by(MachineFilter::system_id, &ids, &context.maas).await?;
+    let machines = machines.into_iter().map(|machine| {
+        let status = to_engine_status(machine.status);
+        let is_taken = taken.contains_key(&machine.system_id);
+        // What the provider has let go of and somebody uses is used by somebody else.
+        let back =
+            !is_taken && !is_being_released(status) && (is_free(status) || is_in_use(status));
+        let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
+        MachineSeen::from_summary(machine, pool, back, (before, at_ms))
+    });
+    let machines = machines.collect();
+    Ok(Look {
+        machines,
+        ..seen.look(at_ms)
+    })
+}
+
+/// A cluster that exists: all of its objects, and the `Cluster` among them.
+pub(super) async fn observe_existing(
+    context: &Context,
+    name: &str,
+) -> Result<(Observed, Object), Error> {
+    context.check_kinds().await?;
+    let seen = observe_cluster(context, name).await?;
+    if let Some(cluster) = seen.cluster.clone() {
+        return Ok((seen, cluster));
+    }
+    let message = format!(
+        "there is no cluster named {name} in the namespace {}",
+        context.namespace
+    );
+    Err(Error::new(ErrorKind::NotFound, message)
+        .with_hint("`kubectl get clusters --all-namespaces` lists all of them"))
 }
 
 #[cfg(test)]
@@ -373,7 +483,7 @@ pub(super) mod snapshots {
 #[cfg(test)]
 mod tests {
     use super::snapshots::snapshot;
-    use crate::status::Look;
+    use super::*;
 
     #[test]
     fn the_state_is_read_off_conditions_and_not_off_phases() {
@@ -388,7 +498,8 @@ mod tests {
             (snapshot!("deleting"), "Deleting", false),
             (snapshot!("deleting-control-plane"), "Deleting", false),
         ] {
-            assert_eq!((seen.state(), seen.is_settled()), (state, is_settled));
+            assert_eq!(seen.state().as_str(), state);
+            assert_eq!(seen.is_settled(), is_settled);
         }
     }
 

@@ -7,181 +7,129 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{ClusterSpec, Plan, PoolSpec, PreviewOptions, Request, preview};
 use sdk_transport::{Error, ErrorKind};
 
-use super::observe::{Observed, pool_of};
-use super::stages::Work;
-use super::{ClusterApiDriver, preflight};
+use super::context::Context;
+use super::observe::{ClusterState, Observed, pool_of};
+use super::plan::plan_changes;
+use super::preflight;
+use super::stages::{Work, is_capacity_problem};
 use crate::inventory::{list_candidates, list_subnets};
-use crate::plan::approval::ReplacementTargets;
 use crate::plan::plan_update;
 use crate::plan::preview::worker_outage_s;
+use crate::problem::problems_from_error;
+use crate::status::count;
 use crate::status::engine_input::{EngineInput, current_spec};
-use crate::status::{NodeSeen, count};
-use crate::{
-    Change, Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished,
-};
+use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
-impl ClusterApiDriver {
-    /// What [`ClusterApiDriver::apply`] would do with this document: whether it can be done, what differs, which nodes are replaced, and how long that
-    /// takes. The API server and the controllers of the management cluster judge the objects, and nothing is changed.
-    ///
-    /// # Errors
-    /// Those of the clients, and a management cluster that is none. What stands in the way is in [`ClusterPreview::blockers`].
-    pub async fn preview<'a>(
-        &self,
-        document: impl Into<DocumentRef<'a>>,
-    ) -> Result<ClusterPreview, Error> {
-        self.preview_of(document.into()).await
-    }
-
-    fn preview_of<'a>(
-        &'a self,
-        written: DocumentRef<'a>,
-    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        Box::pin(async move {
-            let document = written.document();
-            let mut preview = ClusterPreview::empty(written.name());
-            let work = match self.work(written, None).await {
-                Err(error)
-                    if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) =>
-                {
-                    preview.blockers = crate::problem::problems_from_error(&error);
-                    return Ok(preview);
-                }
-                work => work?,
-            };
-            let (replacement, _) = work.replacement(document);
-            preview.needs_approval =
-                !replacement.is_empty() && !replacement.is_approved_by(work.seen.approved());
-            if work.blockers.is_empty() {
-                let plan = self.plan(document, &work).await?;
-                // Cluster API begins all the same, and waits for what is missing.
-                let missing = plan.blockers.iter().cloned().map(Problem::from);
-                let missing = missing.map(Problem::into_warning);
-                preview.warnings = missing.filter(Problem::is_about_capacity).collect();
-                preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
-                preview.without_workers_s = worker_outage_s(document, &preview.plan);
+pub(super) fn preview_apply<'a>(
+    context: &'a Context,
+    written: DocumentRef<'a>,
+) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+    Box::pin(async move {
+        let document = written.document();
+        let mut preview = ClusterPreview::empty(written.name());
+        let work = match plan_changes(context, written, None).await {
+            Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) => {
+                preview.blockers = problems_from_error(&error);
+                return Ok(preview);
             }
-            let nodes = work.seen.nodes().into_iter();
-            // An earlier change may still be going on: `apply` waits for it.
-            let outdated = work.seen.outdated();
-            preview.replaces = nodes
-                .filter(|node| work.replaces(node) || outdated.contains(&node.name))
-                .map(|node| node.name)
-                .collect();
-            preview.is_new = work.seen.cluster.is_none();
-            preview.unfinished = match work.seen.state() {
-                "Provisioning" => Some(Unfinished::Creation),
-                "Updating" => Some(Unfinished::Change),
-                _ => None,
-            };
-            preview.feasible = work.blockers.is_empty();
-            preview.in_use = count(work.seen.in_use().iter());
-            if preview.feasible {
-                preview.agreement = Some(work.needed(document, self.place().await?));
-            }
-            if !preview.is_new {
-                preview.changes = work.changes;
-            }
-            preview.blockers = work.blockers;
-            preview.warnings.extend(work.warnings);
-            preview.warnings.extend(work.detour);
-            let needed = preview.agreement.as_ref();
-            let too_many = self
-                .limits
-                .limit_warning(needed, preview.in_use, document.max_lost);
-            preview.warnings.extend(too_many);
-            preview.warn_of_reallocation(document, &work.seen.nodes());
-            Ok(preview)
-        })
-    }
-
-    /// How it goes step by step, or what is missing for it.
-    pub(super) async fn plan(
-        &self,
-        document: &ClusterDocument,
-        work: &Work,
-    ) -> Result<Plan, Error> {
-        let mut target = document.plan();
-        // No gateway of Palette takes part.
-        target.pcg_id = None;
-        // That there are these resource pools was checked.
-        let pools = target.pools().map(|pool| pool.resource_pool.clone());
-        let pools: Vec<String> = pools.collect();
-        let (machines, subnets) = tokio::try_join!(
-            list_candidates(&self.maas, &target, &pools),
-            list_subnets(&self.maas, document),
-        )?;
-        let seen = &work.seen;
-        let mut look = seen.look(self.now_ms());
-        // What has no machine yet is made by the plan, or goes by itself.
-        look.nodes.retain(|node| seen.has_machine(&node.uid));
-        let present = seen.cluster.as_ref();
-        let present = present.map(|_| as_it_is(&target, &work.replaced(), seen));
-        let parts = EngineInput {
-            spec: present.as_ref(),
-            look: present.as_ref().map(|_| &look),
-            machines: Some(machines),
-            subnets,
-            ..EngineInput::default()
+            work => work?,
         };
-        let mut world = parts.into_world(self.now_ms(), &self.policy);
-        let outdated = seen.outdated();
-        let nodes = world.observed.nodes.iter_mut();
-        for node in nodes.filter(|node| outdated.contains(&node.id)) {
-            node.revision = Some("outdated".to_owned());
+        let (replacement, _) = work.replacement(document);
+        preview.needs_approval =
+            !replacement.is_empty() && !replacement.is_approved_by(work.seen.approved());
+        if work.blockers.is_empty() {
+            let plan = simulate_rollout(context, document, &work).await?;
+            // Cluster API begins all the same, and waits for what is missing.
+            let missing = plan.blockers.iter().cloned().map(Problem::from);
+            let missing = missing.map(Problem::into_warning);
+            preview.warnings = missing.filter(is_capacity_problem).collect();
+            preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
+            preview.without_workers_s = worker_outage_s(document, &preview.plan);
         }
-        let planned = |request| preview(&world, Some(&request), &PreviewOptions::default());
-        let Some(present) = present else {
-            return Ok(planned(Request::create(target)));
+        let nodes = work.seen.nodes().into_iter();
+        // An earlier change may still be going on: `apply` waits for it.
+        let outdated = work.seen.outdated();
+        preview.replaces = nodes
+            .filter(|node| work.replaces(node) || outdated.contains(&node.name))
+            .map(|node| node.name)
+            .collect();
+        preview.is_new = work.seen.cluster.is_none();
+        preview.unfinished = match work.seen.state() {
+            ClusterState::Provisioning => Some(Unfinished::Creation),
+            ClusterState::Updating => Some(Unfinished::Change),
+            _ => None,
         };
-        let control_plane_only = ClusterSpec {
-            workers: present.workers,
-            ..target.clone()
-        };
-        let mut plan = plan_update(&world, target);
-        if work.versions_between > 0 {
-            let once = planned(Request::update(control_plane_only));
-            plan.duration_p50_s += work.versions_between * once.duration_p50_s;
-            plan.duration_p90_s += work.versions_between * once.duration_p90_s;
+        preview.feasible = work.blockers.is_empty();
+        preview.in_use = count(work.seen.in_use().iter());
+        if preview.feasible {
+            preview.agreement = Some(work.needed(document, context.location().await?));
         }
-        Ok(plan)
-    }
+        if !preview.is_new {
+            preview.changes = work.changes;
+        }
+        preview.blockers = work.blockers;
+        preview.warnings.extend(work.warnings);
+        preview.warnings.extend(work.detour);
+        let needed = preview.agreement.as_ref();
+        let too_many = context
+            .limits
+            .limit_warning(needed, preview.in_use, document.max_lost);
+        preview.warnings.extend(too_many);
+        preview.warn_of_reallocation(document, &work.seen.nodes());
+        Ok(preview)
+    })
 }
 
-impl Work {
-    /// The pools whose nodes are replaced.
-    pub(super) fn replaced(&self) -> BTreeSet<&str> {
-        let changes = self.changes.iter();
-        let replacing = changes.filter(|change| change.replaces_nodes());
-        let pools = replacing.filter_map(|change| match change {
-            Change::Pool { pool, .. } => Some(&**pool),
-            _ => None,
-        });
-        pools.collect()
+/// How it goes step by step, or what is missing for it.
+pub(super) async fn simulate_rollout(
+    context: &Context,
+    document: &ClusterDocument,
+    work: &Work,
+) -> Result<Plan, Error> {
+    let mut target = document.plan();
+    // No gateway of Palette takes part.
+    target.pcg_id = None;
+    // That there are these resource pools was checked.
+    let pools = target.pools().map(|pool| pool.resource_pool.clone());
+    let pools: Vec<String> = pools.collect();
+    let (machines, subnets) = tokio::try_join!(
+        list_candidates(&context.maas, &target, &pools),
+        list_subnets(&context.maas, document),
+    )?;
+    let seen = &work.seen;
+    let mut look = seen.look(context.now_ms());
+    // What has no machine yet is made by the plan, or goes by itself.
+    look.nodes.retain(|node| seen.has_machine(&node.uid));
+    let present = seen.cluster.as_ref();
+    let present = present.map(|_| as_it_is(&target, &work.replaced(), seen));
+    let parts = EngineInput {
+        spec: present.as_ref(),
+        look: present.as_ref().map(|_| &look),
+        machines: Some(machines),
+        subnets,
+        ..EngineInput::default()
+    };
+    let mut world = parts.into_world(context.now_ms(), &context.policy);
+    let outdated = seen.outdated();
+    let nodes = world.observed.nodes.iter_mut();
+    for node in nodes.filter(|node| outdated.contains(&node.id)) {
+        node.revision = Some("outdated".to_owned());
     }
-
-    /// Whether this node is replaced.
-    pub(super) fn replaces(&self, node: &NodeSeen) -> bool {
-        self.catching_up.contains(&node.uid)
-            || (self.replaced().contains(&*node.pool)
-                && self.seen.is_of(&node.uid, &self.replaced_owners))
+    let planned = |request| preview(&world, Some(&request), &PreviewOptions::default());
+    let Some(present) = present else {
+        return Ok(planned(Request::create(target)));
+    };
+    let control_plane_only = ClusterSpec {
+        workers: present.workers,
+        ..target.clone()
+    };
+    let mut plan = plan_update(&world, target);
+    if work.versions_between > 0 {
+        let once = planned(Request::update(control_plane_only));
+        plan.duration_p50_s += work.versions_between * once.duration_p50_s;
+        plan.duration_p90_s += work.versions_between * once.duration_p90_s;
     }
-
-    /// What replaces nodes, and their names. Those that never had a machine are no loss.
-    pub(super) fn replacement(
-        &self,
-        document: &ClusterDocument,
-    ) -> (ReplacementTargets, Vec<String>) {
-        let mut nodes = self.seen.nodes();
-        nodes.retain(|node| self.replaces(node) && self.seen.has_machine(&node.uid));
-        let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
-            nodes.iter().any(|node| node.pool == pool)
-        });
-        (
-            replacement,
-            nodes.into_iter().map(|node| node.name).collect(),
-        )
-    }
+    Ok(plan)
 }
 
 /// The cluster as its objects have it, as the engine sees it.
@@ -199,35 +147,21 @@ fn as_it_is(target: &ClusterSpec, replaced: &BTreeSet<&str>, seen: &Observed) ->
     })
 }
 
-impl Problem {
-    /// Whether more machines in MAAS would be enough.
-    pub(super) fn is_about_capacity(&self) -> bool {
-        self.code == lifecycle_core::Code::Capacity.as_str()
-    }
-}
-
-impl ClusterApiDriver {
-    /// Whether [`ClusterApiDriver::apply`] could carry this document out: whether MAAS has what the provider asks for, and whether the management cluster would
-    /// take the objects. Changes nothing, and says everything that it found at once.
-    ///
-    /// It never fails: what cannot be read is a finding. What a management cluster would say that does not answer is skipped.
-    pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
-        self.check_of(document.into()).await
-    }
-
-    fn check_of<'a>(&'a self, written: DocumentRef<'a>) -> BoxFuture<'a, Preflight> {
-        Box::pin(async move {
-            let (document, positions) = written.into_owned();
-            let (in_maas, preview) = tokio::join!(
-                preflight::check(&self.maas, &document, &positions),
-                self.preview(written),
-            );
-            match preview {
-                Err(error) if in_maas.ok && does_not_answer(&error) => skipped(in_maas, &error),
-                preview => in_maas.with_plan(preview),
-            }
-        })
-    }
+pub(super) fn check_document<'a>(
+    context: &'a Context,
+    written: DocumentRef<'a>,
+) -> BoxFuture<'a, Preflight> {
+    Box::pin(async move {
+        let (document, positions) = written.into_owned();
+        let (in_maas, preview) = tokio::join!(
+            preflight::check(&context.maas, &document, &positions),
+            preview_apply(context, written),
+        );
+        match preview {
+            Err(error) if in_maas.ok && does_not_answer(&error) => skipped(in_maas, &error),
+            preview => in_maas.with_plan(preview),
+        }
+    })
 }
 
 /// The same where no kubeconfig leads to a management cluster: the check says why.

@@ -7,14 +7,15 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::{Error, ErrorKind};
 
-use super::ClusterApiDriver;
-use super::context::MANAGER;
+use super::context::{Context, MANAGER};
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
     MACHINE_TEMPLATE, Object, templates_of,
 };
-use super::observe::{CLONED_FROM, Observed, pool_of};
-use super::stages::{Stage, Work};
+use super::observe::{CLONED_FROM, Observed, pool_of, read_status};
+use super::plan::plan_changes;
+use super::preview::simulate_rollout;
+use super::stages::{Stage, Work, is_capacity_problem};
 use super::watch::Watch;
 use crate::deletion::being_deleted_error;
 use crate::plan::agreement::Place;
@@ -34,10 +35,10 @@ use crate::{AppliedCluster, ApplyOptions, DocumentRef, Resource};
 const SETTLED_POLLS: u32 = 2;
 
 /// A cluster that is being made as described.
-pub(super) struct ClusterApiRollout<'a> {
-    driver: &'a ClusterApiDriver,
+struct ClusterApiRollout<'a> {
+    context: &'a Context,
     written: DocumentRef<'a>,
-    pub(super) watch: Watch<'a>,
+    watch: Watch<'a>,
     /// How it was seen before anything is applied.
     first: Option<Observed>,
     /// What is left to do, if it was just compared.
@@ -50,18 +51,18 @@ pub(super) struct ClusterApiRollout<'a> {
     settled: u32,
     enough: u32,
     /// What is approved: see [`ReplacementTargets`](crate::plan::approval::ReplacementTargets).
-    pub(super) approved: String,
+    approved: String,
     /// Where the cluster is, for what somebody has agreed to.
-    pub(super) place: Place,
-    pub(super) losses: ClusterLosses,
+    place: Place,
+    losses: ClusterLosses,
     /// The names of the objects that were applied, and the objects of each stage.
-    pub(super) applied: BTreeSet<String>,
+    applied: BTreeSet<String>,
     stages: Vec<Vec<Object>>,
-    pub(super) uid: String,
+    uid: String,
 }
 
 /// What is sent to the management cluster.
-pub(super) enum Step {
+enum Step {
     /// A stage, with the machines that go first from pools that get smaller.
     Apply(Stage, Vec<String>, Permit),
     /// Objects that the document no longer has.
@@ -69,19 +70,14 @@ pub(super) enum Step {
 }
 
 impl<'a> ClusterApiRollout<'a> {
-    pub(super) fn new(
-        driver: &'a ClusterApiDriver,
-        written: DocumentRef<'a>,
-        work: Work,
-        before: Look,
-    ) -> Self {
-        let mut watch = Watch::new(driver, written.name(), before);
+    fn new(context: &'a Context, written: DocumentRef<'a>, work: Work, before: Look) -> Self {
+        let mut watch = Watch::new(context, written.name(), before);
         let version = written.document().kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
         let uid = work.seen.cluster.as_ref().map_or("", Object::uid);
         Self {
             uid: uid.to_owned(),
-            driver,
+            context,
             written,
             watch,
             first: Some(work.seen.clone()),
@@ -98,11 +94,67 @@ impl<'a> ClusterApiRollout<'a> {
         }
     }
 
-    /// Goes on until the cluster is as described.
-    pub(super) async fn finish(&mut self, report: &Reporter) -> Result<(), Error> {
-        let driver = self.driver;
-        Box::pin(reconcile(self, &driver.clock, &driver.watch, report)).await
+    /// Whether somebody has agreed to what is left to do.
+    fn permit(&self, work: &Work) -> Result<Permit, Error> {
+        let document = self.written.document();
+        let needed = work.needed(document, self.place.clone());
+        let (replacement, _) = work.replacement(document);
+        let is_begun = !self.stages.is_empty() || replacement.is_approved_by(work.seen.approved());
+        self.losses.check(&needed.name, &work.pools_now(document))?;
+        let now = is_begun.then(|| work.pools_now(document));
+        self.context.limits.permit(&needed, now)
     }
+
+    async fn apply(
+        &mut self,
+        stage: Stage,
+        leaving: &[String],
+        permit: Permit,
+        report: &Reporter,
+    ) -> Result<(), Error> {
+        let (context, name) = (self.context, self.written.name());
+        report.announce(stage.about).await;
+        let asked = Resource::cluster(name, None).in_namespace(&context.namespace);
+        let is_there = !self.uid.is_empty();
+        if !is_there {
+            report.record_pending(&asked);
+        }
+        for machine in leaving {
+            context.remove_first(machine).await?;
+        }
+        let mut applied = Vec::new();
+        for object in &stage.objects {
+            let object = context
+                .put_patiently(object, Some(permit), Some(report))
+                .await?;
+            self.applied.insert(object.name().to_owned());
+            applied.push(object);
+        }
+        let cluster = context.get(&CLUSTER, name).await?;
+        let uid = cluster.as_ref().map_or("", Object::uid);
+        if is_there && uid != self.uid {
+            // Somebody has deleted it in between. What was applied since is nobody's.
+            for object in applied.iter().chain(&cluster) {
+                context.remove(object, permit).await?;
+            }
+            return Err(deleted(name));
+        }
+        uid.clone_into(&mut self.uid);
+        self.is_about_control_plane = stage.is_about_control_plane;
+        self.stages.push(stage.objects);
+        report.set_resume_hint(format!(
+            "Cluster API goes on by itself: `apply` again waits for {name}"
+        ));
+        if !is_there && !self.uid.is_empty() {
+            let cluster = Resource::cluster(name, Some(self.uid.clone()));
+            report.record_created(cluster.in_namespace(&context.namespace));
+        }
+        Ok(())
+    }
+}
+
+fn unapproved_error(name: &str, nodes: &[String]) -> Error {
+    approval_needed_error(name, nodes, ApprovalPolicy::Fail.hint())
 }
 
 fn deleted(name: &str) -> Error {
@@ -125,9 +177,9 @@ impl Reconciler for ClusterApiRollout<'_> {
         };
         self.settled = if is_settled { self.settled + 1 } else { 0 };
         if self.work.is_none() && (self.settled >= self.enough || self.is_broken_off) {
-            let work = self.driver.work(self.written, None).await?;
+            let work = plan_changes(self.context, self.written, None).await?;
             let mut blockers = work.blockers.clone();
-            blockers.retain(|it| !it.is_about_capacity());
+            blockers.retain(|it| !is_capacity_problem(it));
             if !blockers.is_empty() {
                 return Err(problems_to_error(&blockers));
             }
@@ -172,11 +224,7 @@ impl Reconciler for ClusterApiRollout<'_> {
         }
         let (replacement, nodes) = work.replacement(self.written.document());
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
-            return Err(approval_needed_error(
-                name,
-                &nodes,
-                ApprovalPolicy::Fail.hint(),
-            ));
+            return Err(unapproved_error(name, &nodes));
         }
         let permit = permit()?;
         let stage = work.stages.swap_remove(at);
@@ -203,7 +251,7 @@ impl Reconciler for ClusterApiRollout<'_> {
                     .announce(format!("removing {}", names.join(", ")))
                     .await;
                 for object in &surplus {
-                    self.driver.remove(object, permit).await?;
+                    self.context.remove(object, permit).await?;
                 }
             }
         }
@@ -220,242 +268,156 @@ impl Reconciler for ClusterApiRollout<'_> {
     }
 }
 
-impl ClusterApiRollout<'_> {
-    /// Whether somebody has agreed to what is left to do.
-    fn permit(&self, work: &Work) -> Result<Permit, Error> {
-        let document = self.written.document();
-        let needed = work.needed(document, self.place.clone());
-        let (replacement, _) = work.replacement(document);
-        let is_begun = !self.stages.is_empty() || replacement.is_approved_by(work.seen.approved());
-        self.losses.check(&needed.name, &work.pools_now(document))?;
-        let now = is_begun.then(|| work.pools_now(document));
-        self.driver.limits.permit(&needed, now)
-    }
+pub(super) fn start_apply(
+    context: &Context,
+    (document, positions): (ClusterDocument, Positions),
+    options: ApplyOptions,
+) -> Operation<AppliedCluster> {
+    let context = context.clone();
+    Operation::start(context.clock.clone(), move |report| async move {
+        let written = DocumentRef::from((&document, &positions));
+        apply_document(&context, written, &options, &report).await
+    })
+}
 
-    async fn apply(
-        &mut self,
-        stage: Stage,
-        leaving: &[String],
-        permit: Permit,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let (driver, name) = (self.driver, self.written.name());
-        report.announce(stage.about).await;
-        let asked = Resource::cluster(name, None).in_namespace(&driver.namespace);
-        let is_there = !self.uid.is_empty();
-        if !is_there {
-            report.record_pending(&asked);
+async fn apply_document(
+    context: &Context,
+    written: DocumentRef<'_>,
+    options: &ApplyOptions,
+    report: &Reporter,
+) -> Result<AppliedCluster, Error> {
+    let name = written.name();
+    report.step(format!("looking at {name}, and at what MAAS has for it"));
+    let work = plan_changes(context, written, Some(report)).await?;
+    let blockers = work.blockers.iter();
+    let blockers = blockers.filter(|it| !(options.despite_blockers && is_capacity_problem(it)));
+    let blockers: Vec<_> = blockers.cloned().collect();
+    if !blockers.is_empty() {
+        return Err(problems_to_error(&blockers));
+    }
+    let place = context.location().await?;
+    let document = written.document();
+    let needed = work.needed(document, place.clone());
+    let in_use = count(work.seen.in_use().iter());
+    context.limits.check(&needed, in_use, document.max_lost)?;
+    let (replacement, _) = work.replacement(document);
+    let is_begun = replacement.is_approved_by(work.seen.approved());
+    let now = is_begun.then(|| work.pools_now(document));
+    context.limits.permit(&needed, now)?;
+    let is_noted = approve_replacement(context, written, &work, options, report).await?;
+    if work.seen.cluster.is_none() || !work.changes.is_empty() {
+        let plan = simulate_rollout(context, written.document(), &work).await?;
+        if plan.feasible {
+            report.set_eta(plan.duration_p50_s);
         }
-        for machine in leaving {
-            driver.remove_first(machine).await?;
+    }
+    let (is_new, at_ms) = (work.seen.cluster.is_none(), work.seen.at_ms);
+    if context.ensure_namespace().await? {
+        report.step(format!("made the namespace {}", context.namespace));
+    }
+    let before = read_status(context, &work.seen, &Default::default()).await?;
+    let (changes, warnings) = (work.changes.clone(), work.warnings.clone());
+    let approved = replacement.to_string();
+    let limit = context.limits.loss_limit(document.max_lost);
+    let planned = needed.machines_lost();
+    let losses = ClusterLosses::new(limit, planned, in_use, work.pools_now(document));
+    let mut rollout = ClusterApiRollout::new(context, written, work, before);
+    rollout.losses = losses;
+    rollout.approved = approved;
+    rollout.place = place;
+    Box::pin(reconcile(
+        &mut rollout,
+        &context.clock,
+        &context.watch,
+        report,
+    ))
+    .await?;
+    delete_unused_templates(context, name, at_ms, &rollout.applied).await;
+    if is_noted && let Err(error) = context.note_approval(name, None).await {
+        report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
+    }
+    Ok(AppliedCluster {
+        name: name.to_owned(),
+        uid: rollout.uid,
+        is_new,
+        changes: if is_new { Vec::new() } else { changes },
+        warnings,
+        duration_s: report.duration_s(),
+        look: rollout.watch.last,
+    })
+}
+
+/// Says which nodes go, and notes on the cluster that this is approved, before anything is changed. Whether there is such a note now.
+async fn approve_replacement(
+    context: &Context,
+    written: DocumentRef<'_>,
+    work: &Work,
+    options: &ApplyOptions,
+    report: &Reporter,
+) -> Result<bool, Error> {
+    let (name, note) = (written.name(), work.seen.approved());
+    let (replacement, nodes) = work.replacement(written.document());
+    if replacement.is_empty() {
+        return Ok(note.is_some());
+    }
+    let is_approved = replacement.is_approved_by(note);
+    if !is_approved && !options.approve_repave && !context.limits.approves_replacement() {
+        return Err(unapproved_error(name, &nodes));
+    }
+    report.announce(describe_replacement(name, &nodes)).await;
+    if !is_approved {
+        let note = replacement.to_string();
+        let noted = context.note_approval(name, Some(&note)).await;
+        if let Err(error) = noted {
+            report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
         }
-        let mut applied = Vec::new();
-        for object in &stage.objects {
-            let object = driver
-                .put_patiently(object, Some(permit), Some(report))
-                .await?;
-            self.applied.insert(object.name().to_owned());
-            applied.push(object);
+    }
+    Ok(true)
+}
+
+/// Removes templates that nothing refers to, earlier ones and those that this operation `applied` itself. That they stay would do no harm, so no
+/// failure is one of the operation.
+async fn delete_unused_templates(
+    context: &Context,
+    cluster: &str,
+    started_ms: Millis,
+    applied: &BTreeSet<String>,
+) {
+    if let Ok(unused) = list_unused_templates(context, cluster, started_ms, applied).await {
+        for template in unused {
+            let permit = context.limits.permit_unused_templates();
+            drop(context.remove(&template, permit).await);
         }
-        let cluster = driver.get(&CLUSTER, name).await?;
-        let uid = cluster.as_ref().map_or("", Object::uid);
-        if is_there && uid != self.uid {
-            // Somebody has deleted it in between. What was applied since is nobody's.
-            for object in applied.iter().chain(&cluster) {
-                driver.remove(object, permit).await?;
-            }
-            return Err(deleted(name));
-        }
-        uid.clone_into(&mut self.uid);
-        self.is_about_control_plane = stage.is_about_control_plane;
-        self.stages.push(stage.objects);
-        report.set_resume_hint(format!(
-            "Cluster API goes on by itself: `apply` again waits for {name}"
-        ));
-        if !is_there && !self.uid.is_empty() {
-            let cluster = Resource::cluster(name, Some(self.uid.clone()));
-            report.record_created(cluster.in_namespace(&driver.namespace));
-        }
-        Ok(())
     }
 }
 
-impl ClusterApiDriver {
-    /// Creates the cluster that a document describes, makes the one that there is as described, or goes on with what an earlier run left. It can
-    /// be called again at any time: what is done already is not done twice.
-    ///
-    /// The control plane's machines are replaced before those of the workers, and one minor version of Kubernetes after the other. The objects stay
-    /// those of a field manager of this program's own: what others have written is never overwritten.
-    ///
-    /// No machine is replaced unless [`ApplyOptions::approve_repave`] allows it. Machines that an approved operation has left to replace need no second
-    /// approval. Cluster API itself asks nobody, so that `wait_for_approval` has nothing to wait for.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with everything that stands in the way, before anything is changed, or with the code `APPROVAL_NEEDED` and the nodes that
-    /// would be replaced; [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if
-    /// the cluster or its namespace is being deleted; [`FailedState`](sdk_transport::ErrorKind::FailedState) where waiting does harm; [`Timeout`](sdk_transport::ErrorKind::Timeout);
-    /// those of the clients.
-    pub fn apply<'a>(
-        &self,
-        document: impl Into<DocumentRef<'a>>,
-        options: &ApplyOptions,
-    ) -> Operation<AppliedCluster> {
-        self.begin_apply(document.into().into_owned(), options.clone())
-    }
-
-    fn begin_apply(
-        &self,
-        (document, positions): (ClusterDocument, Positions),
-        options: ApplyOptions,
-    ) -> Operation<AppliedCluster> {
-        let driver = self.clone();
-        Operation::start(self.clock.clone(), move |report| async move {
-            let written = DocumentRef::from((&document, &positions));
-            driver.carry_out(written, &options, &report).await
-        })
-    }
-
-    async fn carry_out(
-        &self,
-        written: DocumentRef<'_>,
-        options: &ApplyOptions,
-        report: &Reporter,
-    ) -> Result<AppliedCluster, Error> {
-        let name = written.name();
-        report.step(format!("looking at {name}, and at what MAAS has for it"));
-        let work = self.work(written, Some(report)).await?;
-        let blockers = work.blockers.iter();
-        let blockers = blockers.filter(|it| !(options.despite_blockers && it.is_about_capacity()));
-        let blockers: Vec<_> = blockers.cloned().collect();
-        if !blockers.is_empty() {
-            return Err(problems_to_error(&blockers));
-        }
-        let place = self.place().await?;
-        let document = written.document();
-        let needed = work.needed(document, place.clone());
-        let in_use = count(work.seen.in_use().iter());
-        self.limits.check(&needed, in_use, document.max_lost)?;
-        let (replacement, _) = work.replacement(document);
-        let is_begun = replacement.is_approved_by(work.seen.approved());
-        let now = is_begun.then(|| work.pools_now(document));
-        self.limits.permit(&needed, now)?;
-        let is_noted = self.approve(written, &work, options, report).await?;
-        if work.seen.cluster.is_none() || !work.changes.is_empty() {
-            let plan = self.plan(written.document(), &work).await?;
-            if plan.feasible {
-                report.set_eta(plan.duration_p50_s);
-            }
-        }
-        let (is_new, at_ms) = (work.seen.cluster.is_none(), work.seen.at_ms);
-        if self.ensure_namespace().await? {
-            report.step(format!("made the namespace {}", self.namespace));
-        }
-        let before = self.look(&work.seen, &Default::default()).await?;
-        let (changes, warnings) = (work.changes.clone(), work.warnings.clone());
-        let approved = work.replacement(written.document()).0.to_string();
-        let (limit, planned) = (
-            self.limits.loss_limit(document.max_lost),
-            needed.machines_lost(),
-        );
-        let losses = ClusterLosses::new(limit, planned, in_use, work.pools_now(document));
-        let mut rollout = ClusterApiRollout::new(self, written, work, before);
-        rollout.losses = losses;
-        rollout.approved = approved;
-        rollout.place = place;
-        rollout.finish(report).await?;
-        self.tidy(name, at_ms, &rollout.applied).await;
-        if is_noted {
-            let forgotten = self.note_approval(name, None).await;
-            if let Err(error) = forgotten {
-                report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
-            }
-        }
-        Ok(AppliedCluster {
-            name: name.to_owned(),
-            uid: rollout.uid,
-            is_new,
-            changes: if is_new { Vec::new() } else { changes },
-            warnings,
-            duration_s: report.duration_s(),
-            look: rollout.watch.last,
-        })
-    }
-
-    /// Says which nodes go, and notes on the cluster that this is approved, before anything is changed. Whether there is such a note now.
-    async fn approve(
-        &self,
-        written: DocumentRef<'_>,
-        work: &Work,
-        options: &ApplyOptions,
-        report: &Reporter,
-    ) -> Result<bool, Error> {
-        let (name, note) = (written.name(), work.seen.approved());
-        let (replacement, nodes) = work.replacement(written.document());
-        if replacement.is_empty() {
-            return Ok(note.is_some());
-        }
-        let is_approved = replacement.is_approved_by(note);
-        if !is_approved && !options.approve_repave && !self.limits.approves_replacement() {
-            return Err(approval_needed_error(
-                name,
-                &nodes,
-                ApprovalPolicy::Fail.hint(),
-            ));
-        }
-        report.announce(describe_replacement(name, &nodes)).await;
-        if !is_approved {
-            let note = replacement.to_string();
-            let noted = self.note_approval(name, Some(&note)).await;
-            if let Err(error) = noted {
-                report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
-            }
-        }
-        Ok(true)
-    }
-}
-
-impl ClusterApiDriver {
-    /// Removes templates that nothing refers to, earlier ones and those that this operation `applied` itself. That they stay would do no harm, so no
-    /// failure is one of the operation.
-    pub(super) async fn tidy(&self, cluster: &str, started_ms: Millis, applied: &BTreeSet<String>) {
-        if let Ok(unused) = self.unused_templates(cluster, started_ms, applied).await {
-            for template in unused {
-                drop(
-                    self.remove(&template, self.limits.permit_unused_templates())
-                        .await,
-                );
-            }
-        }
-    }
-
-    async fn unused_templates(
-        &self,
-        cluster: &str,
-        started_ms: Millis,
-        applied: &BTreeSet<String>,
-    ) -> Result<Vec<Object>, Error> {
-        let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-        let mut templates = self.all_of(&templates, cluster).await?;
-        // Sets without machines name theirs, too: Cluster API goes back to them.
-        let users = [
-            &CONTROL_PLANE,
-            &MACHINE_DEPLOYMENT,
-            &MACHINE_SET,
-            &MAAS_MACHINE,
-        ];
-        let users = self.all_of(&users, cluster).await?;
-        let named = users.iter().flat_map(templates_of).map(|(name, _)| name);
-        let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
-        let used: BTreeSet<&str> = named.chain(cloned).collect();
-        let is_unused = |template: &Object| {
-            // Another program may have made it a moment ago, and refer to it in the next.
-            let is_old = template
-                .created_ms()
-                .is_some_and(|at_ms| at_ms < started_ms);
-            let is_done = is_old || applied.contains(template.name());
-            is_done && template.managers().contains(&MANAGER) && !used.contains(template.name())
-        };
-        templates.retain(is_unused);
-        Ok(templates)
-    }
+async fn list_unused_templates(
+    context: &Context,
+    cluster: &str,
+    started_ms: Millis,
+    applied: &BTreeSet<String>,
+) -> Result<Vec<Object>, Error> {
+    let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
+    let mut templates = context.all_of(&templates, cluster).await?;
+    // Sets without machines name theirs, too: Cluster API goes back to them.
+    let users = [
+        &CONTROL_PLANE,
+        &MACHINE_DEPLOYMENT,
+        &MACHINE_SET,
+        &MAAS_MACHINE,
+    ];
+    let users = context.all_of(&users, cluster).await?;
+    let named = users.iter().flat_map(templates_of).map(|(name, _)| name);
+    let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
+    let used: BTreeSet<&str> = named.chain(cloned).collect();
+    let is_unused = |template: &Object| {
+        // Another program may have made it a moment ago, and refer to it in the next.
+        let is_old = template
+            .created_ms()
+            .is_some_and(|at_ms| at_ms < started_ms);
+        let is_done = is_old || applied.contains(template.name());
+        is_done && template.managers().contains(&MANAGER) && !used.contains(template.name())
+    };
+    templates.retain(is_unused);
+    Ok(templates)
 }

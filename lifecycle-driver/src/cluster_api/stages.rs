@@ -8,6 +8,10 @@ use lifecycle_core::{Code, Version};
 
 use super::object::{Object, is_worker_pool};
 use super::observe::{DEPLOYMENT, Observed, pool_of};
+use crate::plan::agreement::{Agreement, Place};
+use crate::plan::approval::ReplacementTargets;
+use crate::plan::limits::PoolSize;
+use crate::status::NodeSeen;
 use crate::{Change, Problem};
 
 /// What makes a cluster as described.
@@ -45,6 +49,71 @@ impl Work {
     pub(super) fn takes_machines(&self) -> bool {
         let seen = &self.seen;
         seen.cluster.is_none() || !self.changes.is_empty() || !seen.outdated().is_empty()
+    }
+
+    /// The pools whose nodes are replaced.
+    pub(super) fn replaced(&self) -> BTreeSet<&str> {
+        let changes = self.changes.iter();
+        let replacing = changes.filter(|change| change.replaces_nodes());
+        let pools = replacing.filter_map(|change| match change {
+            Change::Pool { pool, .. } => Some(&**pool),
+            _ => None,
+        });
+        pools.collect()
+    }
+
+    /// Whether this node is replaced.
+    pub(super) fn replaces(&self, node: &NodeSeen) -> bool {
+        self.catching_up.contains(&node.uid)
+            || (self.replaced().contains(&*node.pool)
+                && self.seen.is_of(&node.uid, &self.replaced_owners))
+    }
+
+    /// What replaces nodes, and their names. Those that never had a machine are no loss.
+    pub(super) fn replacement(
+        &self,
+        document: &ClusterDocument,
+    ) -> (ReplacementTargets, Vec<String>) {
+        let mut nodes = self.seen.nodes();
+        nodes.retain(|node| self.replaces(node) && self.seen.has_machine(&node.uid));
+        let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
+            nodes.iter().any(|node| node.pool == pool)
+        });
+        (
+            replacement,
+            nodes.into_iter().map(|node| node.name).collect(),
+        )
+    }
+
+    /// The pools as Cluster API was asked to have them.
+    pub(super) fn pools_now(&self, document: &ClusterDocument) -> Vec<PoolSize> {
+        let (plan, replaced) = (document.plan(), self.replaced());
+        let owners = self.seen.owners().map(|owner| {
+            let name = pool_of(owner).to_owned();
+            PoolSize {
+                current: owner.size(),
+                desired: plan.pool(&name).map_or(0, |it| it.size),
+                is_replaced: replaced.contains(&*name),
+                name,
+            }
+        });
+        owners.collect()
+    }
+
+    /// What makes the cluster as described takes and costs.
+    pub(super) fn needed(&self, document: &ClusterDocument, place: Place) -> Agreement {
+        let mut needed = Agreement::for_apply(document, place);
+        needed.uid = self.seen.cluster.as_ref().map(|it| it.uid().to_owned());
+        let nodes = self.seen.in_use();
+        let outdated = self.seen.outdated();
+        let goes = |node: &NodeSeen| self.replaces(node) || outdated.contains(&node.name);
+        let plan = document.plan();
+        for pool in plan.pools() {
+            let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
+            needed.add_pool(&pool.id, of_pool, goes, pool.size);
+        }
+        needed.add_lost_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
+        needed.seal()
     }
 }
 
@@ -272,11 +341,8 @@ pub(super) fn first_to_go(
     let (mut leaving, mut problems) = (Vec::new(), Vec::new());
     for (index, pool) in document.workers.iter().enumerate() {
         let mut less = BTreeMap::new();
-        for now in seen
-            .deployments
-            .iter()
-            .filter(|it| pool_of(it) == pool.name)
-        {
+        let deployments = seen.deployments.iter();
+        for now in deployments.filter(|it| pool_of(it) == pool.name) {
             let mut wanted = objects.iter().filter(|it| is_worker_pool(it));
             let wanted = wanted.find(|it| it.name() == now.name());
             let size = |object: &Object| object.number("/spec/replicas");
@@ -320,6 +386,11 @@ pub(super) fn first_to_go(
     (leaving, problems)
 }
 
+/// Whether more machines in MAAS would be enough.
+pub(super) fn is_capacity_problem(problem: &Problem) -> bool {
+    problem.code == Code::Capacity.as_str()
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -343,17 +414,8 @@ mod tests {
         };
         let work = Work {
             seen: snapshot!("created"),
-            stages: Vec::new(),
-            surplus: Vec::new(),
-            leaving: Vec::new(),
             changes: ["workers", "canary", "late"].map(replaced).into(),
-            replaced_owners: BTreeSet::new(),
-            catching_up: BTreeSet::new(),
-            differing: BTreeSet::new(),
-            warnings: Vec::new(),
-            detour: None,
-            versions_between: 0,
-            blockers: Vec::new(),
+            ..Work::default()
         };
         let names = |order: &[&str]| {
             let objects = ["workers", "new", "late", "canary"].map(pool);

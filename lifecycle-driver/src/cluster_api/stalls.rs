@@ -7,7 +7,7 @@ use lifecycle_core::{Millis, duration_text};
 use sdk_transport::ErrorKind;
 
 use super::object::Object;
-use super::observe::{Observed, in_one_line, pool_of};
+use super::observe::{ClusterState, Observed, in_one_line, pool_of};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
@@ -249,48 +249,46 @@ fn of_leaving(machine: &Object, subject: &str) -> Option<Wait> {
     has_said.then(|| wait.since(Some(since_ms)).after(5 * MINUTE_MS))
 }
 
-impl Observed {
-    /// Everything that does not move, each reason once for each pool, the oldest first.
-    pub(super) fn waits(&self) -> Vec<Wait> {
-        let mut waits: Vec<Wait> = Vec::new();
-        let Some(cluster) = &self.cluster else {
-            return waits;
-        };
-        if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
-            let help = "`kubectl patch cluster NAME --type=merge -p '{\"spec\":{\"paused\":false}}'` has the controllers go on";
-            waits.push(Wait::new(cluster.name(), "the cluster is paused", help));
-        }
-        waits.extend(of_endpoint(cluster));
-        for machine in &self.machines {
-            let subject = format!("pool {}", pool_of(machine));
-            let wait = if machine.leaving_since_ms().is_some() {
-                of_leaving(machine, &subject)
-            } else if machine.is("Ready") {
-                None
-            } else {
-                let of_maas = self.maas_machine(machine);
-                let wait = of_maas.and_then(|it| {
-                    let of_power = of_power(machine, it, &subject);
-                    of_power.or_else(|| of_infrastructure(machine, it, &subject))
-                });
-                wait.or_else(|| of_node(machine, &subject))
-            };
-            let Some(wait) = wait else { continue };
-            let is_same = |it: &&mut Wait| it.subject == wait.subject && it.reason == wait.reason;
-            match waits.iter_mut().find(is_same) {
-                Some(known) => known.since_ms = known.since_ms.min(wait.since_ms),
-                None => waits.push(wait),
-            }
-        }
-        if self.state() == "Updating" {
-            // Then a machine more is needed only for a while.
-            let short = waits.iter_mut().filter(|wait| wait.help == LESS);
-            short.for_each(|wait| wait.help = SPARE.into());
-        }
-        waits.retain(|wait| wait.age_ms(self.at_ms) >= wait.after_ms);
-        waits.sort_by_key(|wait| wait.since_ms);
-        waits
+/// Everything that does not move, each reason once for each pool, the oldest first.
+pub(super) fn find_stalls(seen: &Observed) -> Vec<Wait> {
+    let mut waits: Vec<Wait> = Vec::new();
+    let Some(cluster) = &seen.cluster else {
+        return waits;
+    };
+    if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
+        let help = "`kubectl patch cluster NAME --type=merge -p '{\"spec\":{\"paused\":false}}'` has the controllers go on";
+        waits.push(Wait::new(cluster.name(), "the cluster is paused", help));
     }
+    waits.extend(of_endpoint(cluster));
+    for machine in &seen.machines {
+        let subject = format!("pool {}", pool_of(machine));
+        let wait = if machine.leaving_since_ms().is_some() {
+            of_leaving(machine, &subject)
+        } else if machine.is("Ready") {
+            None
+        } else {
+            let of_maas = seen.maas_machine(machine);
+            let wait = of_maas.and_then(|it| {
+                let of_power = of_power(machine, it, &subject);
+                of_power.or_else(|| of_infrastructure(machine, it, &subject))
+            });
+            wait.or_else(|| of_node(machine, &subject))
+        };
+        let Some(wait) = wait else { continue };
+        let is_same = |it: &&mut Wait| it.subject == wait.subject && it.reason == wait.reason;
+        match waits.iter_mut().find(is_same) {
+            Some(known) => known.since_ms = known.since_ms.min(wait.since_ms),
+            None => waits.push(wait),
+        }
+    }
+    if seen.state() == ClusterState::Updating {
+        // Then a machine more is needed only for a while.
+        let short = waits.iter_mut().filter(|wait| wait.help == LESS);
+        short.for_each(|wait| wait.help = SPARE.into());
+    }
+    waits.retain(|wait| wait.age_ms(seen.at_ms) >= wait.after_ms);
+    waits.sort_by_key(|wait| wait.since_ms);
+    waits
 }
 
 #[cfg(test)]
@@ -299,7 +297,7 @@ mod tests {
     use super::*;
 
     fn told(seen: &Observed) -> Vec<String> {
-        let waits = seen.waits().into_iter();
+        let waits = find_stalls(seen).into_iter();
         waits.map(|wait| wait.problem(seen.at_ms).message).collect()
     }
 
@@ -316,13 +314,13 @@ mod tests {
         assert!(told(&later)[0].starts_with("pool large waits for 25 min: no machine with"));
         let seen = snapshot!("image-missing");
         assert!(told(&seen)[0].contains("'nope' is not a valid distro_series"));
-        assert!(seen.waits()[0].is_hopeless);
+        assert!(find_stalls(&seen)[0].is_hopeless);
     }
 
     #[test]
     fn a_machine_that_failed_binds_the_provider_to_its_zone() {
         let mut seen = snapshot!("provider-bound-to-a-zone");
-        let waits = seen.waits();
+        let waits = find_stalls(&seen);
         assert!(
             waits[0]
                 .reason
@@ -332,7 +330,7 @@ mod tests {
         assert!(waits[0].help.ends_with(help), "{waits:?}");
         // A pool that is to be in this zone does not get around it.
         seen.machines[0].0["spec"]["failureDomain"] = "zone-a".into();
-        assert_eq!(seen.waits()[0].help, LESS);
+        assert_eq!(find_stalls(&seen)[0].help, LESS);
     }
 
     #[test]

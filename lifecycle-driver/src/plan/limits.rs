@@ -285,12 +285,12 @@ pub(crate) struct Permit(());
 
 /// Defines the setters `agreed` and `max_lost` for a driver.
 macro_rules! limit_setters {
-    () => {
+    ($($context:ident)?) => {
         /// Restricts operations to a saved plan, which a preview has in its `agreement`. An operation that would exceed
         /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
         #[must_use]
         pub fn agreed(mut self, agreement: &$crate::Agreement) -> Self {
-            self.limits.agreement = Some(std::sync::Arc::new(agreement.clone()));
+            self$(.$context)?.limits.agreement = Some(std::sync::Arc::new(agreement.clone()));
             self
         }
 
@@ -298,7 +298,7 @@ macro_rules! limit_setters {
         /// percentage. Overrides `max_lost` in the document.
         #[must_use]
         pub fn max_lost(mut self, limit: lifecycle_core::Pct) -> Self {
-            self.limits.max_lost = Some(limit);
+            self$(.$context)?.limits.max_lost = Some(limit);
             self
         }
     };
