@@ -16,7 +16,7 @@ use maas_client::Client;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
-use crate::cluster_api::without_management;
+use crate::cluster_api::check_maas_only;
 use crate::manifests::with_addons;
 use crate::plan::limits::OperationLimits;
 use crate::plan::render;
@@ -333,7 +333,7 @@ pub async fn check_without_management(
     why: &Error,
 ) -> Result<Preflight, Error> {
     let cluster = cluster_with_addons(document)?;
-    Ok(without_management(maas, (&cluster).into(), why).await)
+    Ok(check_maas_only(maas, (&cluster).into(), why).await)
 }
 
 /// Returns the cluster with its addon files inlined.

@@ -10,7 +10,7 @@ use lifecycle_core::{Millis, Policy};
 use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::object::{CLUSTER, Kind, MACHINE, NEEDED, Object};
+use super::object::{CLUSTER, Kind, MACHINE, Object, REQUIRED_APIS};
 use crate::WatchOptions;
 use crate::kubernetes::ApiServer;
 use crate::plan::agreement::Place;
@@ -20,13 +20,13 @@ use crate::reconcile::operation::Reporter;
 use crate::reconcile::poll::retry_up_to;
 
 /// A controller that restarts, or moves to another node, is waited for so many pauses.
-const WEBHOOK_PAUSES: u32 = 30;
+const WEBHOOK_RETRIES: u32 = 30;
 
 /// Under this name the API server remembers which fields are this program's.
-pub(super) const MANAGER: &str = "palette-maas";
+pub(super) const FIELD_MANAGER: &str = "palette-maas";
 
 /// Every object of a cluster carries it; Cluster API looks for it, too.
-pub(super) const CLUSTER_NAME: &str = "cluster.x-k8s.io/cluster-name";
+pub(super) const CLUSTER_NAME_LABEL: &str = "cluster.x-k8s.io/cluster-name";
 
 /// The clients and settings that every operation of this back end reads.
 #[derive(Clone, Debug)]
@@ -58,7 +58,7 @@ impl Context {
     }
 
     /// An object by its name, with the management cluster's time.
-    pub(super) async fn timed(
+    pub(super) async fn get_with_server_time(
         &self,
         kind: &Kind,
         name: &str,
@@ -67,28 +67,28 @@ impl Context {
         let call = self
             .api
             .build_call("kubernetes.get", Method::GET, &path, None);
-        let Some(answer) = if_found(self.api.execute(&call?).await)? else {
+        let Some(response) = if_found(self.api.execute(&call?).await)? else {
             return Ok((None, None));
         };
-        let date = answer.headers().get(header::DATE);
+        let date = response.headers().get(header::DATE);
         let date = date.and_then(|date| rfc2822::parse(date.to_str().ok()?).ok());
-        let object = serde_json::from_slice(answer.body())
+        let object = serde_json::from_slice(response.body())
             .map_err(|error| Error::decode(format!("{} {name}: {error}", kind.name())))?;
         let now_ms = date.map(|date| date.timestamp().as_millisecond());
         Ok((Some(object), now_ms))
     }
 
     pub(super) async fn get(&self, kind: &Kind, name: &str) -> Result<Option<Object>, Error> {
-        Ok(self.timed(kind, name).await?.0)
+        Ok(self.get_with_server_time(kind, name).await?.0)
     }
 
     /// All objects of a kind that belong to a cluster.
-    pub(super) async fn of_cluster(
+    pub(super) async fn list_for_cluster(
         &self,
         kind: &Kind,
         cluster: &str,
     ) -> Result<Vec<Object>, Error> {
-        let label = CLUSTER_NAME.replace('/', "%2F");
+        let label = CLUSTER_NAME_LABEL.replace('/', "%2F");
         let filter = format!("&labelSelector={label}%3D{cluster}");
         let path = kind.path(&self.namespace);
         let mut found: Vec<Object> = self.api.list("kubernetes.list", &path, &filter).await?;
@@ -100,57 +100,72 @@ impl Context {
     }
 
     /// The same of several kinds, asked for side by side.
-    pub(super) async fn all_of(
+    pub(super) async fn list_kinds(
         &self,
         kinds: &[&Kind],
         cluster: &str,
     ) -> Result<Vec<Object>, Error> {
-        let lists = kinds.iter().map(|kind| self.of_cluster(kind, cluster));
+        let lists = kinds
+            .iter()
+            .map(|kind| self.list_for_cluster(kind, cluster));
         Ok(try_join_all(lists).await?.concat())
     }
 
     /// Applies an object, or only asks what would become of it: nobody may do more without a permit. Fields that it does not have stay as they are.
-    async fn put(&self, object: &Object, permit: Option<Permit>) -> Result<Object, Error> {
-        let path = Kind::of(object)?.path(&self.namespace);
-        let trial = if permit.is_none() { "&dryRun=All" } else { "" };
+    async fn server_side_apply(
+        &self,
+        object: &Object,
+        permit: Option<Permit>,
+    ) -> Result<Object, Error> {
+        let path = Kind::for_object(object)?.path(&self.namespace);
+        let dry_run = if permit.is_none() { "&dryRun=All" } else { "" };
         let path = format!(
-            "{path}/{}?fieldManager={MANAGER}&fieldValidation=Strict{trial}",
+            "{path}/{}?fieldManager={FIELD_MANAGER}&fieldValidation=Strict{dry_run}",
             object.name()
         );
         let call = self
             .api
             .build_apply_call("kubernetes.apply", &path, &object.0);
-        let answer = self.api.json(&call?).await;
-        answer.map_err(|error| about(&error, object))
+        let response = self.api.json(&call?).await;
+        response.map_err(|error| with_object_context(&error, object))
     }
 
     /// Applies an object, again while the controller that checks it restarts, or moves to another node.
-    pub(super) async fn put_patiently(
+    pub(super) async fn apply_with_retry(
         &self,
         object: &Object,
         permit: Option<Permit>,
         report: Option<&Reporter>,
     ) -> Result<Object, Error> {
-        let away = |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_away);
-        let put = || self.put(object, permit);
-        retry_up_to(WEBHOOK_PAUSES, &self.clock, &self.watch, report, away, put).await
+        let should_retry =
+            |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_unavailable);
+        let apply = || self.server_side_apply(object, permit);
+        retry_up_to(
+            WEBHOOK_RETRIES,
+            &self.clock,
+            &self.watch,
+            report,
+            should_retry,
+            apply,
+        )
+        .await
     }
 
     /// Has a machine go before the others when there are to be fewer.
-    pub(super) async fn remove_first(&self, machine: &str) -> Result<(), Error> {
+    pub(super) async fn mark_for_deletion(&self, machine: &str) -> Result<(), Error> {
         let chosen = json!({"cluster.x-k8s.io/delete-machine": "yes"});
-        let noted = self.set_annotations("kubernetes.remove_first", &MACHINE, machine, chosen);
-        if_found(noted.await).map(drop)
+        let result = self.set_annotations("kubernetes.remove_first", &MACHINE, machine, chosen);
+        if_found(result.await).map(drop)
     }
 
     /// Notes on a cluster which replacement of machines is approved, or takes the note away.
-    pub(super) async fn note_approval(
+    pub(super) async fn set_approval(
         &self,
         cluster: &str,
-        note: Option<&str>,
+        approval: Option<&str>,
     ) -> Result<(), Error> {
-        let note = json!({APPROVED_ANNOTATION: note});
-        self.set_annotations("kubernetes.note_approval", &CLUSTER, cluster, note)
+        let approval = json!({APPROVED_ANNOTATION: approval});
+        self.set_annotations("kubernetes.note_approval", &CLUSTER, cluster, approval)
             .await
     }
 
@@ -163,25 +178,25 @@ impl Context {
         annotations: Value,
     ) -> Result<(), Error> {
         let path = kind.path(&self.namespace);
-        let path = format!("{path}/{name}?fieldManager={MANAGER}");
+        let path = format!("{path}/{name}?fieldManager={FIELD_MANAGER}");
         let change = json!({"metadata": {"annotations": annotations}});
         self.api.patch(operation, &path, &change).await
     }
 
     /// Deletes this very object, not a later one of its name. One that is gone already needs nothing.
-    pub(super) async fn remove(&self, object: &Object, _: Permit) -> Result<(), Error> {
-        let path = Kind::of(object)?.path(&self.namespace);
+    pub(super) async fn delete(&self, object: &Object, _: Permit) -> Result<(), Error> {
+        let path = Kind::for_object(object)?.path(&self.namespace);
         let path = format!("{path}/{}", object.name());
-        let this = json!({
+        let options = json!({
             "apiVersion": "v1", "kind": "DeleteOptions",
             "preconditions": {"uid": object.uid()}, "propagationPolicy": "Background",
         });
-        if_found(self.api.delete("kubernetes.delete", &path, &this).await).map(drop)
+        if_found(self.api.delete("kubernetes.delete", &path, &options).await).map(drop)
     }
 
     /// Whether the kubeconfig leads to a management cluster with kinds that this program knows.
-    pub(super) async fn check_kinds(&self) -> Result<(), Error> {
-        let each = NEEDED.map(|(group, version, plural, brought_by)| async move {
+    pub(super) async fn check_required_apis(&self) -> Result<(), Error> {
+        let each = REQUIRED_APIS.map(|(group, version, plural, component)| async move {
             let path = format!("/apis/{group}/{version}");
             let served = if_found(self.api.get("kubernetes.kinds", &path).await)?;
             let served: Value = served.unwrap_or_default();
@@ -189,12 +204,12 @@ impl Context {
             if kinds.any(|kind| kind["name"] == *plural) {
                 return Ok(());
             }
-            Err(self.missing(group, version, brought_by).await)
+            Err(self.missing_api_error(group, version, component).await)
         });
         try_join_all(each).await.map(drop)
     }
 
-    async fn missing(&self, group: &str, version: &str, brought_by: &str) -> Error {
+    async fn missing_api_error(&self, group: &str, version: &str, component: &str) -> Error {
         let path = format!("/apis/{group}");
         let versions = self.api.get::<Value>("kubernetes.kinds", &path).await;
         let versions = versions.unwrap_or_default();
@@ -202,13 +217,13 @@ impl Context {
         let versions: Vec<&str> = versions.filter_map(|it| it["version"].as_str()).collect();
         let file = &self.api.file;
         if versions.is_empty() {
-            let message = format!("the cluster of {file} has no {group}: {brought_by} is missing");
+            let message = format!("the cluster of {file} has no {group}: {component} is missing");
             return Error::new(ErrorKind::NotFound, message).with_hint(
                 "give the kubeconfig of the management cluster, or make this cluster one: `clusterctl init --infrastructure maas`",
             );
         }
         let message = format!(
-            "the cluster of {file} has {group} as {}, not as {version}: {brought_by} is needed",
+            "the cluster of {file} has {group} as {}, not as {version}: {component} is needed",
             versions.join(" and ")
         );
         Error::new(ErrorKind::ServerTooOld, message)
@@ -226,7 +241,7 @@ impl Context {
             found => Some(found?),
         };
         if let Some(found) = found {
-            if found.leaving_since_ms().is_some() || found.text("/status/phase") == "Terminating" {
+            if found.deleted_at_ms().is_some() || found.text("/status/phase") == "Terminating" {
                 let message = format!("the namespace {name} is being deleted");
                 return Err(Error::new(ErrorKind::StateConflict, message)
                     .with_hint("apply the document again when it is gone, or choose another one"));
@@ -235,7 +250,7 @@ impl Context {
         }
         let namespace =
             json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
-        let path = format!("{path}?fieldManager={MANAGER}");
+        let path = format!("{path}?fieldManager={FIELD_MANAGER}");
         let call = self
             .api
             .build_apply_call("kubernetes.apply", &path, &namespace);
@@ -245,15 +260,15 @@ impl Context {
 }
 
 /// Whether the API server could not ask a controller, which restarts.
-fn is_webhook_away(error: &Error) -> bool {
+fn is_webhook_unavailable(error: &Error) -> bool {
     let message = error.message();
     error.kind() == ErrorKind::ServerError
         && (message.contains("failed calling webhook") || message.contains("conversion webhook"))
 }
 
 /// Names the object in an error, and who keeps fields that it would change.
-fn about(error: &Error, object: &Object) -> Error {
-    let called = format!("{} {}", object.kind(), object.name());
+fn with_object_context(error: &Error, object: &Object) -> Error {
+    let label = format!("{} {}", object.kind(), object.name());
     let mut conflicts = Vec::new();
     for (field, messages) in error.fields() {
         let owners = messages
@@ -263,7 +278,7 @@ fn about(error: &Error, object: &Object) -> Error {
         conflicts.extend(owners.map(|owner| (field.trim_start_matches('.'), owner)));
     }
     if error.kind() != ErrorKind::StateConflict || conflicts.is_empty() {
-        let message = format!("{called}: {}", error.message());
+        let message = format!("{label}: {}", error.message());
         let hint = error.hint().map(str::to_owned);
         let named = Error::new(error.kind(), message).with_retryable(error.is_retryable());
         return match hint {
@@ -274,9 +289,9 @@ fn about(error: &Error, object: &Object) -> Error {
     let owners: BTreeSet<&str> = conflicts.iter().map(|(_, owner)| &**owner).collect();
     let owners = owners.into_iter().collect::<Vec<_>>().join(" and ");
     let fields: Vec<&str> = conflicts.iter().map(|(field, _)| &**field).collect();
-    let message = format!("{called}: {owners} keeps {}", fields.join(", "));
+    let message = format!("{label}: {owners} keeps {}", fields.join(", "));
     let hint = format!(
-        "change it there, or take the fields over: `palette-maas manifests cluster.yaml | kubectl apply --server-side --force-conflicts --field-manager={MANAGER} -f -`"
+        "change it there, or take the fields over: `palette-maas manifests cluster.yaml | kubectl apply --server-side --force-conflicts --field-manager={FIELD_MANAGER} -f -`"
     );
     Error::new(ErrorKind::StateConflict, message)
         .with_hint(hint)

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use lifecycle_core::Code;
 use sdk_transport::{Error, ErrorKind};
 
-use super::context::{Context, MANAGER};
+use super::context::{Context, FIELD_MANAGER};
 use super::maintenance::{check_maintenance, clear_remediation_holds};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
-use super::observe::{ClusterState, Observed, in_one_line, observe_existing, read_status};
-use super::watch::{Watch, machine};
+use super::observe::{ClusterState, ObservedCluster, join_lines, observe_existing, read_status};
+use super::watch::{ClusterWatcher, machine_resource};
 use crate::deletion::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
 use crate::inventory::vm_hosts::check_no_guests;
 use crate::plan::agreement::{Agreement, Place};
@@ -21,7 +21,7 @@ use crate::status::machines::AllocationTracker;
 use crate::{DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
 /// What has objects follow a repository: it would make the cluster again.
-const FOLLOWERS: [(&str, &str); 4] = [
+const GITOPS_MANAGERS: [(&str, &str); 4] = [
     ("argocd-controller", "Argo CD"),
     ("argocd-application-controller", "Argo CD"),
     ("kustomize-controller", "Flux"),
@@ -39,19 +39,19 @@ pub(super) async fn preview_deletion(
     context: &Context,
     name: &str,
 ) -> Result<DeletionPreview, Error> {
-    let (seen, cluster) = &observe_existing(context, name).await?;
-    let before = read_status(context, seen, &Look::default()).await?;
+    let (observed, cluster) = &observe_existing(context, name).await?;
+    let before = read_status(context, observed, &Look::default()).await?;
     let held = before.unreleased_machines();
     let held = held.map(|machine| &*machine.system_id).collect();
-    let then = format!("{name} is not deleted");
+    let consequence = format!("{name} is not deleted");
     let outcomes = [
-        check_deletable(context, name, cluster, seen).await,
-        check_maintenance(context, seen, &held, &then).await,
-        check_no_guests(&context.maas, &held, &then).await,
+        check_deletable(context, name, cluster, observed).await,
+        check_maintenance(context, observed, &held, &consequence).await,
+        check_no_guests(&context.maas, &held, &consequence).await,
     ];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let needed = deletion_agreement(seen, name, cluster, context.location().await?);
+    let needed = deletion_agreement(observed, name, cluster, context.location().await?);
     Ok(DeletionPreview::new(needed, blockers))
 }
 
@@ -61,19 +61,19 @@ async fn delete_cluster(
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
     report.step(format!("looking at {name}"));
-    let (seen, cluster) = &observe_existing(context, name).await?;
-    if cluster.leaving_since_ms().is_none() {
-        check_deletable(context, name, cluster, seen).await?;
+    let (observed, cluster) = &observe_existing(context, name).await?;
+    if cluster.deleted_at_ms().is_none() {
+        check_deletable(context, name, cluster, observed).await?;
     }
-    let before = read_status(context, seen, &Look::default()).await?;
-    if cluster.leaving_since_ms().is_none() {
+    let before = read_status(context, observed, &Look::default()).await?;
+    if cluster.deleted_at_ms().is_none() {
         let held = before.unreleased_machines();
         let held = held.map(|machine| &*machine.system_id).collect();
-        let then = format!("{name} is not deleted");
-        check_maintenance(context, seen, &held, &then).await?;
-        check_no_guests(&context.maas, &held, &then).await?;
+        let consequence = format!("{name} is not deleted");
+        check_maintenance(context, observed, &held, &consequence).await?;
+        check_no_guests(&context.maas, &held, &consequence).await?;
     }
-    let needed = deletion_agreement(seen, name, cluster, context.location().await?);
+    let needed = deletion_agreement(observed, name, cluster, context.location().await?);
     context
         .limits
         .check(&needed, needed.machines_lost(), None)?;
@@ -81,19 +81,19 @@ async fn delete_cluster(
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&context.namespace);
     report.update_created(|created| created.put(resource.clone()));
-    AllocationTracker::default().record(&before, machine, report);
+    AllocationTracker::default().record(&before, machine_resource, report);
     report.announce(format!("deleting {name}")).await;
-    clear_remediation_holds(context, seen).await?;
+    clear_remediation_holds(context, observed).await?;
     report.set_resume_hint(format!(
         "Cluster API goes on deleting {name}: `delete` again waits for it"
     ));
-    let mut leaving = Removed {
-        watch: Watch::new(context, name, before),
+    let mut backend = ClusterDeletion {
+        watch: ClusterWatcher::new(context, name, before),
         cluster,
         permit,
         stages: BTreeSet::new(),
     };
-    let deletion = DeletionReconciler::new(&mut leaving, false);
+    let deletion = DeletionReconciler::new(&mut backend, false);
     let look = deletion.run(&context.clock, &context.watch, report).await?;
     report.record_removed(&resource);
     report.step(format!("the namespace {} stays", context.namespace));
@@ -102,7 +102,7 @@ async fn delete_cluster(
         name: name.to_owned(),
         uid: Some(cluster.uid().to_owned()),
         duration_s: report.duration_s(),
-        leftovers: leftover_machines(&look, machine),
+        leftovers: leftover_machines(&look, machine_resource),
         machines: look.machines.clone(),
         dns_names: find_leftover_dns_names(context, name, host, report).await,
         objects: find_leftover_objects(context, name).await?,
@@ -120,9 +120,9 @@ async fn find_leftover_dns_names(
     if !host.is_empty() {
         names = leftover_dns_names(&context.maas, cluster, &[host.to_owned()], report).await;
     }
-    let mut alike = leftover_dns_names(&context.maas, cluster, &[], report).await;
-    alike.retain(|name| !names.contains(name));
-    [names, alike].concat()
+    let mut similar = leftover_dns_names(&context.maas, cluster, &[], report).await;
+    similar.retain(|name| !names.contains(name));
+    [names, similar].concat()
 }
 
 /// Whether deleting it would surprise somebody.
@@ -130,23 +130,23 @@ async fn check_deletable(
     context: &Context,
     name: &str,
     cluster: &Object,
-    seen: &Observed,
+    observed: &ObservedCluster,
 ) -> Result<(), Error> {
     let refused = |message: String| Error::refused(Code::Unsupported.as_str(), message);
-    let managers = cluster.managers();
-    let mut followers = FOLLOWERS.iter();
-    if let Some((_, follower)) = followers.find(|(manager, _)| managers.contains(manager)) {
-        let message = format!("{follower} keeps {name} as its repository says");
+    let managers = cluster.field_managers();
+    let mut tools = GITOPS_MANAGERS.iter();
+    if let Some((_, tool)) = tools.find(|(manager, _)| managers.contains(manager)) {
+        let message = format!("{tool} keeps {name} as its repository says");
         return Err(refused(message).with_hint("delete it there, or it comes back"));
     }
-    if !managers.contains(&MANAGER) && cluster.label(::cluster_api::CLUSTER_LABEL).is_none() {
+    if !managers.contains(&FIELD_MANAGER) && cluster.label(::cluster_api::CLUSTER_LABEL).is_none() {
         let by = managers.join(" and ");
         return Err(
             refused(format!("{name} was not made from a document, but by {by}"))
                 .with_hint("whoever made it can delete it, with its machines and their data"),
         );
     }
-    if is_self_hosted(context, seen).await? {
+    if is_self_hosted(context, observed).await? {
         return Err(refused(format!(
             "the controllers of Cluster API run on {name} itself: it cannot delete itself to the end"
         ))
@@ -156,7 +156,7 @@ async fn check_deletable(
 }
 
 /// Whether nodes of the management cluster are machines of this one.
-async fn is_self_hosted(context: &Context, seen: &Observed) -> Result<bool, Error> {
+async fn is_self_hosted(context: &Context, observed: &ObservedCluster) -> Result<bool, Error> {
     let nodes = context
         .api
         .list("kubernetes.nodes", "/api/v1/nodes", "")
@@ -164,7 +164,7 @@ async fn is_self_hosted(context: &Context, seen: &Observed) -> Result<bool, Erro
     // Whoever may not list nodes has to know it.
     let nodes: Vec<Object> = tolerate(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
     let id = |object: &Object| object.text("/spec/providerID").to_owned();
-    let ours: BTreeSet<String> = seen.machines.iter().map(id).collect();
+    let ours: BTreeSet<String> = observed.machines.iter().map(id).collect();
     let mut nodes = nodes.iter().map(id);
     Ok(nodes.any(|id| !id.is_empty() && ours.contains(&id)))
 }
@@ -178,42 +178,42 @@ async fn find_leftover_objects(context: &Context, name: &str) -> Result<Vec<Left
         &CONFIG_MAP,
         &SECRET,
     ];
-    let found = context.all_of(&kinds, name).await?.into_iter();
+    let found = context.list_kinds(&kinds, name).await?.into_iter();
     let stays = |object: &Object| {
-        object.managers().contains(&MANAGER)
-            && object.leaving_since_ms().is_none()
+        object.field_managers().contains(&FIELD_MANAGER)
+            && object.deleted_at_ms().is_none()
             && object.0.pointer("/metadata/ownerReferences").is_none()
     };
-    let left = found.filter(stays).map(|object| {
-        let called = format!("{}/{}", object.kind().to_lowercase(), object.name());
+    let leftovers = found.filter(stays).map(|object| {
+        let label = format!("{}/{}", object.kind().to_lowercase(), object.name());
         Leftover {
-            resource: Resource::object(called, object.uid()).in_namespace(&context.namespace),
+            resource: Resource::object(label, object.uid()).in_namespace(&context.namespace),
             detail: "nothing refers to it any more".to_owned(),
         }
     });
-    Ok(left.collect())
+    Ok(leftovers.collect())
 }
 
 /// A cluster that goes.
-struct Removed<'a> {
-    watch: Watch<'a>,
+struct ClusterDeletion<'a> {
+    watch: ClusterWatcher<'a>,
     cluster: &'a Object,
     permit: Permit,
     /// The stages of the deletion that were reported.
     stages: BTreeSet<String>,
 }
 
-impl DeletionBackend for Removed<'_> {
+impl DeletionBackend for ClusterDeletion<'_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
-        let seen = self.watch.poll(report).await?;
+        let observed = self.watch.poll(report).await?;
         // The reason is the stage of the deletion, the message what it waits for.
-        let cluster = seen.cluster.as_ref();
+        let cluster = observed.cluster.as_ref();
         let deleting = cluster.and_then(|it| it.condition("Deleting"));
         if let Some(deleting) = deleting.filter(|it| it.status == "True")
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
-            report.step(format!("waiting: {}", in_one_line(deleting.message)));
+            report.step(format!("waiting: {}", join_lines(deleting.message)));
         }
         let mut look = self.watch.last.clone();
         if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
@@ -224,17 +224,22 @@ impl DeletionBackend for Removed<'_> {
     }
 
     async fn delete(&mut self) -> Result<(), Error> {
-        self.watch.context.remove(self.cluster, self.permit).await
+        self.watch.context.delete(self.cluster, self.permit).await
     }
 
     fn timeout_error(&self) -> Error {
-        self.watch.late()
+        self.watch.timeout_error()
     }
 }
 
 /// Returns the agreement that deleting the cluster requires.
-fn deletion_agreement(seen: &Observed, name: &str, cluster: &Object, place: Place) -> Agreement {
+fn deletion_agreement(
+    observed: &ObservedCluster,
+    name: &str,
+    cluster: &Object,
+    place: Place,
+) -> Agreement {
     let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-    needed.add_lost_nodes(&seen.in_use());
+    needed.add_lost_nodes(&observed.nodes_in_use());
     needed.seal()
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use super::context::Context;
 use super::object::{
-    CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, templates_of,
+    CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, template_refs,
 };
 use super::observe::{observe_existing, read_status};
 use super::stalls::find_stalls;
@@ -21,15 +21,22 @@ use crate::problem::problems_to_error;
 use crate::status::Look;
 
 pub(super) async fn read_document(context: &Context, name: &str) -> Result<ClusterDocument, Error> {
-    let (seen, cluster) = observe_existing(context, name).await?;
+    let (observed, cluster) = observe_existing(context, name).await?;
     let infrastructure = (cluster.text("/spec/infrastructureRef/name"), &MAAS_CLUSTER);
-    let named = seen.owners().flat_map(templates_of).chain([infrastructure]);
+    let named = observed
+        .pool_objects()
+        .flat_map(template_refs)
+        .chain([infrastructure]);
     let templates = try_join_all(named.map(|(name, kind)| context.get(kind, name)));
     let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
-    let (templates, others) = tokio::try_join!(templates, context.all_of(&others, name))?;
+    let (templates, others) = tokio::try_join!(templates, context.list_kinds(&others, name))?;
     let mut objects: Vec<Value> = Vec::new();
-    let owners = seen.cluster.iter().chain(seen.owners()).cloned();
-    let others = others.into_iter().filter(|it| !it.is_key());
+    let owners = observed
+        .cluster
+        .iter()
+        .chain(observed.pool_objects())
+        .cloned();
+    let others = others.into_iter().filter(|it| !it.is_credential_secret());
     for object in owners.chain(templates.into_iter().flatten()).chain(others) {
         if !objects.contains(&object.0) {
             objects.push(object.0);
@@ -43,11 +50,11 @@ pub(super) async fn read_document(context: &Context, name: &str) -> Result<Clust
 }
 
 pub(super) async fn current_status(context: &Context, name: &str) -> Result<Look, Error> {
-    let (seen, _) = observe_existing(context, name).await?;
-    for wait in find_stalls(&seen) {
-        warn(&wait.problem(seen.at_ms).to_string());
+    let (observed, _) = observe_existing(context, name).await?;
+    for stall in find_stalls(&observed) {
+        warn(&stall.to_warning(observed.at_ms).to_string());
     }
-    read_status(context, &seen, &Look::default()).await
+    read_status(context, &observed, &Look::default()).await
 }
 
 pub(super) async fn read_kubeconfig(context: &Context, name: &str) -> Result<Kubeconfig, Error> {

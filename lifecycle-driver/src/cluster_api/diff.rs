@@ -7,74 +7,78 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{Field, Replaces};
 use serde_json::Value;
 
-use super::object::{Object, REFERENCES};
-use super::observe::{is_on_delete, pool_of};
+use super::object::{Object, TEMPLATE_REFS};
+use super::observe::{is_on_delete, pool_name};
 use crate::Change;
 use crate::plan::diff::{diff_fields, unescape_pointer};
 
 /// An object as it is, and as it would be.
 #[derive(Clone, Debug)]
-pub(super) struct Pair {
+pub(super) struct ObjectDiff {
     pub(super) before: Option<Object>,
     pub(super) after: Object,
 }
 
-impl Pair {
+impl ObjectDiff {
     /// Whether applying it changes anything that is anybody's own, or marks it as the cluster's.
     pub(super) fn differs(&self) -> bool {
         let labels = |object: &Object| object.0.pointer("/metadata/labels").cloned();
         self.before.as_ref().is_none_or(|before| {
             labels(before) != labels(&self.after)
-                || !diff_fields(&own(before), &own(&self.after)).is_empty()
+                || !diff_fields(&managed_content(before), &managed_content(&self.after)).is_empty()
         })
     }
 }
 
 /// Where fields of pools stand in objects, beside those that Cluster API only calls otherwise.
-const FIELDS: &[(&str, &str)] = &[
+const POOL_FIELDS: &[(&str, &str)] = &[
     ("/spec/replicas", "size"),
     ("/spec/version", "kubernetes_version"),
     ("/spec/template/spec/version", "kubernetes_version"),
     ("/spec/template/spec/failureDomain", "availability_zones"),
     ("/spec/template/spec/deletion", "drain_deadline_s"),
     ("/spec/machineTemplate/spec/deletion", "drain_deadline_s"),
-    ("/spec/template/metadata", OF_RUNNING_NODES),
-    ("/spec/machineTemplate/metadata", OF_RUNNING_NODES),
+    ("/spec/template/metadata", NODE_LABELS),
+    ("/spec/machineTemplate/metadata", NODE_LABELS),
     ("/spec/rollout", "rolling_update"),
-    ("/spec/kubeadmConfigSpec", OF_KUBEADM),
+    ("/spec/kubeadmConfigSpec", KUBEADM_SETTINGS),
     ("/metadata/annotations", "min_size and max_size"),
     ("/template/image", "image"),
 ];
 
 /// What of the labels stands here reaches running nodes. The others are settings of kubeadm.
-const OF_RUNNING_NODES: &str = "labels";
+const NODE_LABELS: &str = "labels";
 
 /// Several fields, which a node reads once.
-const OF_KUBEADM: &str = "settings of kubeadm";
+const KUBEADM_SETTINGS: &str = "settings of kubeadm";
 
 /// The field of a pool that stands at a place of its objects.
-fn field_at(place: &str) -> Option<&'static str> {
-    let within = place.strip_prefix("/template/").or(place.strip_prefix('/'));
-    let others = FIELDS.iter().filter(|(start, _)| place.starts_with(start));
+fn pool_field_at(pointer: &str) -> Option<&'static str> {
+    let within = pointer
+        .strip_prefix("/template/")
+        .or(pointer.strip_prefix('/'));
+    let others = POOL_FIELDS
+        .iter()
+        .filter(|(start, _)| pointer.starts_with(start));
     let other = others.max_by_key(|(start, _)| start.len());
     name_in_document(within?).or(other.map(|(_, field)| *field))
 }
 
 /// Whether Cluster API makes new machines for another value of a field.
-fn makes_machines(field: &str) -> bool {
+fn change_replaces_machines(field: &str) -> bool {
     let groups = ["/workers/0/machines", "/workers/0", ""];
-    let mut places = groups.iter().map(|group| format!("{group}/{field}"));
+    let mut pointers = groups.iter().map(|group| format!("{group}/{field}"));
     match field {
-        OF_RUNNING_NODES => false,
-        OF_KUBEADM => true,
-        _ => places
-            .find_map(|place| Field::of_cluster(&place))
+        NODE_LABELS => false,
+        KUBEADM_SETTINGS => true,
+        _ => pointers
+            .find_map(|pointer| Field::of_cluster(&pointer))
             .is_some_and(|it| it.replaces(ManagedBy::ClusterApi) != Replaces::Nothing),
     }
 }
 
 /// The same of objects that concern the whole cluster.
-const SETTINGS: [(&str, &str); 8] = [
+const CLUSTER_FIELDS: [(&str, &str); 8] = [
     ("/spec/clusterNetwork", "network"),
     (
         "/spec/failureDomains",
@@ -88,7 +92,7 @@ const SETTINGS: [(&str, &str); 8] = [
     ("/spec/remediation", "max_unhealthy"),
 ];
 
-fn is_owner(object: &Object) -> bool {
+fn is_pool_object(object: &Object) -> bool {
     matches!(object.kind(), "KubeadmControlPlane" | "MachineDeployment")
 }
 
@@ -97,7 +101,7 @@ fn is_template(object: &Object) -> bool {
 }
 
 /// What of an object is anybody's own.
-fn own(object: &Object) -> Value {
+fn managed_content(object: &Object) -> Value {
     let mut own = object.0.clone();
     if let Some(fields) = own.as_object_mut() {
         fields.retain(|name, _| matches!(&**name, "spec" | "data" | "stringData"));
@@ -105,13 +109,13 @@ fn own(object: &Object) -> Value {
     let annotations = object.0.pointer("/metadata/annotations");
     let annotations = annotations.and_then(Value::as_object).into_iter().flatten();
     // Operations write and remove the approval while others look.
-    let is_own = |name: &str| {
+    let is_managed = |name: &str| {
         name.starts_with("palette-maas/") && name != APPROVED_ANNOTATION
             || name == "kubernetes.io/description"
             || name.contains("autoscaler")
     };
     let annotations: serde_json::Map<String, Value> = annotations
-        .filter(|(name, _)| is_own(name))
+        .filter(|(name, _)| is_managed(name))
         .map(|(name, value)| (name.clone(), value.clone()))
         .collect();
     own["metadata"] = serde_json::json!({ "annotations": annotations });
@@ -119,51 +123,51 @@ fn own(object: &Object) -> Value {
 }
 
 /// What machines are made from, of a template; nothing if it is not known.
-fn content(templates: &BTreeMap<String, Object>, name: &Value) -> Value {
+fn template_spec(templates: &BTreeMap<String, Object>, name: &Value) -> Value {
     let template = name.as_str().and_then(|name| templates.get(name));
     let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
     content.cloned().unwrap_or_default()
 }
 
 /// The fields of a pool that differ, and whether its machines are replaced for them.
-fn of_pool(pair: &Pair, templates: &BTreeMap<String, Object>) -> (BTreeSet<String>, bool) {
+fn diff_pool(pair: &ObjectDiff, templates: &BTreeMap<String, Object>) -> (BTreeSet<String>, bool) {
     let (mut fields, mut replaces) = (BTreeSet::new(), false);
     let Some(before) = &pair.before else {
         return (fields, replaces);
     };
-    let mut places = Vec::new();
-    for difference in diff_fields(&own(before), &own(&pair.after)) {
-        if REFERENCES.iter().all(|(_, at)| *at != difference.path) {
-            places.push(difference.path);
+    let mut pointers = Vec::new();
+    for difference in diff_fields(&managed_content(before), &managed_content(&pair.after)) {
+        if TEMPLATE_REFS.iter().all(|(_, at)| *at != difference.path) {
+            pointers.push(difference.path);
             continue;
         }
         replaces = true;
         let (now, wanted) = (
-            content(templates, &difference.current),
-            content(templates, &difference.desired),
+            template_spec(templates, &difference.current),
+            template_spec(templates, &difference.desired),
         );
-        let is_of_kubeadm = difference.path.contains("configRef");
+        let is_bootstrap = difference.path.contains("configRef");
         let parts = diff_fields(&now, &wanted).into_iter();
-        places.extend(parts.map(|part| match is_of_kubeadm {
+        pointers.extend(parts.map(|part| match is_bootstrap {
             true => "/spec/kubeadmConfigSpec".to_owned(),
             false => format!("/template{}", part.path),
         }));
     }
-    for place in places {
-        match field_at(&place) {
+    for pointer in pointers {
+        match pool_field_at(&pointer) {
             Some(field) => {
                 fields.insert(field.to_owned());
-                replaces |= makes_machines(field);
+                replaces |= change_replaces_machines(field);
             }
-            None => drop(fields.insert(place.trim_start_matches('/').replace('/', "."))),
+            None => drop(fields.insert(pointer.trim_start_matches('/').replace('/', "."))),
         }
     }
     (fields, replaces && !is_on_delete(&pair.after))
 }
 
 /// The names of the MachineDeployments that were to leave their machines as they are, and no longer are: what is outdated is replaced then.
-pub(super) fn catching_up(pairs: &[Pair]) -> BTreeSet<String> {
-    let catches_up = |pair: &&Pair| {
+pub(super) fn deployments_leaving_on_delete(pairs: &[ObjectDiff]) -> BTreeSet<String> {
+    let catches_up = |pair: &&ObjectDiff| {
         let before = pair.before.as_ref();
         before.is_some_and(is_on_delete) && !is_on_delete(&pair.after)
     };
@@ -173,39 +177,43 @@ pub(super) fn catching_up(pairs: &[Pair]) -> BTreeSet<String> {
 
 /// The names of the control plane and of the MachineDeployments whose machines are replaced. A pool over several zones has several.
 pub(super) fn replaced_owners(
-    pairs: &[Pair],
+    pairs: &[ObjectDiff],
     surplus: &[Object],
     templates: &BTreeMap<String, Object>,
 ) -> BTreeSet<String> {
-    let owners = pairs.iter().filter(|pair| is_owner(&pair.after));
-    let pools: BTreeSet<&str> = owners.clone().map(|pair| pool_of(&pair.after)).collect();
-    let replaced = owners.filter(|pair| of_pool(pair, templates).1);
+    let owners = pairs.iter().filter(|pair| is_pool_object(&pair.after));
+    let pools: BTreeSet<&str> = owners.clone().map(|pair| pool_name(&pair.after)).collect();
+    let replaced = owners.filter(|pair| diff_pool(pair, templates).1);
     let replaced = replaced.map(|pair| pair.after.name());
     // A pool that goes as a whole is not replaced.
-    let leaving = surplus.iter().filter(|it| is_owner(it));
-    let leaving = leaving.filter(|it| pools.contains(pool_of(it)));
+    let leaving = surplus.iter().filter(|it| is_pool_object(it));
+    let leaving = leaving.filter(|it| pools.contains(pool_name(it)));
     let all = replaced.chain(leaving.map(Object::name));
     all.map(str::to_owned).collect()
 }
 
 /// Everything that differs. `surplus` are objects that the document no longer has; `templates` are known by their names.
-pub(super) fn changes(
-    pairs: &[Pair],
+pub(super) fn list_changes(
+    pairs: &[ObjectDiff],
     surplus: &[Object],
     templates: &BTreeMap<String, Object>,
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut settings = BTreeSet::new();
     // A pool over several zones has several objects.
-    let mut pools: BTreeMap<&str, Vec<&Pair>> = BTreeMap::new();
+    let mut pools: BTreeMap<&str, Vec<&ObjectDiff>> = BTreeMap::new();
     for pair in pairs.iter().filter(|pair| !is_template(&pair.after)) {
-        if is_owner(&pair.after) {
-            pools.entry(pool_of(&pair.after)).or_default().push(pair);
+        if is_pool_object(&pair.after) {
+            pools.entry(pool_name(&pair.after)).or_default().push(pair);
             continue;
         }
-        let before = pair.before.as_ref().map(own).unwrap_or_default();
-        for difference in diff_fields(&before, &own(&pair.after)) {
-            let mut known = SETTINGS.iter();
+        let before = pair
+            .before
+            .as_ref()
+            .map(managed_content)
+            .unwrap_or_default();
+        for difference in diff_fields(&before, &managed_content(&pair.after)) {
+            let mut known = CLUSTER_FIELDS.iter();
             let known = known.find(|(start, _)| difference.path.starts_with(start));
             settings.insert(match known {
                 Some((_, name)) => (*name).to_owned(),
@@ -213,8 +221,8 @@ pub(super) fn changes(
             });
         }
     }
-    let surplus_owners = || surplus.iter().filter(|it| is_owner(it));
-    let leaving = |pool| surplus_owners().filter(move |it| pool_of(it) == pool);
+    let surplus_owners = || surplus.iter().filter(|it| is_pool_object(it));
+    let leaving = |pool| surplus_owners().filter(move |it| pool_name(it) == pool);
     for (pool, pairs) in &pools {
         let loses_zone = leaving(*pool).next().is_some();
         if pairs.iter().all(|pair| pair.before.is_none()) && !loses_zone {
@@ -226,7 +234,7 @@ pub(super) fn changes(
         }
         let (mut fields, mut replaces_nodes) = (BTreeSet::new(), false);
         for pair in pairs {
-            let (more, replaces) = of_pool(pair, templates);
+            let (more, replaces) = diff_pool(pair, templates);
             fields.extend(more);
             replaces_nodes |= replaces;
         }
@@ -254,7 +262,7 @@ pub(super) fn changes(
     if checks.any(selected) {
         settings.insert("max_unhealthy".to_owned());
     }
-    let mut gone: BTreeSet<&str> = surplus_owners().map(pool_of).collect();
+    let mut gone: BTreeSet<&str> = surplus_owners().map(pool_name).collect();
     gone.retain(|pool| !pools.contains_key(pool));
     changes.extend(gone.into_iter().map(|pool| Change::RemovedPool {
         pool: pool.to_owned(),
@@ -270,17 +278,17 @@ pub(super) fn changes(
 }
 
 /// Addons may hold secrets.
-const UNSHOWN: &str = "/addons";
+const REDACTED_PATH: &str = "/addons";
 
 /// The fields that differ: those of each pool, and those of the whole cluster.
 #[derive(Default)]
-struct Words {
+struct DocumentDiff {
     pools: BTreeMap<String, Vec<String>>,
     cluster: Vec<String>,
 }
 
 /// A document without its pools, and each pool by its name.
-fn parts(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
+fn split_document(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
     let objects: Vec<Value> = objects.iter().map(|object| object.0.clone()).collect();
     let described = document(&objects).ok()?;
     let mut whole = serde_json::to_value(described.document).ok()?;
@@ -293,61 +301,62 @@ fn parts(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
     Some((whole, named))
 }
 
-fn fields(now: &Value, wanted: &Value) -> Vec<String> {
+fn describe_differences(now: &Value, wanted: &Value) -> Vec<String> {
     let fields = diff_fields(now, wanted).into_iter();
-    let said = fields.map(|field| {
+    let described = fields.map(|field| {
         let name = field.path.trim_start_matches('/');
         let name = unescape_pointer(name.strip_prefix("machines/").unwrap_or(name));
-        match field.path.starts_with(UNSHOWN) {
+        match field.path.starts_with(REDACTED_PATH) {
             true => "addons".to_owned(),
             false => format!("{name} {}", field.describe_change()),
         }
     });
-    let mut said: Vec<String> = said.collect();
-    said.dedup();
-    said
+    let mut described: Vec<String> = described.collect();
+    described.dedup();
+    described
 }
 
-impl Words {
+impl DocumentDiff {
     fn between(now: &[Object], wanted: &[Object]) -> Option<Self> {
-        let ((now, now_pools), (wanted, wanted_pools)) = (parts(now)?, parts(wanted)?);
+        let ((now, now_pools), (wanted, wanted_pools)) =
+            (split_document(now)?, split_document(wanted)?);
         let pools = wanted_pools.into_iter().filter_map(|(name, pool)| {
-            let fields = fields(now_pools.get(&name)?, &pool);
+            let fields = describe_differences(now_pools.get(&name)?, &pool);
             Some((name, fields))
         });
         Some(Self {
             pools: pools.collect(),
-            cluster: fields(&now, &wanted),
+            cluster: describe_differences(&now, &wanted),
         })
     }
 }
 
 /// Says what differs as the document has it, wherever objects can be read back as one.
-pub(super) fn in_words(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
-    let Some(mut words) = Words::between(now, wanted) else {
+pub(super) fn use_document_fields(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
+    let Some(mut diff) = DocumentDiff::between(now, wanted) else {
         return;
     };
-    let mut of_nodes = Vec::new();
+    let mut node_fields = Vec::new();
     for change in changes.iter_mut() {
         let Change::Pool { pool, fields, .. } = change else {
             continue;
         };
-        match words.pools.remove(pool).filter(|own| !own.is_empty()) {
+        match diff.pools.remove(pool).filter(|own| !own.is_empty()) {
             Some(own) => *fields = own,
             // Something that all nodes are made from.
-            None if !words.cluster.is_empty() => {
-                fields.clone_from(&words.cluster);
-                of_nodes.clone_from(&words.cluster);
+            None if !diff.cluster.is_empty() => {
+                fields.clone_from(&diff.cluster);
+                node_fields.clone_from(&diff.cluster);
             }
             None => {}
         }
     }
-    words.cluster.retain(|field| !of_nodes.contains(field));
+    diff.cluster.retain(|field| !node_fields.contains(field));
     for change in changes {
         if let Change::Settings { fields, .. } = change
-            && !words.cluster.is_empty()
+            && !diff.cluster.is_empty()
         {
-            fields.clone_from(&words.cluster);
+            fields.clone_from(&diff.cluster);
         }
     }
 }
@@ -360,7 +369,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_approval_that_another_program_notes_meanwhile_is_no_change() {
+    fn approval_annotation_is_ignored_in_diff() {
         let cluster = |annotation: &str, value: &str| {
             let annotations = json!({annotation: value});
             Object(
@@ -368,7 +377,7 @@ mod tests {
             )
         };
         let differs = |annotation: &str| {
-            let pair = Pair {
+            let pair = ObjectDiff {
                 before: Some(cluster(annotation, "one")),
                 after: cluster(annotation, "another"),
             };

@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 use super::context::Context;
 use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
-use super::observe::{Observed, observe_cluster, observe_existing, pool_of};
-use super::stages::Work;
+use super::observe::{ObservedCluster, observe_cluster, observe_existing, pool_name};
+use super::stages::StagedChanges;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{IN_MAINTENANCE, list_ids_in_maintenance, reject_machines_in_maintenance};
@@ -28,43 +28,43 @@ const PAUSED: &str = "cluster.x-k8s.io/paused";
 const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 
 /// How the value of both begins where this program has set them.
-const OURS: &str = "palette-maas ";
+const HOLD_PREFIX: &str = "palette-maas ";
 
-fn is_held(object: &Object, key: &str) -> bool {
+fn has_our_hold(object: &Object, key: &str) -> bool {
     object
         .annotation(key)
-        .is_some_and(|it| it.starts_with(OURS))
+        .is_some_and(|it| it.starts_with(HOLD_PREFIX))
 }
 
 /// Its workers, and whether one may be missing now; these rules say how pods leave them.
-fn managed_workers(seen: &Observed, rules: &[DrainRule]) -> ManagedWorkers {
-    let of_cluster = seen.cluster.as_ref().map(Object::labels);
-    let of_cluster = of_cluster.unwrap_or_default();
-    let pools = seen.deployments.iter().map(|pool| {
+fn managed_workers(observed: &ObservedCluster, rules: &[DrainRule]) -> ManagedWorkers {
+    let cluster_labels = observed.cluster.as_ref().map(Object::labels);
+    let cluster_labels = cluster_labels.unwrap_or_default();
+    let pools = observed.deployments.iter().map(|pool| {
         let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
         let limit = limit.filter(|seconds| *seconds > 0);
         let limit = limit.unwrap_or(ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S);
-        (pool_of(pool).to_owned(), limit)
+        (pool_name(pool).to_owned(), limit)
     });
     let pools: BTreeMap<String, u32> = pools.collect();
     let mut workers = Vec::new();
-    for machine in &seen.machines {
-        let Some(of_maas) = seen.maas_machine(machine) else {
+    for machine in &observed.machines {
+        let Some(maas_machine) = observed.maas_machine(machine) else {
             continue;
         };
-        let (system_id, pool) = (of_maas.text("/spec/systemID"), pool_of(machine));
+        let (system_id, pool) = (maas_machine.text("/spec/systemID"), pool_name(machine));
         if system_id.is_empty() || !pools.contains_key(pool) {
             continue;
         }
-        let is_held = is_held(of_maas, PAUSED);
-        let is_leaving = machine.leaving_since_ms().is_some();
+        let is_held = has_our_hold(maas_machine, PAUSED);
+        let is_leaving = machine.deleted_at_ms().is_some();
         if is_leaving && !is_held {
             continue;
         }
-        let is_paused = of_maas.annotation(PAUSED).is_some() && !is_held;
+        let is_paused = maas_machine.annotation(PAUSED).is_some() && !is_held;
         let labels = machine.labels();
         let rules = rules.iter();
-        let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &of_cluster));
+        let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &cluster_labels));
         workers.push(ManagedWorker {
             system_id: system_id.to_owned(),
             pool: pool.to_owned(),
@@ -76,37 +76,40 @@ fn managed_workers(seen: &Observed, rules: &[DrainRule]) -> ManagedWorkers {
     ManagedWorkers {
         pools,
         workers,
-        busy_reason: busy_reason(seen),
+        busy_reason: busy_reason(observed),
         ..ManagedWorkers::default()
     }
 }
 
 /// What is under way that has servers come or go.
-fn busy_reason(seen: &Observed) -> Option<String> {
-    let outdated = seen.outdated();
-    let leaving = seen
+fn busy_reason(observed: &ObservedCluster) -> Option<String> {
+    let outdated = observed.outdated_nodes();
+    let leaving = observed
         .machines
         .iter()
-        .find(|it| it.leaving_since_ms().is_some());
-    let leaving = leaving.map(|it| seen.node(it).name);
+        .find(|it| it.deleted_at_ms().is_some());
+    let leaving = leaving.map(|it| observed.node(it).name);
     if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
         return Some(format!("{name} is being replaced"));
     }
-    let (there, wanted) = (seen.machines.len(), seen.wanted());
-    let is_complete =
-        there == wanted as usize && seen.machines.iter().all(|it| seen.has_machine(it.uid()));
+    let (actual, wanted) = (observed.machines.len(), observed.desired_replicas());
+    let is_complete = actual == wanted as usize
+        && observed
+            .machines
+            .iter()
+            .all(|it| observed.has_machine(it.uid()));
     (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
 }
 
 /// Has the controllers look after all servers of a cluster again that are out of service, so that they can be given back.
 pub(super) async fn clear_remediation_holds(
     context: &Context,
-    seen: &Observed,
+    observed: &ObservedCluster,
 ) -> Result<(), Error> {
-    for machine in &seen.machines {
-        let of_maas = seen.maas_machine(machine);
-        if let Some(of_maas) = of_maas.filter(|it| is_held(it, PAUSED)) {
-            clear_remediation_hold(context, machine, of_maas).await?;
+    for machine in &observed.machines {
+        let maas_machine = observed.maas_machine(machine);
+        if let Some(maas_machine) = maas_machine.filter(|it| has_our_hold(it, PAUSED)) {
+            clear_remediation_hold(context, machine, maas_machine).await?;
         }
     }
     Ok(())
@@ -120,11 +123,11 @@ async fn list_drain_rules(context: &Context) -> Result<(Vec<DrainRule>, Option<S
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
         Err(error) if error.kind() == ErrorKind::Forbidden => {
             let (file, namespace) = (&context.api.file, &context.namespace);
-            let why = format!(
+            let reason = format!(
                 "the user of {file} may not list {}s in {namespace}: servers are drained as if there were none",
                 DRAIN_RULE.name()
             );
-            return Ok((Vec::new(), Some(why)));
+            return Ok((Vec::new(), Some(reason)));
         }
         found => found?,
     };
@@ -153,17 +156,17 @@ async fn min_remediation_timeout_s(context: &Context, cluster: &str) -> Result<O
 async fn clear_remediation_hold(
     context: &Context,
     machine: &Object,
-    of_maas: &Object,
+    maas_machine: &Object,
 ) -> Result<(), Error> {
-    let server = context.maas.machine(of_maas.text("/spec/systemID"));
+    let client = context.maas.machine(maas_machine.text("/spec/systemID"));
     // MAAS releases no server in one of these states, and the provider would take another one for it.
-    match server.get().await.map(|it| it.status) {
-        Ok(NodeStatus::Testing) => drop(server.abort(None).await?),
-        Ok(NodeStatus::FailedTesting) => drop(server.override_failed_testing(None).await?),
+    match client.get().await.map(|it| it.status) {
+        Ok(NodeStatus::Testing) => drop(client.abort(None).await?),
+        Ok(NodeStatus::FailedTesting) => drop(client.override_failed_testing(None).await?),
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}
     }
-    set_hold_annotation(context, &MAAS_MACHINE, of_maas, PAUSED, None).await?;
+    set_hold_annotation(context, &MAAS_MACHINE, maas_machine, PAUSED, None).await?;
     set_hold_annotation(context, &MACHINE, machine, SKIP_REMEDIATION, None).await
 }
 
@@ -175,13 +178,13 @@ async fn set_hold_annotation(
     key: &str,
     value: Option<&str>,
 ) -> Result<(), Error> {
-    if object.annotation(key).is_some() && !is_held(object, key) {
+    if object.annotation(key).is_some() && !has_our_hold(object, key) {
         return Ok(());
     }
-    let value = value.map(|value| format!("{OURS}{value}"));
+    let value = value.map(|value| format!("{HOLD_PREFIX}{value}"));
     let change = json!({key: value});
-    let noted = context.set_annotations("kubernetes.annotate", kind, object.name(), change);
-    match noted.await {
+    let result = context.set_annotations("kubernetes.annotate", kind, object.name(), change);
+    match result.await {
         Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
         outcome => outcome,
     }
@@ -194,22 +197,22 @@ impl ClusterManager for Context {
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let (seen, _) = observe_existing(self, cluster).await?;
-        let (rules, unread_rules) = list_drain_rules(self).await?;
+        let (observed, _) = observe_existing(self, cluster).await?;
+        let (rules, rules_error) = list_drain_rules(self).await?;
         Ok(ManagedWorkers {
-            drain_rules_error: unread_rules,
+            drain_rules_error: rules_error,
             remediation_timeout_s: min_remediation_timeout_s(self, cluster).await?,
-            ..managed_workers(&seen, &rules)
+            ..managed_workers(&observed, &rules)
         })
     }
 
     async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
-        let seen = observe_cluster(self, cluster).await?;
-        let Some((machine, _)) = seen.find_by_system_id(system_id) else {
+        let observed = observe_cluster(self, cluster).await?;
+        let Some((machine, _)) = observed.find_by_system_id(system_id) else {
             return Ok(());
         };
         let permit = self.limits.permit_requested_replacement(cluster)?;
-        self.remove(machine, permit).await
+        self.delete(machine, permit).await
     }
 
     async fn set_remediation_hold(
@@ -218,15 +221,15 @@ impl ClusterManager for Context {
         system_id: &str,
         run: Option<&str>,
     ) -> Result<(), Error> {
-        let seen = observe_cluster(self, cluster).await?;
-        let Some((machine, of_maas)) = seen.find_by_system_id(system_id) else {
+        let observed = observe_cluster(self, cluster).await?;
+        let Some((machine, maas_machine)) = observed.find_by_system_id(system_id) else {
             return Ok(());
         };
         if run.is_none() {
-            return clear_remediation_hold(self, machine, of_maas).await;
+            return clear_remediation_hold(self, machine, maas_machine).await;
         }
         // First the one without which the server would be given back.
-        set_hold_annotation(self, &MAAS_MACHINE, of_maas, PAUSED, run).await?;
+        set_hold_annotation(self, &MAAS_MACHINE, maas_machine, PAUSED, run).await?;
         set_hold_annotation(self, &MACHINE, machine, SKIP_REMEDIATION, run).await
     }
 }
@@ -237,20 +240,20 @@ impl ClusterManager for Context {
 /// [`Refused`](sdk_transport::ErrorKind::Refused) with their host names; those of the client.
 pub(super) async fn check_maintenance(
     context: &Context,
-    seen: &Observed,
+    observed: &ObservedCluster,
     system_ids: &BTreeSet<&str>,
-    then: &str,
+    consequence: &str,
 ) -> Result<(), Error> {
     if system_ids.is_empty() {
         return Ok(());
     }
-    let worked_on = list_ids_in_maintenance(&context.maas, &context.policy).await?;
-    let machines = seen.maas_machines.iter().filter(|machine| {
+    let in_maintenance = list_ids_in_maintenance(&context.maas, &context.policy).await?;
+    let machines = observed.maas_machines.iter().filter(|machine| {
         let id = machine.text("/spec/systemID");
-        system_ids.contains(id) && worked_on.contains(id)
+        system_ids.contains(id) && in_maintenance.contains(id)
     });
     let hostnames = machines.map(|machine| machine.text("/status/hostname"));
-    reject_machines_in_maintenance(hostnames.collect(), then)
+    reject_machines_in_maintenance(hostnames.collect(), consequence)
 }
 
 /// What is to be said of the servers that would go with a change, or might: somebody works on one, or virtual machines run on it.
@@ -260,41 +263,44 @@ pub(super) async fn check_maintenance(
 pub(super) async fn check_machines_to_release(
     context: &Context,
     document: &ClusterDocument,
-    work: &Work,
+    staged: &StagedChanges,
 ) -> Result<Vec<Problem>, Error> {
-    let seen = &work.seen;
-    let shrinking = shrinking(document, work);
-    let (mut going, mut leaving) = (BTreeSet::new(), BTreeSet::new());
-    for machine in &seen.machines {
-        let is_named = work.leaving.iter().any(|it| it.machine == machine.name());
-        let leaves = is_named || shrinking.contains(pool_of(machine));
-        let goes = leaves || work.replaces(&seen.node(machine));
-        let id = seen.maas_machine(machine).filter(|_| goes);
-        let id = id.map(|of_maas| of_maas.text("/spec/systemID"));
-        going.extend(id);
+    let observed = &staged.observed;
+    let shrinking = shrinking_pools(document, staged);
+    let (mut released, mut leaving) = (BTreeSet::new(), BTreeSet::new());
+    for machine in &observed.machines {
+        let is_named = staged.leaving.iter().any(|it| it.machine == machine.name());
+        let leaves = is_named || shrinking.contains(pool_name(machine));
+        let is_released = leaves || staged.replaces_node(&observed.node(machine));
+        let id = observed.maas_machine(machine).filter(|_| is_released);
+        let id = id.map(|maas_machine| maas_machine.text("/spec/systemID"));
+        released.extend(id);
         leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
     }
-    let then = "Cluster API would give it back";
-    let worked_on = match check_maintenance(context, seen, &going, then).await {
+    let consequence = "Cluster API would give it back";
+    let in_maintenance = match check_maintenance(context, observed, &released, consequence).await {
         Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
         checked => checked.map(|()| None)?,
     };
-    let guests = Guests::list(&context.maas, &going).await?;
-    let guests = guests.check_change(leaving, going);
-    Ok(worked_on.into_iter().chain(guests).collect())
+    let guests = Guests::list(&context.maas, &released).await?;
+    let guests = guests.check_change(leaving, released);
+    Ok(in_maintenance.into_iter().chain(guests).collect())
 }
 
 /// The pools from which Cluster API removes machines of its own choice: those that go, and those that get smaller by more than the document names.
-fn shrinking<'w>(document: &'w ClusterDocument, work: &'w Work) -> BTreeSet<&'w str> {
-    let removed = work.changes.iter().filter_map(|change| match change {
+fn shrinking_pools<'w>(
+    document: &'w ClusterDocument,
+    staged: &'w StagedChanges,
+) -> BTreeSet<&'w str> {
+    let removed = staged.changes.iter().filter_map(|change| match change {
         Change::RemovedPool { pool, .. } => Some(&**pool),
         _ => None,
     });
     let smaller = document.workers.iter().filter(|pool| {
-        let now = work.seen.deployments.iter();
-        let now = now.filter(|it| pool_of(it) == pool.name);
+        let now = staged.observed.deployments.iter();
+        let now = now.filter(|it| pool_name(it) == pool.name);
         let now: u32 = now.filter_map(|it| it.number("/spec/replicas")).sum();
-        let named = work.leaving.iter().filter(|it| it.pool == pool.name);
+        let named = staged.leaving.iter().filter(|it| it.pool == pool.name);
         // Where an autoscaler decides, the size is where the pool began.
         pool.max_size.is_none() && now.saturating_sub(pool.size) > count(named)
     });
@@ -307,44 +313,45 @@ mod tests {
     use crate::cluster_api::observe::snapshots::snapshot;
 
     #[test]
-    fn workers_are_serviced_while_nothing_else_is_under_way() {
-        let seen = snapshot!("created");
-        let kept = managed_workers(&seen, &[]);
+    fn cluster_is_busy_only_during_a_rollout() {
+        let observed = snapshot!("created");
+        let managed = managed_workers(&observed, &[]);
         assert_eq!(
-            (kept.workers.len(), &kept.busy_reason),
-            (seen.machines.len() - 1, &None)
+            (managed.workers.len(), &managed.busy_reason),
+            (observed.machines.len() - 1, &None)
         );
         assert!(
-            kept.workers
+            managed
+                .workers
                 .iter()
-                .all(|it| kept.pools.contains_key(&it.pool))
+                .all(|it| managed.pools.contains_key(&it.pool))
         );
         let busy = managed_workers(&snapshot!("rolling"), &[]).busy_reason;
         assert!(busy.unwrap().contains("is being replaced"));
     }
 
     #[test]
-    fn what_somebody_else_has_paused_stays_so() {
-        let mut seen = snapshot!("created");
+    fn worker_paused_by_another_tool_is_skipped() {
+        let mut observed = snapshot!("created");
         let annotate = |object: &mut Object, key: &str, value: &str| {
             object.0["metadata"]["annotations"][key] = json!(value);
         };
-        let place = seen
+        let place = observed
             .maas_machines
             .iter()
             .position(|it| it.label("cluster.x-k8s.io/control-plane").is_none());
-        annotate(&mut seen.maas_machines[place.unwrap()], PAUSED, "");
-        let left_out = |seen: &Observed| {
-            let workers = managed_workers(seen, &[]).workers;
+        annotate(&mut observed.maas_machines[place.unwrap()], PAUSED, "");
+        let skipped = |observed: &ObservedCluster| {
+            let workers = managed_workers(observed, &[]).workers;
             workers.iter().filter(|it| it.skip_reason.is_some()).count()
         };
-        assert_eq!(left_out(&seen), 1);
+        assert_eq!(skipped(&observed), 1);
         annotate(
-            &mut seen.maas_machines[place.unwrap()],
+            &mut observed.maas_machines[place.unwrap()],
             PAUSED,
             "palette-maas 1 host/2.3",
         );
-        annotate(&mut seen.machines[0], SKIP_REMEDIATION, "");
-        assert_eq!(left_out(&seen), 0);
+        annotate(&mut observed.machines[0], SKIP_REMEDIATION, "");
+        assert_eq!(skipped(&observed), 0);
     }
 }

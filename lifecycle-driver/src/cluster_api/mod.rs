@@ -19,7 +19,7 @@ mod stages;
 mod stalls;
 mod watch;
 
-pub(crate) use self::preview::without_management;
+pub(crate) use self::preview::check_maas_only;
 
 pub use self::preflight::check;
 

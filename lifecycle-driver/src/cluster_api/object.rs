@@ -24,7 +24,7 @@ pub(super) struct Condition<'o> {
     pub(super) since_ms: Option<Millis>,
 }
 
-fn moment(text: &str) -> Option<Millis> {
+fn parse_timestamp_ms(text: &str) -> Option<Millis> {
     text.parse::<Timestamp>()
         .ok()
         .map(Timestamp::as_millisecond)
@@ -61,7 +61,7 @@ impl Object {
     }
 
     /// Whether it is a Secret with a key of the cluster, and no addon.
-    pub(super) fn is_key(&self) -> bool {
+    pub(super) fn is_credential_secret(&self) -> bool {
         self.kind() == "Secret" && self.text("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
 
@@ -70,12 +70,12 @@ impl Object {
         (self.kind().to_owned(), self.name().to_owned())
     }
 
-    fn entry(&self, list: &str, name: &str) -> Option<&str> {
+    fn metadata_entry(&self, list: &str, name: &str) -> Option<&str> {
         self.0.get("metadata")?.get(list)?.get(name)?.as_str()
     }
 
     pub(super) fn label(&self, name: &str) -> Option<&str> {
-        self.entry("labels", name)
+        self.metadata_entry("labels", name)
     }
 
     pub(super) fn labels(&self) -> Labels {
@@ -85,16 +85,16 @@ impl Object {
     }
 
     pub(super) fn annotation(&self, name: &str) -> Option<&str> {
-        self.entry("annotations", name)
+        self.metadata_entry("annotations", name)
     }
 
     pub(super) fn created_ms(&self) -> Option<Millis> {
-        moment(self.text("/metadata/creationTimestamp"))
+        parse_timestamp_ms(self.text("/metadata/creationTimestamp"))
     }
 
     /// Since when it is being deleted.
-    pub(super) fn leaving_since_ms(&self) -> Option<Millis> {
-        moment(self.text("/metadata/deletionTimestamp"))
+    pub(super) fn deleted_at_ms(&self) -> Option<Millis> {
+        parse_timestamp_ms(self.text("/metadata/deletionTimestamp"))
     }
 
     /// Whether a controller has seen the latest change.
@@ -111,12 +111,12 @@ impl Object {
             status: text("status"),
             reason: text("reason"),
             message: text("message"),
-            since_ms: moment(text("lastTransitionTime")),
+            since_ms: parse_timestamp_ms(text("lastTransitionTime")),
         })
     }
 
     /// Whether a condition is `True`.
-    pub(super) fn is(&self, condition: &str) -> bool {
+    pub(super) fn is_true(&self, condition: &str) -> bool {
         self.condition(condition)
             .is_some_and(|condition| condition.status == "True")
     }
@@ -128,11 +128,11 @@ impl Object {
     }
 
     /// Who has written fields of it, each once, but for those of its status.
-    pub(super) fn managers(&self) -> Vec<&str> {
+    pub(super) fn field_managers(&self) -> Vec<&str> {
         let fields = self.0.pointer("/metadata/managedFields");
         let entries = fields.and_then(Value::as_array).into_iter().flatten();
-        let of_spec = entries.filter(|entry| entry.get("subresource").is_none());
-        let mut managers: Vec<&str> = of_spec
+        let spec_entries = entries.filter(|entry| entry.get("subresource").is_none());
+        let mut managers: Vec<&str> = spec_entries
             .filter_map(|entry| entry.get("manager")?.as_str())
             .collect();
         managers.sort_unstable();
@@ -192,7 +192,7 @@ kinds! {
 
 /// What a management cluster has to serve: group, version, a kind of each, and what brings it.
 #[rustfmt::skip]
-pub(super) const NEEDED: [(&str, &str, &str, &str); 4] = [
+pub(super) const REQUIRED_APIS: [(&str, &str, &str, &str); 4] = [
     ("cluster.x-k8s.io", "v1beta2", "clusters", "Cluster API 1.11 or newer"),
     ("controlplane.cluster.x-k8s.io", "v1beta2", "kubeadmcontrolplanes", "Cluster API's kubeadm control plane"),
     ("bootstrap.cluster.x-k8s.io", "v1beta2", "kubeadmconfigtemplates", "Cluster API's kubeadm bootstrap"),
@@ -201,7 +201,7 @@ pub(super) const NEEDED: [(&str, &str, &str, &str); 4] = [
 
 impl Kind {
     /// That of an object.
-    pub(super) fn of(object: &Object) -> Result<&'static Self, Error> {
+    pub(super) fn for_object(object: &Object) -> Result<&'static Self, Error> {
         let name = object.kind();
         ALL.iter().find(|kind| kind.name == name).ok_or_else(|| {
             Error::new(
@@ -222,18 +222,18 @@ impl Kind {
 }
 
 /// Where an object names a template that it makes machines from, and the kind of that.
-pub(super) const REFERENCES: [(&Kind, &str); 3] = [
-    (&MACHINE_TEMPLATE, MACHINES_OF_CONTROL_PLANE),
-    (&MACHINE_TEMPLATE, MACHINES_OF_WORKERS),
-    (&KUBEADM_TEMPLATE, KUBEADM_OF_WORKERS),
+pub(super) const TEMPLATE_REFS: [(&Kind, &str); 3] = [
+    (&MACHINE_TEMPLATE, CONTROL_PLANE_TEMPLATE_REF),
+    (&MACHINE_TEMPLATE, WORKER_TEMPLATE_REF),
+    (&KUBEADM_TEMPLATE, WORKER_BOOTSTRAP_REF),
 ];
-pub(super) const MACHINES_OF_CONTROL_PLANE: &str =
+pub(super) const CONTROL_PLANE_TEMPLATE_REF: &str =
     "/spec/machineTemplate/spec/infrastructureRef/name";
-pub(super) const MACHINES_OF_WORKERS: &str = "/spec/template/spec/infrastructureRef/name";
-const KUBEADM_OF_WORKERS: &str = "/spec/template/spec/bootstrap/configRef/name";
+pub(super) const WORKER_TEMPLATE_REF: &str = "/spec/template/spec/infrastructureRef/name";
+const WORKER_BOOTSTRAP_REF: &str = "/spec/template/spec/bootstrap/configRef/name";
 
 /// The names of the templates that an object makes machines from.
-pub(super) fn templates_of(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
-    let names = REFERENCES.map(|(kind, place)| (owner.text(place), kind));
+pub(super) fn template_refs(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
+    let names = TEMPLATE_REFS.map(|(kind, pointer)| (owner.text(pointer), kind));
     names.into_iter().filter(|(name, _)| !name.is_empty())
 }

@@ -8,11 +8,11 @@ use lifecycle_core::{
     World, check_capacity,
 };
 
-use crate::inventory::MaasInventory;
 use crate::inventory::vm_hosts::is_virtual;
+use crate::inventory::{MaasInventory, check_in_memory_support};
 use crate::preflight::maas::check_vm_host_capacity;
 use crate::preflight::{access_failure_checks, maas};
-use crate::{Check, CheckName, Preflight, Problem, inventory};
+use crate::{Check, CheckName, Preflight, Problem};
 
 /// Whether MAAS has what a cluster needs that Cluster API carries out: the image, enough free machines by what the provider asks for, zones, resource
 /// pools, the domain, and an administrator's key. Changes nothing.
@@ -29,13 +29,13 @@ pub async fn check(
     if let Some(image) = document.image.as_mut().filter(|image| !image.contains('/')) {
         image.insert_str(0, "custom/");
     }
-    let mut checks = vec![of_document(&document)];
+    let mut checks = vec![check_expressible(&document)];
     match MaasInventory::fetch(client, &document).await {
-        Ok(facts) => {
-            checks.push(key(&facts));
-            checks.extend(maas::check_named_resources(&document, &facts));
+        Ok(inventory) => {
+            checks.push(check_admin_key(&inventory));
+            checks.extend(maas::check_named_resources(&document, &inventory));
             let now_ms = client.clock().now().as_millisecond();
-            checks.push(machines(&document, &facts, now_ms));
+            checks.push(check_machines(&document, &inventory, now_ms));
         }
         Err(error) => {
             checks.extend(access_failure_checks(
@@ -50,7 +50,7 @@ pub async fn check(
 }
 
 /// What keeps the document from becoming manifests. What these leave out is said when they are written.
-fn of_document(document: &ClusterDocument) -> Check {
+fn check_expressible(document: &ClusterDocument) -> Check {
     let mut document = document.clone();
     document.addons.clear();
     let refused = cluster_api::manifests(&document, &Options::new()).err();
@@ -63,28 +63,28 @@ fn of_document(document: &ClusterDocument) -> Check {
     )
 }
 
-fn key(facts: &MaasInventory) -> Check {
-    if !facts.user.is_no_administrator() {
-        return Check::passed(CheckName::MaasKey, facts.describe_user());
+fn check_admin_key(inventory: &MaasInventory) -> Check {
+    if !inventory.user.is_no_administrator() {
+        return Check::passed(CheckName::MaasKey, inventory.describe_user());
     }
     let message = format!(
         "{} is no administrator of MAAS: the provider could not make the cluster's DNS record",
-        facts.user.username
+        inventory.user.username
     );
     let hint = "use an administrator's key here, and in the provider's Secret capmaas-manager-bootstrap-credentials";
     let problem = Problem::new(Code::ForbiddenRole, "", message).hint(hint);
-    Check::failed(CheckName::MaasKey, facts.describe_user(), problem)
+    Check::failed(CheckName::MaasKey, inventory.describe_user(), problem)
 }
 
 /// Machines of one pool in one zone: a MachineDeployment, or a part of the control plane.
-struct Group {
+struct ZoneGroup {
     path: String,
     pool: String,
     spec: PoolSpec,
 }
 
 /// What the provider asks MAAS for: nothing of disks and architecture.
-fn groups(plan: &ClusterSpec) -> Vec<Group> {
+fn zone_groups(plan: &ClusterSpec) -> Vec<ZoneGroup> {
     let mut groups = Vec::new();
     for (path, pool) in maas::pool_paths(plan) {
         let zones = match pool.azs.as_slice() {
@@ -110,7 +110,7 @@ fn groups(plan: &ClusterSpec) -> Vec<Group> {
                 spread_by: None,
                 ..pool.clone()
             };
-            groups.push(Group {
+            groups.push(ZoneGroup {
                 path: path.clone(),
                 pool: pool.id.clone(),
                 spec,
@@ -120,13 +120,13 @@ fn groups(plan: &ClusterSpec) -> Vec<Group> {
     groups
 }
 
-fn machines(document: &ClusterDocument, facts: &MaasInventory, now_ms: i64) -> Check {
+fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms: i64) -> Check {
     const NAME: CheckName = CheckName::Machines;
-    let machines = match &facts.machines {
+    let machines = match &inventory.machines {
         Ok(machines) => machines,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
-    let groups = groups(&document.plan());
+    let groups = zone_groups(&document.plan());
     let mut wanted = ClusterSpec::new(document.name.clone());
     wanted.workers = groups.iter().map(|group| group.spec.clone()).collect();
     let mut world = World::new(now_ms);
@@ -136,7 +136,7 @@ fn machines(document: &ClusterDocument, facts: &MaasInventory, now_ms: i64) -> C
     let found = groups.iter().zip(&report.pools);
     let mut problems: Vec<Problem> = found
         .clone()
-        .filter_map(|(group, found)| group.shortage(found, facts))
+        .filter_map(|(group, found)| group.capacity_problem(found, inventory))
         .collect();
     problems.extend(maas::ignored_constraint_warnings(document, machines));
     let control_plane = &document.control_plane;
@@ -146,16 +146,16 @@ fn machines(document: &ClusterDocument, facts: &MaasInventory, now_ms: i64) -> C
         .map(|pool| (&pool.name, pool.in_memory));
     let mut pools = pools.chain([(&control_plane.name, control_plane.in_memory)]);
     let from_memory = pools.find(|(_, in_memory)| *in_memory);
-    let too_old = from_memory
-        .and_then(|(pool, _)| inventory::check_in_memory_support(&facts.version, pool).err());
+    let too_old =
+        from_memory.and_then(|(pool, _)| check_in_memory_support(&inventory.version, pool).err());
     problems.extend(too_old.as_ref().map(Problem::from_error));
-    problems.extend(maas::undeployable_warnings(facts));
-    let unseen = machines.iter().filter(|machine| {
+    problems.extend(maas::undeployable_warnings(inventory));
+    let unknown_power = machines.iter().filter(|machine| {
         machine.power == Power::Unknown
             && machine.status == MachineStatus::Ready
             && groups.iter().any(|group| machine.fits(&group.spec))
     });
-    problems.extend(unseen.map(|machine| {
+    problems.extend(unknown_power.map(|machine| {
         let message = format!(
             "MAAS does not know whether {} is on: if it is taken, it never becomes ready",
             machine.hostname
@@ -167,22 +167,22 @@ fn machines(document: &ClusterDocument, facts: &MaasInventory, now_ms: i64) -> C
     }));
     let summary = found.map(|(group, found)| {
         let (need, fitting) = (found.need, found.fitting);
-        format!("{} need {need}, {fitting} fit", group.called())
+        format!("{} need {need}, {fitting} fit", group.label())
     });
     Check::new(NAME, summary.collect::<Vec<_>>().join(", "), problems)
 }
 
-impl Group {
-    fn called(&self) -> String {
+impl ZoneGroup {
+    fn label(&self) -> String {
         match self.spec.azs.first() {
             Some(zone) => format!("{} in zone {zone}", self.pool),
             None => self.pool.clone(),
         }
     }
 
-    fn shortage(&self, found: &PoolCapacity, facts: &MaasInventory) -> Option<Problem> {
+    fn capacity_problem(&self, found: &PoolCapacity, inventory: &MaasInventory) -> Option<Problem> {
         if is_virtual(&self.spec) {
-            return check_vm_host_capacity(&self.spec, found, facts, &self.path);
+            return check_vm_host_capacity(&self.spec, found, inventory, &self.path);
         }
         let (min_cpu, min_mem_mib) = (self.spec.min_cpu, self.spec.min_mem_mib);
         let tags = match self.spec.tags.as_slice() {
@@ -196,14 +196,14 @@ impl Group {
         if found.missing() > 0 {
             let message = format!(
                 "{} needs {} {kind}: {} missing. Cluster API would wait for them without end",
-                self.called(),
+                self.label(),
                 found.need,
                 found.missing()
             );
             let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message);
             return Some(
                 problem
-                    .hint(maas::shortage_hint(&self.spec, found, facts))
+                    .hint(maas::shortage_hint(&self.spec, found, inventory))
                     .arg("pool", self.pool.clone())
                     .arg("need", found.need)
                     .arg("missing", found.missing()),
@@ -213,7 +213,7 @@ impl Group {
         (needs_spare && found.spare == 0).then(|| {
             let message = format!(
                 "{} has no spare one of the {kind}: a new version would wait for one without end",
-                self.called()
+                self.label()
             );
             let place = format!("{}/rolling_update", self.path);
             Problem::new(Code::NoSpare, place, message)

@@ -8,10 +8,10 @@ use lifecycle_core::{ClusterSpec, Plan, PoolSpec, PreviewOptions, Request, previ
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::observe::{ClusterState, Observed, pool_of};
+use super::observe::{ClusterState, ObservedCluster, pool_name};
 use super::plan::plan_changes;
 use super::preflight;
-use super::stages::{Work, is_capacity_problem};
+use super::stages::{StagedChanges, is_capacity_problem};
 use crate::inventory::{list_candidates, list_subnets};
 use crate::plan::plan_update;
 use crate::plan::preview::worker_outage_s;
@@ -22,23 +22,23 @@ use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, U
 
 pub(super) fn preview_apply<'a>(
     context: &'a Context,
-    written: DocumentRef<'a>,
+    source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
     Box::pin(async move {
-        let document = written.document();
-        let mut preview = ClusterPreview::empty(written.name());
-        let work = match plan_changes(context, written, None).await {
+        let document = source.document();
+        let mut preview = ClusterPreview::empty(source.name());
+        let staged = match plan_changes(context, source, None).await {
             Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) => {
                 preview.blockers = problems_from_error(&error);
                 return Ok(preview);
             }
-            work => work?,
+            staged => staged?,
         };
-        let (replacement, _) = work.replacement(document);
-        preview.needs_approval =
-            !replacement.is_empty() && !replacement.is_approved_by(work.seen.approved());
-        if work.blockers.is_empty() {
-            let plan = simulate_rollout(context, document, &work).await?;
+        let (replacement, _) = staged.replacement(document);
+        preview.needs_approval = !replacement.is_empty()
+            && !replacement.is_approved_by(staged.observed.approval_annotation());
+        if staged.blockers.is_empty() {
+            let plan = simulate_rollout(context, document, &staged).await?;
             // Cluster API begins all the same, and waits for what is missing.
             let missing = plan.blockers.iter().cloned().map(Problem::from);
             let missing = missing.map(Problem::into_warning);
@@ -46,36 +46,37 @@ pub(super) fn preview_apply<'a>(
             preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
             preview.without_workers_s = worker_outage_s(document, &preview.plan);
         }
-        let nodes = work.seen.nodes().into_iter();
+        let nodes = staged.observed.nodes().into_iter();
         // An earlier change may still be going on: `apply` waits for it.
-        let outdated = work.seen.outdated();
+        let outdated = staged.observed.outdated_nodes();
         preview.replaces = nodes
-            .filter(|node| work.replaces(node) || outdated.contains(&node.name))
+            .filter(|node| staged.replaces_node(node) || outdated.contains(&node.name))
             .map(|node| node.name)
             .collect();
-        preview.is_new = work.seen.cluster.is_none();
-        preview.unfinished = match work.seen.state() {
+        preview.is_new = staged.observed.cluster.is_none();
+        preview.unfinished = match staged.observed.state() {
             ClusterState::Provisioning => Some(Unfinished::Creation),
             ClusterState::Updating => Some(Unfinished::Change),
             _ => None,
         };
-        preview.feasible = work.blockers.is_empty();
-        preview.in_use = count(work.seen.in_use().iter());
+        preview.feasible = staged.blockers.is_empty();
+        preview.in_use = count(staged.observed.nodes_in_use().iter());
         if preview.feasible {
-            preview.agreement = Some(work.needed(document, context.location().await?));
+            preview.agreement =
+                Some(staged.required_agreement(document, context.location().await?));
         }
         if !preview.is_new {
-            preview.changes = work.changes;
+            preview.changes = staged.changes;
         }
-        preview.blockers = work.blockers;
-        preview.warnings.extend(work.warnings);
-        preview.warnings.extend(work.detour);
+        preview.blockers = staged.blockers;
+        preview.warnings.extend(staged.warnings);
+        preview.warnings.extend(staged.multi_step_warning);
         let needed = preview.agreement.as_ref();
         let too_many = context
             .limits
             .limit_warning(needed, preview.in_use, document.max_lost);
         preview.warnings.extend(too_many);
-        preview.warn_of_reallocation(document, &work.seen.nodes());
+        preview.warn_of_reallocation(document, &staged.observed.nodes());
         Ok(preview)
     })
 }
@@ -84,7 +85,7 @@ pub(super) fn preview_apply<'a>(
 pub(super) async fn simulate_rollout(
     context: &Context,
     document: &ClusterDocument,
-    work: &Work,
+    staged: &StagedChanges,
 ) -> Result<Plan, Error> {
     let mut target = document.plan();
     // No gateway of Palette takes part.
@@ -96,12 +97,12 @@ pub(super) async fn simulate_rollout(
         list_candidates(&context.maas, &target, &pools),
         list_subnets(&context.maas, document),
     )?;
-    let seen = &work.seen;
-    let mut look = seen.look(context.now_ms());
+    let observed = &staged.observed;
+    let mut look = observed.to_status(context.now_ms());
     // What has no machine yet is made by the plan, or goes by itself.
-    look.nodes.retain(|node| seen.has_machine(&node.uid));
-    let present = seen.cluster.as_ref();
-    let present = present.map(|_| as_it_is(&target, &work.replaced(), seen));
+    look.nodes.retain(|node| observed.has_machine(&node.uid));
+    let present = observed.cluster.as_ref();
+    let present = present.map(|_| observed_spec(&target, &staged.replaced_pools(), observed));
     let parts = EngineInput {
         spec: present.as_ref(),
         look: present.as_ref().map(|_| &look),
@@ -110,7 +111,7 @@ pub(super) async fn simulate_rollout(
         ..EngineInput::default()
     };
     let mut world = parts.into_world(context.now_ms(), &context.policy);
-    let outdated = seen.outdated();
+    let outdated = observed.outdated_nodes();
     let nodes = world.observed.nodes.iter_mut();
     for node in nodes.filter(|node| outdated.contains(&node.id)) {
         node.revision = Some("outdated".to_owned());
@@ -124,19 +125,23 @@ pub(super) async fn simulate_rollout(
         ..target.clone()
     };
     let mut plan = plan_update(&world, target);
-    if work.versions_between > 0 {
+    if staged.intermediate_versions > 0 {
         let once = planned(Request::update(control_plane_only));
-        plan.duration_p50_s += work.versions_between * once.duration_p50_s;
-        plan.duration_p90_s += work.versions_between * once.duration_p90_s;
+        plan.duration_p50_s += staged.intermediate_versions * once.duration_p50_s;
+        plan.duration_p90_s += staged.intermediate_versions * once.duration_p90_s;
     }
     Ok(plan)
 }
 
 /// The cluster as its objects have it, as the engine sees it.
-fn as_it_is(target: &ClusterSpec, replaced: &BTreeSet<&str>, seen: &Observed) -> ClusterSpec {
+fn observed_spec(
+    target: &ClusterSpec,
+    replaced: &BTreeSet<&str>,
+    observed: &ObservedCluster,
+) -> ClusterSpec {
     let mut sizes: BTreeMap<&str, u32> = BTreeMap::new();
-    for owner in seen.owners() {
-        *sizes.entry(pool_of(owner)).or_default() += owner.size();
+    for owner in observed.pool_objects() {
+        *sizes.entry(pool_name(owner)).or_default() += owner.size();
     }
     let workers = sizes.iter();
     let workers = workers.filter(|(name, size)| **size > 0 || target.pool(name).is_none());
@@ -149,37 +154,39 @@ fn as_it_is(target: &ClusterSpec, replaced: &BTreeSet<&str>, seen: &Observed) ->
 
 pub(super) fn check_document<'a>(
     context: &'a Context,
-    written: DocumentRef<'a>,
+    source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
-        let (document, positions) = written.into_owned();
-        let (in_maas, preview) = tokio::join!(
+        let (document, positions) = source.into_owned();
+        let (maas_checks, preview) = tokio::join!(
             preflight::check(&context.maas, &document, &positions),
-            preview_apply(context, written),
+            preview_apply(context, source),
         );
         match preview {
-            Err(error) if in_maas.ok && does_not_answer(&error) => skipped(in_maas, &error),
-            preview => in_maas.with_plan(preview),
+            Err(error) if maas_checks.ok && is_unreachable(&error) => {
+                with_plan_skipped(maas_checks, &error)
+            }
+            preview => maas_checks.with_plan(preview),
         }
     })
 }
 
 /// The same where no kubeconfig leads to a management cluster: the check says why.
-pub(crate) async fn without_management(
+pub(crate) async fn check_maas_only(
     maas: &maas_client::Client,
-    written: DocumentRef<'_>,
-    why: &Error,
+    source: DocumentRef<'_>,
+    reason: &Error,
 ) -> Preflight {
-    let (document, positions) = written.into_owned();
-    skipped(preflight::check(maas, &document, &positions).await, why)
+    let (document, positions) = source.into_owned();
+    with_plan_skipped(preflight::check(maas, &document, &positions).await, reason)
 }
 
-fn skipped(in_maas: Preflight, why: &Error) -> Preflight {
-    let because = format!("no management cluster was asked: {}", why.message());
-    in_maas.with_check(Check::skipped(CheckName::Plan, &because))
+fn with_plan_skipped(maas_checks: Preflight, reason: &Error) -> Preflight {
+    let detail = format!("no management cluster was asked: {}", reason.message());
+    maas_checks.with_check(Check::skipped(CheckName::Plan, &detail))
 }
 
-fn does_not_answer(error: &Error) -> bool {
+fn is_unreachable(error: &Error) -> bool {
     matches!(
         error.kind(),
         ErrorKind::Connect | ErrorKind::Timeout | ErrorKind::Transport | ErrorKind::Unavailable

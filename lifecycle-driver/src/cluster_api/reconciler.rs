@@ -7,16 +7,16 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::{Error, ErrorKind};
 
-use super::context::{Context, MANAGER};
+use super::context::{Context, FIELD_MANAGER};
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
-    MACHINE_TEMPLATE, Object, templates_of,
+    MACHINE_TEMPLATE, Object, template_refs,
 };
-use super::observe::{CLONED_FROM, Observed, pool_of, read_status};
+use super::observe::{CLONED_FROM, ObservedCluster, pool_name, read_status};
 use super::plan::plan_changes;
 use super::preview::simulate_rollout;
-use super::stages::{Stage, Work, is_capacity_problem};
-use super::watch::Watch;
+use super::stages::{Stage, StagedChanges, is_capacity_problem};
+use super::watch::ClusterWatcher;
 use crate::deletion::being_deleted_error;
 use crate::plan::agreement::Place;
 use crate::plan::approval::{
@@ -35,21 +35,21 @@ use crate::{AppliedCluster, ApplyOptions, DocumentRef, Resource};
 const SETTLED_POLLS: u32 = 2;
 
 /// A cluster that is being made as described.
-struct ClusterApiRollout<'a> {
+struct ApplyReconciler<'a> {
     context: &'a Context,
-    written: DocumentRef<'a>,
-    watch: Watch<'a>,
+    source: DocumentRef<'a>,
+    watch: ClusterWatcher<'a>,
     /// How it was seen before anything is applied.
-    first: Option<Observed>,
+    first: Option<ObservedCluster>,
     /// What is left to do, if it was just compared.
-    work: Option<Work>,
+    staged: Option<StagedChanges>,
     /// Whether what was applied last is about the control plane alone.
-    is_about_control_plane: bool,
+    is_control_plane_only: bool,
     /// Whether a step ended before its end: then the rest is found by another comparison.
-    is_broken_off: bool,
+    is_interrupted: bool,
     /// So many polls running all was as asked for, and how many it takes.
-    settled: u32,
-    enough: u32,
+    settled_polls: u32,
+    required_polls: u32,
     /// What is approved: see [`ReplacementTargets`](crate::plan::approval::ReplacementTargets).
     approved: String,
     /// Where the cluster is, for what somebody has agreed to.
@@ -69,23 +69,28 @@ enum Step {
     Remove(Vec<Object>, Permit),
 }
 
-impl<'a> ClusterApiRollout<'a> {
-    fn new(context: &'a Context, written: DocumentRef<'a>, work: Work, before: Look) -> Self {
-        let mut watch = Watch::new(context, written.name(), before);
-        let version = written.document().kubernetes_version;
+impl<'a> ApplyReconciler<'a> {
+    fn new(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        staged: StagedChanges,
+        before: Look,
+    ) -> Self {
+        let mut watch = ClusterWatcher::new(context, source.name(), before);
+        let version = source.document().kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
-        let uid = work.seen.cluster.as_ref().map_or("", Object::uid);
+        let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
             uid: uid.to_owned(),
             context,
-            written,
+            source,
             watch,
-            first: Some(work.seen.clone()),
-            work: Some(work),
-            is_about_control_plane: false,
-            is_broken_off: false,
-            settled: 0,
-            enough: 1,
+            first: Some(staged.observed.clone()),
+            staged: Some(staged),
+            is_control_plane_only: false,
+            is_interrupted: false,
+            settled_polls: 0,
+            required_polls: 1,
             approved: String::new(),
             place: Place::default(),
             losses: ClusterLosses::default(),
@@ -95,57 +100,59 @@ impl<'a> ClusterApiRollout<'a> {
     }
 
     /// Whether somebody has agreed to what is left to do.
-    fn permit(&self, work: &Work) -> Result<Permit, Error> {
-        let document = self.written.document();
-        let needed = work.needed(document, self.place.clone());
-        let (replacement, _) = work.replacement(document);
-        let is_begun = !self.stages.is_empty() || replacement.is_approved_by(work.seen.approved());
-        self.losses.check(&needed.name, &work.pools_now(document))?;
-        let now = is_begun.then(|| work.pools_now(document));
+    fn permit(&self, staged: &StagedChanges) -> Result<Permit, Error> {
+        let document = self.source.document();
+        let needed = staged.required_agreement(document, self.place.clone());
+        let (replacement, _) = staged.replacement(document);
+        let has_started = !self.stages.is_empty()
+            || replacement.is_approved_by(staged.observed.approval_annotation());
+        self.losses
+            .check(&needed.name, &staged.pool_sizes(document))?;
+        let now = has_started.then(|| staged.pool_sizes(document));
         self.context.limits.permit(&needed, now)
     }
 
-    async fn apply(
+    async fn apply_stage(
         &mut self,
         stage: Stage,
         leaving: &[String],
         permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let (context, name) = (self.context, self.written.name());
-        report.announce(stage.about).await;
-        let asked = Resource::cluster(name, None).in_namespace(&context.namespace);
-        let is_there = !self.uid.is_empty();
-        if !is_there {
-            report.record_pending(&asked);
+        let (context, name) = (self.context, self.source.name());
+        report.announce(stage.description).await;
+        let pending = Resource::cluster(name, None).in_namespace(&context.namespace);
+        let exists = !self.uid.is_empty();
+        if !exists {
+            report.record_pending(&pending);
         }
         for machine in leaving {
-            context.remove_first(machine).await?;
+            context.mark_for_deletion(machine).await?;
         }
         let mut applied = Vec::new();
         for object in &stage.objects {
             let object = context
-                .put_patiently(object, Some(permit), Some(report))
+                .apply_with_retry(object, Some(permit), Some(report))
                 .await?;
             self.applied.insert(object.name().to_owned());
             applied.push(object);
         }
         let cluster = context.get(&CLUSTER, name).await?;
         let uid = cluster.as_ref().map_or("", Object::uid);
-        if is_there && uid != self.uid {
+        if exists && uid != self.uid {
             // Somebody has deleted it in between. What was applied since is nobody's.
             for object in applied.iter().chain(&cluster) {
-                context.remove(object, permit).await?;
+                context.delete(object, permit).await?;
             }
-            return Err(deleted(name));
+            return Err(concurrent_deletion_error(name));
         }
         uid.clone_into(&mut self.uid);
-        self.is_about_control_plane = stage.is_about_control_plane;
+        self.is_control_plane_only = stage.is_control_plane_only;
         self.stages.push(stage.objects);
         report.set_resume_hint(format!(
             "Cluster API goes on by itself: `apply` again waits for {name}"
         ));
-        if !is_there && !self.uid.is_empty() {
+        if !exists && !self.uid.is_empty() {
             let cluster = Resource::cluster(name, Some(self.uid.clone()));
             report.record_created(cluster.in_namespace(&context.namespace));
         }
@@ -157,93 +164,103 @@ fn unapproved_error(name: &str, nodes: &[String]) -> Error {
     approval_needed_error(name, nodes, ApprovalPolicy::Fail.hint())
 }
 
-fn deleted(name: &str) -> Error {
+fn concurrent_deletion_error(name: &str) -> Error {
     let message = format!("{name} was deleted by somebody else");
     Error::new(ErrorKind::StateConflict, message)
 }
 
-impl Reconciler for ClusterApiRollout<'_> {
-    type Observation = Observed;
+impl Reconciler for ApplyReconciler<'_> {
+    type Observation = ObservedCluster;
     type Step = Step;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Observed, Error> {
-        let seen = match self.first.take() {
-            Some(seen) => seen,
+    async fn observe(&mut self, report: &Reporter) -> Result<ObservedCluster, Error> {
+        let observed = match self.first.take() {
+            Some(observed) => observed,
             None => self.watch.poll(report).await?,
         };
-        let is_settled = match self.is_about_control_plane {
-            true => seen.is_control_plane_settled(),
-            false => seen.is_settled(),
+        let is_settled = match self.is_control_plane_only {
+            true => observed.is_control_plane_settled(),
+            false => observed.is_settled(),
         };
-        self.settled = if is_settled { self.settled + 1 } else { 0 };
-        if self.work.is_none() && (self.settled >= self.enough || self.is_broken_off) {
-            let work = plan_changes(self.context, self.written, None).await?;
-            let mut blockers = work.blockers.clone();
+        self.settled_polls = if is_settled {
+            self.settled_polls + 1
+        } else {
+            0
+        };
+        if self.staged.is_none()
+            && (self.settled_polls >= self.required_polls || self.is_interrupted)
+        {
+            let staged = plan_changes(self.context, self.source, None).await?;
+            let mut blockers = staged.blockers.clone();
             blockers.retain(|it| !is_capacity_problem(it));
             if !blockers.is_empty() {
                 return Err(problems_to_error(&blockers));
             }
-            self.work = Some(work);
+            self.staged = Some(staged);
         }
-        Ok(seen)
+        Ok(observed)
     }
 
-    fn plan(&mut self, seen: Observed) -> Result<Next<Step>, Error> {
-        let name = self.written.name();
+    fn plan(&mut self, observed: ObservedCluster) -> Result<Next<Step>, Error> {
+        let name = self.source.name();
         if !self.stages.is_empty() {
-            let Some(cluster) = &seen.cluster else {
-                return Err(deleted(name));
+            let Some(cluster) = &observed.cluster else {
+                return Err(concurrent_deletion_error(name));
             };
-            if cluster.leaving_since_ms().is_some() {
+            if cluster.deleted_at_ms().is_some() {
                 return Err(being_deleted_error(name));
             }
             cluster.uid().clone_into(&mut self.uid);
         }
-        let Some(mut work) = self.work.take() else {
+        let Some(mut staged) = self.staged.take() else {
             return Ok(Next::Wait);
         };
-        let permit = || self.permit(&work);
-        let to_apply = work.stages.iter().position(|stage| work.is_to_apply(stage));
+        let permit = || self.permit(&staged);
+        let to_apply = staged
+            .stages
+            .iter()
+            .position(|stage| staged.is_pending(stage));
         let Some(at) = to_apply else {
-            return Ok(match work.surplus.is_empty() {
-                _ if self.settled < self.enough => Next::Wait,
+            return Ok(match staged.surplus.is_empty() {
+                _ if self.settled_polls < self.required_polls => Next::Wait,
                 true => Next::Done,
                 false => {
                     let permit = permit()?;
-                    Next::Execute(Step::Remove(work.surplus, permit))
+                    Next::Execute(Step::Remove(staged.surplus, permit))
                 }
             });
         };
         // An earlier run may have left the control plane at work, or a pool whose turn comes before.
-        let is_about_control_plane = work.stages[at].is_about_control_plane;
-        let waits_for_control_plane =
-            !is_about_control_plane && !work.replaced().is_empty() && seen.replaces_control_plane();
-        if waits_for_control_plane || (at > 0 && self.settled == 0) {
-            (self.is_about_control_plane, self.settled) = (waits_for_control_plane, 0);
+        let is_control_plane_only = staged.stages[at].is_control_plane_only;
+        let waits_for_control_plane = !is_control_plane_only
+            && !staged.replaced_pools().is_empty()
+            && observed.replaces_control_plane();
+        if waits_for_control_plane || (at > 0 && self.settled_polls == 0) {
+            (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
             return Ok(Next::Wait);
         }
-        let (replacement, nodes) = work.replacement(self.written.document());
+        let (replacement, nodes) = staged.replacement(self.source.document());
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
             return Err(unapproved_error(name, &nodes));
         }
         let permit = permit()?;
-        let stage = work.stages.swap_remove(at);
+        let stage = staged.stages.swap_remove(at);
         // What was applied and differs again is somebody else's will.
         if self.stages.contains(&stage.objects) {
-            return Err(concurrent_change_error(name, &work.changes));
+            return Err(concurrent_change_error(name, &staged.changes));
         }
-        let pools: BTreeSet<&str> = stage.objects.iter().map(pool_of).collect();
-        let leaving = work.leaving.iter().filter(|it| pools.contains(&*it.pool));
+        let pools: BTreeSet<&str> = stage.objects.iter().map(pool_name).collect();
+        let leaving = staged.leaving.iter().filter(|it| pools.contains(&*it.pool));
         let leaving = leaving.map(|it| it.machine.clone()).collect();
         Ok(Next::Execute(Step::Apply(stage, leaving, permit)))
     }
 
     async fn execute(&mut self, step: Step, report: &Reporter) -> Result<Requeue, Error> {
-        (self.settled, self.enough) = (0, SETTLED_POLLS);
-        self.is_broken_off = true;
+        (self.settled_polls, self.required_polls) = (0, SETTLED_POLLS);
+        self.is_interrupted = true;
         match step {
             Step::Apply(stage, leaving, permit) => {
-                self.apply(stage, &leaving, permit, report).await?;
+                self.apply_stage(stage, &leaving, permit, report).await?;
             }
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
@@ -251,11 +268,11 @@ impl Reconciler for ClusterApiRollout<'_> {
                     .announce(format!("removing {}", names.join(", ")))
                     .await;
                 for object in &surplus {
-                    self.context.remove(object, permit).await?;
+                    self.context.delete(object, permit).await?;
                 }
             }
         }
-        self.is_broken_off = false;
+        self.is_interrupted = false;
         Ok(Requeue::Now)
     }
 
@@ -264,7 +281,7 @@ impl Reconciler for ClusterApiRollout<'_> {
     }
 
     fn timeout_error(&self) -> Error {
-        self.watch.late()
+        self.watch.timeout_error()
     }
 }
 
@@ -275,53 +292,53 @@ pub(super) fn start_apply(
 ) -> Operation<AppliedCluster> {
     let context = context.clone();
     Operation::start(context.clock.clone(), move |report| async move {
-        let written = DocumentRef::from((&document, &positions));
-        apply_document(&context, written, &options, &report).await
+        let source = DocumentRef::from((&document, &positions));
+        apply_document(&context, source, &options, &report).await
     })
 }
 
 async fn apply_document(
     context: &Context,
-    written: DocumentRef<'_>,
+    source: DocumentRef<'_>,
     options: &ApplyOptions,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
-    let name = written.name();
+    let name = source.name();
     report.step(format!("looking at {name}, and at what MAAS has for it"));
-    let work = plan_changes(context, written, Some(report)).await?;
-    let blockers = work.blockers.iter();
+    let staged = plan_changes(context, source, Some(report)).await?;
+    let blockers = staged.blockers.iter();
     let blockers = blockers.filter(|it| !(options.despite_blockers && is_capacity_problem(it)));
     let blockers: Vec<_> = blockers.cloned().collect();
     if !blockers.is_empty() {
         return Err(problems_to_error(&blockers));
     }
     let place = context.location().await?;
-    let document = written.document();
-    let needed = work.needed(document, place.clone());
-    let in_use = count(work.seen.in_use().iter());
+    let document = source.document();
+    let needed = staged.required_agreement(document, place.clone());
+    let in_use = count(staged.observed.nodes_in_use().iter());
     context.limits.check(&needed, in_use, document.max_lost)?;
-    let (replacement, _) = work.replacement(document);
-    let is_begun = replacement.is_approved_by(work.seen.approved());
-    let now = is_begun.then(|| work.pools_now(document));
+    let (replacement, _) = staged.replacement(document);
+    let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
+    let now = has_started.then(|| staged.pool_sizes(document));
     context.limits.permit(&needed, now)?;
-    let is_noted = approve_replacement(context, written, &work, options, report).await?;
-    if work.seen.cluster.is_none() || !work.changes.is_empty() {
-        let plan = simulate_rollout(context, written.document(), &work).await?;
+    let has_annotation = approve_replacement(context, source, &staged, options, report).await?;
+    if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
+        let plan = simulate_rollout(context, source.document(), &staged).await?;
         if plan.feasible {
             report.set_eta(plan.duration_p50_s);
         }
     }
-    let (is_new, at_ms) = (work.seen.cluster.is_none(), work.seen.at_ms);
+    let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
     if context.ensure_namespace().await? {
         report.step(format!("made the namespace {}", context.namespace));
     }
-    let before = read_status(context, &work.seen, &Default::default()).await?;
-    let (changes, warnings) = (work.changes.clone(), work.warnings.clone());
+    let before = read_status(context, &staged.observed, &Default::default()).await?;
+    let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
     let approved = replacement.to_string();
     let limit = context.limits.loss_limit(document.max_lost);
     let planned = needed.machines_lost();
-    let losses = ClusterLosses::new(limit, planned, in_use, work.pools_now(document));
-    let mut rollout = ClusterApiRollout::new(context, written, work, before);
+    let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
+    let mut rollout = ApplyReconciler::new(context, source, staged, before);
     rollout.losses = losses;
     rollout.approved = approved;
     rollout.place = place;
@@ -333,7 +350,7 @@ async fn apply_document(
     ))
     .await?;
     delete_unused_templates(context, name, at_ms, &rollout.applied).await;
-    if is_noted && let Err(error) = context.note_approval(name, None).await {
+    if has_annotation && let Err(error) = context.set_approval(name, None).await {
         report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
     }
     Ok(AppliedCluster {
@@ -350,25 +367,25 @@ async fn apply_document(
 /// Says which nodes go, and notes on the cluster that this is approved, before anything is changed. Whether there is such a note now.
 async fn approve_replacement(
     context: &Context,
-    written: DocumentRef<'_>,
-    work: &Work,
+    source: DocumentRef<'_>,
+    staged: &StagedChanges,
     options: &ApplyOptions,
     report: &Reporter,
 ) -> Result<bool, Error> {
-    let (name, note) = (written.name(), work.seen.approved());
-    let (replacement, nodes) = work.replacement(written.document());
+    let (name, annotation) = (source.name(), staged.observed.approval_annotation());
+    let (replacement, nodes) = staged.replacement(source.document());
     if replacement.is_empty() {
-        return Ok(note.is_some());
+        return Ok(annotation.is_some());
     }
-    let is_approved = replacement.is_approved_by(note);
+    let is_approved = replacement.is_approved_by(annotation);
     if !is_approved && !options.approve_repave && !context.limits.approves_replacement() {
         return Err(unapproved_error(name, &nodes));
     }
     report.announce(describe_replacement(name, &nodes)).await;
     if !is_approved {
-        let note = replacement.to_string();
-        let noted = context.note_approval(name, Some(&note)).await;
-        if let Err(error) = noted {
+        let annotation = replacement.to_string();
+        let result = context.set_approval(name, Some(&annotation)).await;
+        if let Err(error) = result {
             report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
         }
     }
@@ -386,7 +403,7 @@ async fn delete_unused_templates(
     if let Ok(unused) = list_unused_templates(context, cluster, started_ms, applied).await {
         for template in unused {
             let permit = context.limits.permit_unused_templates();
-            drop(context.remove(&template, permit).await);
+            drop(context.delete(&template, permit).await);
         }
     }
 }
@@ -398,7 +415,7 @@ async fn list_unused_templates(
     applied: &BTreeSet<String>,
 ) -> Result<Vec<Object>, Error> {
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-    let mut templates = context.all_of(&templates, cluster).await?;
+    let mut templates = context.list_kinds(&templates, cluster).await?;
     // Sets without machines name theirs, too: Cluster API goes back to them.
     let users = [
         &CONTROL_PLANE,
@@ -406,8 +423,8 @@ async fn list_unused_templates(
         &MACHINE_SET,
         &MAAS_MACHINE,
     ];
-    let users = context.all_of(&users, cluster).await?;
-    let named = users.iter().flat_map(templates_of).map(|(name, _)| name);
+    let users = context.list_kinds(&users, cluster).await?;
+    let named = users.iter().flat_map(template_refs).map(|(name, _)| name);
     let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
     let used: BTreeSet<&str> = named.chain(cloned).collect();
     let is_unused = |template: &Object| {
@@ -416,7 +433,9 @@ async fn list_unused_templates(
             .created_ms()
             .is_some_and(|at_ms| at_ms < started_ms);
         let is_done = is_old || applied.contains(template.name());
-        is_done && template.managers().contains(&MANAGER) && !used.contains(template.name())
+        is_done
+            && template.field_managers().contains(&FIELD_MANAGER)
+            && !used.contains(template.name())
     };
     templates.retain(is_unused);
     Ok(templates)

@@ -7,7 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Version};
 
 use super::object::{Object, is_worker_pool};
-use super::observe::{DEPLOYMENT, Observed, pool_of};
+use super::observe::{DEPLOYMENT_LABEL, ObservedCluster, pool_name};
 use crate::plan::agreement::{Agreement, Place};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::limits::PoolSize;
@@ -16,43 +16,45 @@ use crate::{Change, Problem};
 
 /// What makes a cluster as described.
 #[derive(Default)]
-pub(super) struct Work {
-    pub(super) seen: Observed,
+pub(super) struct StagedChanges {
+    pub(super) observed: ObservedCluster,
     pub(super) stages: Vec<Stage>,
     /// Objects that the document no longer has. They go when all that is new runs.
     pub(super) surplus: Vec<Object>,
     /// What goes first from pools that get smaller.
-    pub(super) leaving: Vec<Leaving>,
+    pub(super) leaving: Vec<ScaleDownTarget>,
     pub(super) changes: Vec<Change>,
     /// The objects whose machines are replaced, by name.
     pub(super) replaced_owners: BTreeSet<String>,
     /// The uids of machines that were left behind, and are replaced now.
-    pub(super) catching_up: BTreeSet<String>,
+    pub(super) overdue_machines: BTreeSet<String>,
     /// The objects that are not yet as they would be applied, by kind and name.
     pub(super) differing: BTreeSet<(String, String)>,
     pub(super) warnings: Vec<Problem>,
     /// That more machines are replaced than there are. It is news before the change only.
-    pub(super) detour: Option<Problem>,
+    pub(super) multi_step_warning: Option<Problem>,
     /// How many versions lie between: for each, the control plane is replaced once more.
-    pub(super) versions_between: u32,
+    pub(super) intermediate_versions: u32,
     pub(super) blockers: Vec<Problem>,
 }
 
-impl Work {
+impl StagedChanges {
     /// Whether something of a stage is still to be applied.
-    pub(super) fn is_to_apply(&self, stage: &Stage) -> bool {
+    pub(super) fn is_pending(&self, stage: &Stage) -> bool {
         let mut objects = stage.objects.iter();
         objects.any(|object| self.differing.contains(&object.key()))
     }
 
     /// Whether the provider looks for machines: for a new cluster, for a change, and for an earlier one that still goes on.
-    pub(super) fn takes_machines(&self) -> bool {
-        let seen = &self.seen;
-        seen.cluster.is_none() || !self.changes.is_empty() || !seen.outdated().is_empty()
+    pub(super) fn allocates_machines(&self) -> bool {
+        let observed = &self.observed;
+        observed.cluster.is_none()
+            || !self.changes.is_empty()
+            || !observed.outdated_nodes().is_empty()
     }
 
     /// The pools whose nodes are replaced.
-    pub(super) fn replaced(&self) -> BTreeSet<&str> {
+    pub(super) fn replaced_pools(&self) -> BTreeSet<&str> {
         let changes = self.changes.iter();
         let replacing = changes.filter(|change| change.replaces_nodes());
         let pools = replacing.filter_map(|change| match change {
@@ -63,10 +65,10 @@ impl Work {
     }
 
     /// Whether this node is replaced.
-    pub(super) fn replaces(&self, node: &NodeSeen) -> bool {
-        self.catching_up.contains(&node.uid)
-            || (self.replaced().contains(&*node.pool)
-                && self.seen.is_of(&node.uid, &self.replaced_owners))
+    pub(super) fn replaces_node(&self, node: &NodeSeen) -> bool {
+        self.overdue_machines.contains(&node.uid)
+            || (self.replaced_pools().contains(&*node.pool)
+                && self.observed.is_owned_by(&node.uid, &self.replaced_owners))
     }
 
     /// What replaces nodes, and their names. Those that never had a machine are no loss.
@@ -74,8 +76,8 @@ impl Work {
         &self,
         document: &ClusterDocument,
     ) -> (ReplacementTargets, Vec<String>) {
-        let mut nodes = self.seen.nodes();
-        nodes.retain(|node| self.replaces(node) && self.seen.has_machine(&node.uid));
+        let mut nodes = self.observed.nodes();
+        nodes.retain(|node| self.replaces_node(node) && self.observed.has_machine(&node.uid));
         let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
             nodes.iter().any(|node| node.pool == pool)
         });
@@ -86,10 +88,10 @@ impl Work {
     }
 
     /// The pools as Cluster API was asked to have them.
-    pub(super) fn pools_now(&self, document: &ClusterDocument) -> Vec<PoolSize> {
-        let (plan, replaced) = (document.plan(), self.replaced());
-        let owners = self.seen.owners().map(|owner| {
-            let name = pool_of(owner).to_owned();
+    pub(super) fn pool_sizes(&self, document: &ClusterDocument) -> Vec<PoolSize> {
+        let (plan, replaced) = (document.plan(), self.replaced_pools());
+        let owners = self.observed.pool_objects().map(|owner| {
+            let name = pool_name(owner).to_owned();
             PoolSize {
                 current: owner.size(),
                 desired: plan.pool(&name).map_or(0, |it| it.size),
@@ -101,16 +103,16 @@ impl Work {
     }
 
     /// What makes the cluster as described takes and costs.
-    pub(super) fn needed(&self, document: &ClusterDocument, place: Place) -> Agreement {
+    pub(super) fn required_agreement(&self, document: &ClusterDocument, place: Place) -> Agreement {
         let mut needed = Agreement::for_apply(document, place);
-        needed.uid = self.seen.cluster.as_ref().map(|it| it.uid().to_owned());
-        let nodes = self.seen.in_use();
-        let outdated = self.seen.outdated();
-        let goes = |node: &NodeSeen| self.replaces(node) || outdated.contains(&node.name);
+        needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
+        let nodes = self.observed.nodes_in_use();
+        let outdated = self.observed.outdated_nodes();
+        let is_lost = |node: &NodeSeen| self.replaces_node(node) || outdated.contains(&node.name);
         let plan = document.plan();
         for pool in plan.pools() {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
-            needed.add_pool(&pool.id, of_pool, goes, pool.size);
+            needed.add_pool(&pool.id, of_pool, is_lost, pool.size);
         }
         needed.add_lost_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
         needed.seal()
@@ -119,15 +121,18 @@ impl Work {
 
 /// Objects that are applied together, and what has to be as asked for before the next stage.
 pub(super) struct Stage {
-    pub(super) about: String,
+    pub(super) description: String,
     pub(super) objects: Vec<Object>,
-    pub(super) is_about_control_plane: bool,
+    pub(super) is_control_plane_only: bool,
 }
 
 /// The control plane before the workers wherever its machines are replaced, and one minor version after the other.
-pub(super) fn stages(steps: Vec<(&ClusterDocument, Vec<Object>)>, work: &Work) -> Vec<Stage> {
+pub(super) fn build_stages(
+    steps: Vec<(&ClusterDocument, Vec<Object>)>,
+    staged: &StagedChanges,
+) -> Vec<Stage> {
     let control_plane = steps.first().map(|(it, _)| it.control_plane.name.clone());
-    let replaces = work.changes.iter().any(|change| match change {
+    let replaces = staged.changes.iter().any(|change| match change {
         Change::Pool {
             pool,
             replaces_nodes,
@@ -136,7 +141,7 @@ pub(super) fn stages(steps: Vec<(&ClusterDocument, Vec<Object>)>, work: &Work) -
         _ => false,
     });
     let count = steps.len();
-    let versions = work.seen.deployments.iter();
+    let versions = staged.observed.deployments.iter();
     let versions = versions.filter_map(|it| {
         it.text("/spec/template/spec/version")
             .parse::<Version>()
@@ -158,15 +163,19 @@ pub(super) fn stages(steps: Vec<(&ClusterDocument, Vec<Object>)>, work: &Work) -
                 let now = it.text("/spec/template/spec/version");
                 !version.is_empty() && now.trim_start_matches('v') != version
             };
-            let are_behind = work.seen.deployments.iter().any(is_behind);
-            let turns = in_turns(objects, &step.update_order, work).into_iter();
-            stages.extend(turns.map(|(pools, objects)| Stage {
-                about: match are_behind {
-                    true => worker_pools(&pools, &version),
-                    false => format!("applying {} objects{}", objects.len(), of_pools(&pools)),
+            let are_behind = staged.observed.deployments.iter().any(is_behind);
+            let batches = group_by_update_order(objects, &step.update_order, staged).into_iter();
+            stages.extend(batches.map(|(pools, objects)| Stage {
+                description: match are_behind {
+                    true => describe_worker_stage(&pools, &version),
+                    false => format!(
+                        "applying {} objects{}",
+                        objects.len(),
+                        format_pool_suffix(&pools)
+                    ),
                 },
                 objects,
-                is_about_control_plane: false,
+                is_control_plane_only: false,
             }));
             break;
         }
@@ -175,19 +184,21 @@ pub(super) fn stages(steps: Vec<(&ClusterDocument, Vec<Object>)>, work: &Work) -
         let next = minors.get(index + 1).copied().flatten();
         let falls_behind = next
             .zip(workers)
-            .is_some_and(|(next, workers)| next > workers + WORKERS_BEHIND);
+            .is_some_and(|(next, workers)| next > workers + MAX_WORKER_SKEW);
         stages.push(Stage {
-            about: format!("replacing the control plane's machines, with Kubernetes {version}"),
+            description: format!(
+                "replacing the control plane's machines, with Kubernetes {version}"
+            ),
             objects: others,
-            is_about_control_plane: true,
+            is_control_plane_only: true,
         });
         if is_last || falls_behind {
             workers = minors[index];
-            let turns = in_turns(of_workers, &step.update_order, work).into_iter();
-            stages.extend(turns.map(|(pools, objects)| Stage {
-                about: worker_pools(&pools, &version),
+            let batches = group_by_update_order(of_workers, &step.update_order, staged).into_iter();
+            stages.extend(batches.map(|(pools, objects)| Stage {
+                description: describe_worker_stage(&pools, &version),
                 objects,
-                is_about_control_plane: false,
+                is_control_plane_only: false,
             }));
         }
     }
@@ -196,40 +207,44 @@ pub(super) fn stages(steps: Vec<(&ClusterDocument, Vec<Object>)>, work: &Work) -
 
 /// Objects in the order of their turns, each with the names of the pools that it is about: those whose machines are replaced wait for each other where
 /// a document gives an order, and those that it does not name come last.
-fn in_turns(
+fn group_by_update_order(
     objects: Vec<Object>,
     order: &[String],
-    work: &Work,
+    staged: &StagedChanges,
 ) -> Vec<(BTreeSet<String>, Vec<Object>)> {
-    let outdated = work.seen.machines.iter().filter(|it| it.is_outdated());
+    let outdated = staged
+        .observed
+        .machines
+        .iter()
+        .filter(|it| it.is_outdated());
     // An earlier run may have left a pool at work.
-    let mut replaced: BTreeSet<&str> = outdated.map(pool_of).collect();
-    replaced.extend(work.replaced());
+    let mut replaced: BTreeSet<&str> = outdated.map(pool_name).collect();
+    replaced.extend(staged.replaced_pools());
     let place = |object: &Object| {
-        let pool = pool_of(object);
-        let takes_turns = !order.is_empty() && is_worker_pool(object) && replaced.contains(pool);
+        let pool = pool_name(object);
+        let is_ordered = !order.is_empty() && is_worker_pool(object) && replaced.contains(pool);
         let place = order.iter().position(|name| name == pool);
-        takes_turns.then(|| place.unwrap_or(order.len()))
+        is_ordered.then(|| place.unwrap_or(order.len()))
     };
     let first = objects.iter().filter_map(place).min().unwrap_or(0);
-    let mut turns: BTreeMap<usize, (BTreeSet<String>, Vec<Object>)> = BTreeMap::new();
+    let mut batches: BTreeMap<usize, (BTreeSet<String>, Vec<Object>)> = BTreeMap::new();
     for object in objects {
         let place = place(&object);
-        let (pools, turn) = turns.entry(place.unwrap_or(first)).or_default();
+        let (pools, batch) = batches.entry(place.unwrap_or(first)).or_default();
         if place.is_some() {
-            pools.insert(pool_of(&object).to_owned());
+            pools.insert(pool_name(&object).to_owned());
         }
-        turn.push(object);
+        batch.push(object);
     }
-    turns.into_values().collect()
+    batches.into_values().collect()
 }
 
-fn worker_pools(pools: &BTreeSet<String>, version: &str) -> String {
-    let pools = of_pools(pools);
+fn describe_worker_stage(pools: &BTreeSet<String>, version: &str) -> String {
+    let pools = format_pool_suffix(pools);
     format!("applying the worker pools{pools}, with Kubernetes {version}")
 }
 
-fn of_pools(pools: &BTreeSet<String>) -> String {
+fn format_pool_suffix(pools: &BTreeSet<String>) -> String {
     let names: Vec<&str> = pools.iter().map(String::as_str).collect();
     match &*names {
         [] => String::new(),
@@ -238,10 +253,10 @@ fn of_pools(pools: &BTreeSet<String>) -> String {
 }
 
 /// Workers may be so many minor versions behind their control plane.
-pub(super) const WORKERS_BEHIND: u32 = 3;
+pub(super) const MAX_WORKER_SKEW: u32 = 3;
 
 /// The documents to apply one after the other, the wanted one last. `images` are those of MAAS.
-pub(super) fn steps(
+pub(super) fn upgrade_path(
     document: &ClusterDocument,
     now: Option<Version>,
     images: &[String],
@@ -260,7 +275,7 @@ pub(super) fn steps(
     }
     let mut steps = Vec::new();
     for minor in now.minor + 1..wanted.minor {
-        let (version, image) = image_of(document, images, minor).ok_or_else(|| {
+        let (version, image) = find_image(document, images, minor).ok_or_else(|| {
             let message = format!(
                 "from Kubernetes {now} to {wanted} the way leads over 1.{minor}, and MAAS has no image with it"
             );
@@ -280,7 +295,7 @@ pub(super) fn steps(
 }
 
 /// That the control plane is replaced more than once, if it is.
-pub(super) fn detour(steps: &[ClusterDocument]) -> Option<Problem> {
+pub(super) fn multi_step_warning(steps: &[ClusterDocument]) -> Option<Problem> {
     let versions = steps.iter().filter_map(|step| step.kubernetes_version);
     let versions: Vec<String> = versions.map(|version| version.to_string()).collect();
     let count = versions.len();
@@ -294,7 +309,7 @@ pub(super) fn detour(steps: &[ClusterDocument]) -> Option<Problem> {
 }
 
 /// The newest image with this minor version; one that is named like the wanted image comes first.
-fn image_of(
+fn find_image(
     document: &ClusterDocument,
     images: &[String],
     minor: u32,
@@ -311,16 +326,16 @@ fn image_of(
 
 /// A machine that goes before the others of its pool.
 #[derive(Debug, PartialEq)]
-pub(super) struct Leaving {
+pub(super) struct ScaleDownTarget {
     pub(super) pool: String,
     node: String,
     /// The name of its object.
     pub(super) machine: String,
 }
 
-impl Leaving {
+impl ScaleDownTarget {
     /// Says so where the change of its pool is told.
-    pub(super) fn tell(&self, changes: &mut [Change]) {
+    pub(super) fn add_to_changes(&self, changes: &mut [Change]) {
         for change in changes {
             match change {
                 Change::Pool { pool, fields, .. } if *pool == self.pool => {
@@ -333,36 +348,39 @@ impl Leaving {
 }
 
 /// As many machines as the pools lose, and what is to be said of names that choose none. Each zone of a pool has a size of its own.
-pub(super) fn first_to_go(
+pub(super) fn select_scale_down_targets(
     document: &ClusterDocument,
     objects: &[Object],
-    seen: &Observed,
-) -> (Vec<Leaving>, Vec<Problem>) {
+    observed: &ObservedCluster,
+) -> (Vec<ScaleDownTarget>, Vec<Problem>) {
     let (mut leaving, mut problems) = (Vec::new(), Vec::new());
     for (index, pool) in document.workers.iter().enumerate() {
-        let mut less = BTreeMap::new();
-        let deployments = seen.deployments.iter();
-        for now in deployments.filter(|it| pool_of(it) == pool.name) {
+        let mut reductions = BTreeMap::new();
+        let deployments = observed.deployments.iter();
+        for now in deployments.filter(|it| pool_name(it) == pool.name) {
             let mut wanted = objects.iter().filter(|it| is_worker_pool(it));
             let wanted = wanted.find(|it| it.name() == now.name());
             let size = |object: &Object| object.number("/spec/replicas");
             if let Some((now_size, size)) = size(now).zip(wanted.and_then(size)) {
-                less.insert(now.name(), now_size.saturating_sub(size));
+                reductions.insert(now.name(), now_size.saturating_sub(size));
             }
         }
         for name in &pool.remove_first {
-            if less.values().sum::<u32>() == 0 {
+            if reductions.values().sum::<u32>() == 0 {
                 break;
             }
             // MAAS shows a machine with its domain.
             let host = name.split('.').next().unwrap_or_default();
-            let mut machines = seen.machines.iter().filter(|it| pool_of(it) == pool.name);
-            let machine = machines.find(|it| seen.node(it).name == host);
-            let of_zone = machine.and_then(|it| less.get_mut(it.label(DEPLOYMENT)?));
+            let mut machines = observed
+                .machines
+                .iter()
+                .filter(|it| pool_name(it) == pool.name);
+            let machine = machines.find(|it| observed.node(it).name == host);
+            let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
             match (machine, of_zone) {
                 (Some(machine), Some(count)) if *count > 0 => {
                     *count -= 1;
-                    leaving.push(Leaving {
+                    leaving.push(ScaleDownTarget {
                         pool: pool.name.clone(),
                         node: host.to_owned(),
                         machine: machine.name().to_owned(),
@@ -395,14 +413,14 @@ pub(super) fn is_capacity_problem(problem: &Problem) -> bool {
 mod tests {
     use serde_json::json;
 
-    use super::super::observe::POOL;
     use super::super::observe::snapshots::snapshot;
     use super::*;
+    use cluster_api::POOL_LABEL;
 
     #[test]
-    fn pools_whose_machines_are_replaced_take_turns_and_nothing_else_waits() {
+    fn update_order_applies_only_to_replaced_pools() {
         let pool = |name: &str| {
-            let labels = json!({ POOL: name });
+            let labels = json!({ POOL_LABEL: name });
             Object(
                 json!({"kind": "MachineDeployment", "metadata": {"name": name, "labels": labels}}),
             )
@@ -412,23 +430,23 @@ mod tests {
             fields: Vec::new(),
             replaces_nodes: true,
         };
-        let work = Work {
-            seen: snapshot!("created"),
+        let staged = StagedChanges {
+            observed: snapshot!("created"),
             changes: ["workers", "canary", "late"].map(replaced).into(),
-            ..Work::default()
+            ..StagedChanges::default()
         };
         let names = |order: &[&str]| {
             let objects = ["workers", "new", "late", "canary"].map(pool);
             let order: Vec<String> = order.iter().map(|&it| it.to_owned()).collect();
-            let turns = in_turns(objects.into(), &order, &work).into_iter();
-            let names = |turn: Vec<Object>| turn.iter().map(|it| it.name().to_owned()).collect();
-            turns
-                .map(|(_, turn)| names(turn))
+            let batches = group_by_update_order(objects.into(), &order, &staged).into_iter();
+            let names = |batch: Vec<Object>| batch.iter().map(|it| it.name().to_owned()).collect();
+            batches
+                .map(|(_, batch)| names(batch))
                 .collect::<Vec<Vec<String>>>()
         };
-        let turns = names(&["canary", "workers"]);
+        let batches = names(&["canary", "workers"]);
         assert_eq!(
-            turns,
+            batches,
             [vec!["new", "canary"], vec!["workers"], vec!["late"]]
         );
         assert_eq!(names(&[]).len(), 1);
@@ -443,7 +461,7 @@ mod tests {
     }
 
     #[test]
-    fn each_minor_version_between_has_its_own_image() {
+    fn upgrade_uses_one_image_per_intermediate_minor_version() {
         let images = [
             "custom/u-2204-0-k-1341-0",
             "custom/u-2404-0-k-1349-0",
@@ -451,8 +469,9 @@ mod tests {
             "ubuntu/jammy",
         ];
         let images = images.map(str::to_owned);
-        let way = steps(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap();
-        let way: Vec<_> = way
+        let path =
+            upgrade_path(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap();
+        let path: Vec<_> = path
             .iter()
             .map(|it| {
                 (
@@ -461,10 +480,12 @@ mod tests {
                 )
             })
             .collect();
-        let told =
-            detour(&steps(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap());
+        let reported = multi_step_warning(
+            &upgrade_path(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap(),
+        );
         assert!(
-            told.unwrap()
+            reported
+                .unwrap()
                 .message
                 .ends_with("replaced 2 times, with Kubernetes 1.34.3, then 1.35.2")
         );
@@ -472,26 +493,29 @@ mod tests {
             ("1.34.3", "custom/u-2204-0-k-1343-0"),
             ("1.35.2", "custom/u-2204-0-k-1352-0"),
         ];
-        assert_eq!(way, expected.map(|(a, b)| (a.to_owned(), b.to_owned())));
+        assert_eq!(path, expected.map(|(a, b)| (a.to_owned(), b.to_owned())));
     }
 
     #[test]
-    fn a_version_without_an_image_and_the_way_back_are_refused() {
+    fn missing_intermediate_image_and_downgrade_are_rejected() {
         let now = Some(Version::new(1, 33, 5));
-        let problem = steps(&document("1.35.2"), now, &[]).unwrap_err();
+        let problem = upgrade_path(&document("1.35.2"), now, &[]).unwrap_err();
         assert_eq!(problem.code, "E_VERSION_SKIP");
-        let problem = steps(&document("1.32.1"), now, &[]).unwrap_err();
+        let problem = upgrade_path(&document("1.32.1"), now, &[]).unwrap_err();
         assert_eq!(problem.code, "E_DOWNGRADE");
-        assert_eq!(steps(&document("1.33.1"), now, &[]).unwrap().len(), 1);
+        assert_eq!(
+            upgrade_path(&document("1.33.1"), now, &[]).unwrap().len(),
+            1
+        );
     }
 
     #[test]
-    fn nodes_that_are_named_go_as_long_as_their_pool_gets_smaller() {
-        let seen = snapshot!("created");
-        let mut wanted = seen.deployments.clone();
+    fn remove_first_selects_nodes_only_when_pool_shrinks() {
+        let observed = snapshot!("created");
+        let mut wanted = observed.deployments.clone();
         let before = wanted[0].number("/spec/replicas").unwrap();
-        let pool = pool_of(&wanted[0]).to_owned();
-        let nodes: Vec<_> = seen
+        let pool = pool_name(&wanted[0]).to_owned();
+        let nodes: Vec<_> = observed
             .nodes()
             .into_iter()
             .filter(|it| it.pool == pool)
@@ -502,11 +526,11 @@ mod tests {
         let named = format!("{}.maas", nodes[0].name);
         document.workers[0].remove_first = vec!["nobody".to_owned(), named, nodes[0].name.clone()];
         assert_eq!(
-            first_to_go(&document, &wanted, &seen),
+            select_scale_down_targets(&document, &wanted, &observed),
             (Vec::new(), Vec::new())
         );
         wanted[0].0["spec"]["replicas"] = (before - 1).into();
-        let (going, problems) = first_to_go(&document, &wanted, &seen);
+        let (going, problems) = select_scale_down_targets(&document, &wanted, &observed);
         assert_eq!(going.len(), 1);
         assert_eq!(going[0].node, nodes[0].name);
         assert!(problems.len() == 1 && problems[0].message.contains("has no node nobody"));

@@ -7,21 +7,21 @@ use lifecycle_core::{Millis, duration_text};
 use sdk_transport::ErrorKind;
 
 use super::object::Object;
-use super::observe::{ClusterState, Observed, in_one_line, pool_of};
+use super::observe::{ClusterState, ObservedCluster, join_lines, pool_name};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
 /// Steps that usually take minutes are worth a word after this time.
-const USUAL_MS: Millis = 15 * MINUTE_MS;
+const SLOW_STEP_MS: Millis = 15 * MINUTE_MS;
 /// Servers need long to start: until then nobody is bothered with a deployment.
-const DEPLOYMENT_MS: Millis = 60 * MINUTE_MS;
+const SLOW_DEPLOYMENT_MS: Millis = 60 * MINUTE_MS;
 
-const LESS: &str = "give such a machine free in MAAS or add one, or ask for less in the document; it then goes on by itself, at the latest after 17 minutes";
-const SPARE: &str = "give such a machine free in MAAS or add one, and it goes on by itself after 17 minutes at the latest; `rolling_update: contract_first` needs no spare one";
+const NO_MACHINE_HINT: &str = "give such a machine free in MAAS or add one, or ask for less in the document; it then goes on by itself, at the latest after 17 minutes";
+const NO_SPARE_HINT: &str = "give such a machine free in MAAS or add one, and it goes on by itself after 17 minutes at the latest; `rolling_update: contract_first` needs no spare one";
 
 /// One reason for waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Wait {
+pub(super) struct Stall {
     /// The pool or the machine that waits, for people.
     pub(super) subject: String,
     pub(super) reason: String,
@@ -31,10 +31,10 @@ pub(super) struct Wait {
     /// How old it is before it is reported.
     after_ms: Millis,
     /// Whether waiting does harm, and nobody but the user can end it.
-    pub(super) is_hopeless: bool,
+    pub(super) is_fatal: bool,
 }
 
-impl Wait {
+impl Stall {
     fn new(
         subject: impl Into<String>,
         reason: impl Into<String>,
@@ -47,7 +47,7 @@ impl Wait {
             code: ErrorKind::FailedState,
             since_ms: None,
             after_ms: 0,
-            is_hopeless: false,
+            is_fatal: false,
         }
     }
 
@@ -56,7 +56,7 @@ impl Wait {
         self
     }
 
-    fn after(mut self, after_ms: Millis) -> Self {
+    fn report_after(mut self, after_ms: Millis) -> Self {
         self.after_ms = after_ms;
         self
     }
@@ -67,7 +67,7 @@ impl Wait {
     }
 
     /// As a warning: how long, why, and what would help.
-    pub(super) fn problem(&self, now_ms: Millis) -> Problem {
+    pub(super) fn to_warning(&self, now_ms: Millis) -> Problem {
         let age_ms = self.age_ms(now_ms);
         let seconds = u32::try_from(age_ms / 1000).unwrap_or(u32::MAX);
         let message = if age_ms < MINUTE_MS {
@@ -86,7 +86,7 @@ impl Wait {
 }
 
 /// What MAAS was asked for when it had no machine, in words.
-fn no_machine(message: &str) -> String {
+fn describe_unmet_constraints(message: &str) -> String {
     let resolved = message.split("resolved to \"").nth(1);
     let resolved = resolved.and_then(|rest| rest.split('"').next());
     let conditions = resolved.unwrap_or_default().split(' ');
@@ -115,125 +115,125 @@ fn no_machine(message: &str) -> String {
 }
 
 /// MAAS's own words in what the provider says, without the steps that led there.
-fn words_of_maas(message: &str) -> String {
-    let words = message.split_once("message: ").map_or(message, |it| it.1);
-    let words = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(words) {
+fn extract_maas_message(message: &str) -> String {
+    let text = message.split_once("message: ").map_or(message, |it| it.1);
+    let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {
         Ok(by_field) => by_field
             .into_values()
             .flatten()
             .collect::<Vec<_>>()
             .join("; "),
-        Err(_) => in_one_line(words),
+        Err(_) => join_lines(text),
     };
-    words.trim_end_matches('.').to_owned()
+    text.trim_end_matches('.').to_owned()
 }
 
 /// A machine that should run and does not, by its state in MAAS: the provider says `MachinePoweredOff` of one that is being deployed, and nothing of one
 /// that has run before.
-fn of_power(machine: &Object, of_maas: &Object, subject: &str) -> Option<Wait> {
-    let is_on = of_maas.0.pointer("/status/machinePowered") == Some(&true.into());
-    if is_on || of_maas.text("/status/machineState") != "Deployed" {
+fn power_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
+    let is_on = maas_machine.0.pointer("/status/machinePowered") == Some(&true.into());
+    if is_on || maas_machine.text("/status/machineState") != "Deployed" {
         return None;
     }
     let help = "the provider tries to switch it on every minute; one whose power MAAS cannot tell (type `manual`) never gets ready";
-    let wait = Wait::new(subject, "its machine is off", help).after(2 * MINUTE_MS);
-    Some(wait.since(machine.condition("Ready")?.since_ms))
+    let stall = Stall::new(subject, "its machine is off", help).report_after(2 * MINUTE_MS);
+    Some(stall.since(machine.condition("Ready")?.since_ms))
 }
 
 /// Whether the provider asks for one zone only because it had a machine there that failed.
-fn is_bound_to_zone(machine: &Object, of_maas: &Object) -> bool {
+fn is_bound_to_zone(machine: &Object, maas_machine: &Object) -> bool {
     let has_zone = |object: &Object| !object.text("/spec/failureDomain").is_empty();
-    let had_machine = !of_maas.text("/status/hostname").is_empty();
-    had_machine && has_zone(of_maas) && !has_zone(machine)
+    let had_machine = !maas_machine.text("/status/hostname").is_empty();
+    had_machine && has_zone(maas_machine) && !has_zone(machine)
 }
 
 /// Why there is no machine, or none that works, as the provider says.
-fn of_infrastructure(machine: &Object, of_maas: &Object, subject: &str) -> Option<Wait> {
-    let condition = of_maas.condition("MachineDeployed")?;
+fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
+    let condition = maas_machine.condition("MachineDeployed")?;
     if condition.status == "True" {
         return None;
     }
     let (reason, message) = (condition.reason, condition.message);
-    let said = || format!("MAAS says: {}", words_of_maas(message));
-    let wait = if message.contains("No available machine matches") {
-        let help = if is_bound_to_zone(machine, of_maas) {
+    let maas_reason = || format!("MAAS says: {}", extract_maas_message(message));
+    let stall = if message.contains("No available machine matches") {
+        let help = if is_bound_to_zone(machine, maas_machine) {
             let name = machine.name();
             format!("the provider stays in the zone of a machine that failed: `kubectl delete machine {name}` has it look in every zone").into()
         } else {
-            Cow::from(LESS)
+            Cow::from(NO_MACHINE_HINT)
         };
-        Wait {
+        Stall {
             code: ErrorKind::NoMatchingMachine,
-            ..Wait::new(subject, no_machine(message), help)
+            ..Stall::new(subject, describe_unmet_constraints(message), help)
         }
     } else if message.contains("distro_series") {
-        Wait {
-            is_hopeless: true,
-            ..Wait::new(
+        Stall {
+            is_fatal: true,
+            ..Stall::new(
                 subject,
-                said(),
+                maas_reason(),
                 "correct `image`, or import it into MAAS: until then a machine is taken and given back again and again",
             )
         }
     } else if message.contains("'Failed deployment' state") {
         let help = "its events in MAAS say why; repair it or take it out of the resource pool: the provider may choose it again";
         let reason = "MAAS could not deploy its machine; the provider takes another one";
-        Wait::new(subject, reason, help)
+        Stall::new(subject, reason, help)
     } else if !message.is_empty() {
         let help = "repair the machine that failed, or take it out of the resource pool: the provider may choose it again";
-        Wait::new(subject, said(), help)
+        Stall::new(subject, maas_reason(), help)
     } else {
         let help = "MAAS shows the machine's events and its console; `palette-maas maas machine diagnose ID` reads them";
         let reason = format!("the provider has got as far as {reason}");
-        Wait::new(subject, reason, help).after(DEPLOYMENT_MS)
+        Stall::new(subject, reason, help).report_after(SLOW_DEPLOYMENT_MS)
     };
-    Some(wait.since(condition.since_ms))
+    Some(stall.since(condition.since_ms))
 }
 
 /// Why nobody reaches the cluster's API server by its name.
-fn of_endpoint(cluster: &Object) -> Option<Wait> {
+fn endpoint_stall(cluster: &Object) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
-    if condition.status == "True" || cluster.leaving_since_ms().is_some() {
+    if condition.status == "True" || cluster.deleted_at_ms().is_some() {
         return None;
     }
     // The API server's silence is among the provider's reasons, also before there is a machine for it.
-    let (silence, reasons): (Vec<&str>, Vec<&str>) = condition
+    let (unreachable, reasons): (Vec<&str>, Vec<&str>) = condition
         .message
         .lines()
         .partition(|line| line.contains("APIServerAvailable"));
-    let reasons = in_one_line(&reasons.join("\n"));
-    let wait = if !reasons.is_empty() {
+    let reasons = join_lines(&reasons.join("\n"));
+    let stall = if !reasons.is_empty() {
         let help = "the provider needs the API key of an administrator of MAAS, and the domain has to exist";
-        Wait::new(cluster.name(), reasons, help)
-    } else if !silence.is_empty() && cluster.is("ControlPlaneInitialized") {
+        Stall::new(cluster.name(), reasons, help)
+    } else if !unreachable.is_empty() && cluster.is_true("ControlPlaneInitialized") {
         let help = "the machines of the control plane have to run, and the management cluster has to resolve MAAS's names";
-        Wait::new(cluster.name(), "its API server does not answer", help)
+        Stall::new(cluster.name(), "its API server does not answer", help)
     } else {
         return None;
     };
-    Some(wait.since(condition.since_ms).after(MINUTE_MS))
+    Some(stall.since(condition.since_ms).report_after(MINUTE_MS))
 }
 
 /// Why a machine that runs is no node, or one that is not ready.
-fn of_node(machine: &Object, subject: &str) -> Option<Wait> {
+fn node_health_stall(machine: &Object, subject: &str) -> Option<Stall> {
     let condition = machine.condition("NodeHealthy")?;
     if condition.status == "True" {
         return None;
     }
-    let message = in_one_line(condition.message);
+    let message = join_lines(condition.message);
     let lower = message.to_lowercase();
-    let wait = if lower.contains("networkpluginnotready") || lower.contains("cni plugin") {
+    let stall = if lower.contains("networkpluginnotready") || lower.contains("cni plugin") {
         let help = "install a network plugin: name its manifest in `addons`, or apply it with the cluster's kubeconfig";
-        Wait::new(subject, "its node has no network plugin", help)
+        Stall::new(subject, "its node has no network plugin", help)
     } else {
         let help = "the image must contain containerd, kubelet and kubeadm of this version; /var/log/cloud-init-output.log on the machine says how joining went";
-        Wait::new(subject, message, help).after(USUAL_MS)
+        Stall::new(subject, message, help).report_after(SLOW_STEP_MS)
     };
-    Some(wait.since(condition.since_ms))
+    Some(stall.since(condition.since_ms))
 }
 
-fn of_leaving(machine: &Object, subject: &str) -> Option<Wait> {
-    let since_ms = machine.leaving_since_ms()?;
+fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
+    let since_ms = machine.deleted_at_ms()?;
     let condition = machine.condition("Deleting")?;
     let help = match condition.reason {
         "DrainingNode" => {
@@ -244,51 +244,53 @@ fn of_leaving(machine: &Object, subject: &str) -> Option<Wait> {
         }
         _ => "the controllers of Cluster API and MAAS have to answer; their logs say more",
     };
-    let wait = Wait::new(subject, in_one_line(condition.message), help);
-    let has_said = !condition.message.is_empty();
-    has_said.then(|| wait.since(Some(since_ms)).after(5 * MINUTE_MS))
+    let stall = Stall::new(subject, join_lines(condition.message), help);
+    let has_message = !condition.message.is_empty();
+    has_message.then(|| stall.since(Some(since_ms)).report_after(5 * MINUTE_MS))
 }
 
 /// Everything that does not move, each reason once for each pool, the oldest first.
-pub(super) fn find_stalls(seen: &Observed) -> Vec<Wait> {
-    let mut waits: Vec<Wait> = Vec::new();
-    let Some(cluster) = &seen.cluster else {
-        return waits;
+pub(super) fn find_stalls(observed: &ObservedCluster) -> Vec<Stall> {
+    let mut stalls: Vec<Stall> = Vec::new();
+    let Some(cluster) = &observed.cluster else {
+        return stalls;
     };
     if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
         let help = "`kubectl patch cluster NAME --type=merge -p '{\"spec\":{\"paused\":false}}'` has the controllers go on";
-        waits.push(Wait::new(cluster.name(), "the cluster is paused", help));
+        stalls.push(Stall::new(cluster.name(), "the cluster is paused", help));
     }
-    waits.extend(of_endpoint(cluster));
-    for machine in &seen.machines {
-        let subject = format!("pool {}", pool_of(machine));
-        let wait = if machine.leaving_since_ms().is_some() {
-            of_leaving(machine, &subject)
-        } else if machine.is("Ready") {
+    stalls.extend(endpoint_stall(cluster));
+    for machine in &observed.machines {
+        let subject = format!("pool {}", pool_name(machine));
+        let stall = if machine.deleted_at_ms().is_some() {
+            deletion_stall(machine, &subject)
+        } else if machine.is_true("Ready") {
             None
         } else {
-            let of_maas = seen.maas_machine(machine);
-            let wait = of_maas.and_then(|it| {
-                let of_power = of_power(machine, it, &subject);
-                of_power.or_else(|| of_infrastructure(machine, it, &subject))
+            let maas_machine = observed.maas_machine(machine);
+            let stall = maas_machine.and_then(|it| {
+                let power_stall = power_stall(machine, it, &subject);
+                power_stall.or_else(|| provisioning_stall(machine, it, &subject))
             });
-            wait.or_else(|| of_node(machine, &subject))
+            stall.or_else(|| node_health_stall(machine, &subject))
         };
-        let Some(wait) = wait else { continue };
-        let is_same = |it: &&mut Wait| it.subject == wait.subject && it.reason == wait.reason;
-        match waits.iter_mut().find(is_same) {
-            Some(known) => known.since_ms = known.since_ms.min(wait.since_ms),
-            None => waits.push(wait),
+        let Some(stall) = stall else { continue };
+        let is_same = |it: &&mut Stall| it.subject == stall.subject && it.reason == stall.reason;
+        match stalls.iter_mut().find(is_same) {
+            Some(known) => known.since_ms = known.since_ms.min(stall.since_ms),
+            None => stalls.push(stall),
         }
     }
-    if seen.state() == ClusterState::Updating {
+    if observed.state() == ClusterState::Updating {
         // Then a machine more is needed only for a while.
-        let short = waits.iter_mut().filter(|wait| wait.help == LESS);
-        short.for_each(|wait| wait.help = SPARE.into());
+        let short = stalls
+            .iter_mut()
+            .filter(|stall| stall.help == NO_MACHINE_HINT);
+        short.for_each(|stall| stall.help = NO_SPARE_HINT.into());
     }
-    waits.retain(|wait| wait.age_ms(seen.at_ms) >= wait.after_ms);
-    waits.sort_by_key(|wait| wait.since_ms);
-    waits
+    stalls.retain(|stall| stall.age_ms(observed.at_ms) >= stall.after_ms);
+    stalls.sort_by_key(|stall| stall.since_ms);
+    stalls
 }
 
 #[cfg(test)]
@@ -296,122 +298,127 @@ mod tests {
     use super::super::observe::snapshots::snapshot;
     use super::*;
 
-    fn told(seen: &Observed) -> Vec<String> {
-        let waits = find_stalls(seen).into_iter();
-        waits.map(|wait| wait.problem(seen.at_ms).message).collect()
+    fn warnings(observed: &ObservedCluster) -> Vec<String> {
+        let stalls = find_stalls(observed).into_iter();
+        stalls
+            .map(|stall| stall.to_warning(observed.at_ms).message)
+            .collect()
     }
 
     #[test]
-    fn the_cause_that_maas_gives_is_told_in_words() {
+    fn maas_errors_are_summarized_in_stall_warnings() {
         assert_eq!(
-            told(&snapshot!("no-machine-fits")),
+            warnings(&snapshot!("no-machine-fits")),
             [
                 "pool large waits: no machine with 1000 CPUs and 4096 MiB is free in resource pool default"
             ]
         );
         let mut later = snapshot!("no-machine-fits");
         later.at_ms += 25 * MINUTE_MS;
-        assert!(told(&later)[0].starts_with("pool large waits for 25 min: no machine with"));
-        let seen = snapshot!("image-missing");
-        assert!(told(&seen)[0].contains("'nope' is not a valid distro_series"));
-        assert!(find_stalls(&seen)[0].is_hopeless);
+        assert!(warnings(&later)[0].starts_with("pool large waits for 25 min: no machine with"));
+        let observed = snapshot!("image-missing");
+        assert!(warnings(&observed)[0].contains("'nope' is not a valid distro_series"));
+        assert!(find_stalls(&observed)[0].is_fatal);
     }
 
     #[test]
-    fn a_machine_that_failed_binds_the_provider_to_its_zone() {
-        let mut seen = snapshot!("provider-bound-to-a-zone");
-        let waits = find_stalls(&seen);
+    fn hint_explains_zone_pinned_by_failed_machine() {
+        let mut observed = snapshot!("provider-bound-to-a-zone");
+        let stalls = find_stalls(&observed);
         assert!(
-            waits[0]
+            stalls[0]
                 .reason
                 .ends_with("resource pool pool-a, zone zone-a")
         );
         let help = "`kubectl delete machine edge-workers-5467t-dkgq9` has it look in every zone";
-        assert!(waits[0].help.ends_with(help), "{waits:?}");
+        assert!(stalls[0].help.ends_with(help), "{stalls:?}");
         // A pool that is to be in this zone does not get around it.
-        seen.machines[0].0["spec"]["failureDomain"] = "zone-a".into();
-        assert_eq!(find_stalls(&seen)[0].help, LESS);
+        observed.machines[0].0["spec"]["failureDomain"] = "zone-a".into();
+        assert_eq!(find_stalls(&observed)[0].help, NO_MACHINE_HINT);
     }
 
     #[test]
-    fn what_the_real_provider_says_of_an_ordinary_deployment_is_no_reason_for_waiting() {
-        let mut seen = snapshot!("provider-deploying");
-        seen.at_ms += 20 * MINUTE_MS;
-        assert_eq!(told(&seen), [""; 0]);
+    fn normal_deployment_is_not_a_stall() {
+        let mut observed = snapshot!("provider-deploying");
+        observed.at_ms += 20 * MINUTE_MS;
+        assert_eq!(warnings(&observed), [""; 0]);
         // It looked while the machine started, and looks again only after five minutes.
-        for condition in conditions(&mut seen) {
+        for condition in deployed_conditions(&mut observed) {
             condition["reason"] = "MachinePoweredOff".into();
         }
-        assert_eq!(told(&seen), [""; 0]);
+        assert_eq!(warnings(&observed), [""; 0]);
     }
 
     #[test]
-    fn a_machine_that_maas_could_not_deploy_is_named_as_such() {
-        let mut seen = snapshot!("provider-deploying");
-        for condition in conditions(&mut seen) {
+    fn failed_deployment_is_reported() {
+        let mut observed = snapshot!("provider-deploying");
+        for condition in deployed_conditions(&mut observed) {
             condition["reason"] = "MachineDeployFailed".into();
             condition["message"] = "failed to deploy MaasMachine instance: Unable to deploy machine: status: 409, message: Can't deploy a machine that is in the 'Failed deployment' state".into();
         }
-        let told = told(&seen);
+        let warnings = warnings(&observed);
         assert!(
-            told[0].ends_with("MAAS could not deploy its machine; the provider takes another one"),
-            "{told:?}"
+            warnings[0]
+                .ends_with("MAAS could not deploy its machine; the provider takes another one"),
+            "{warnings:?}"
         );
     }
 
-    fn conditions(seen: &mut Observed) -> impl Iterator<Item = &mut serde_json::Value> {
-        let machines = seen.maas_machines.iter_mut();
+    fn deployed_conditions(
+        observed: &mut ObservedCluster,
+    ) -> impl Iterator<Item = &mut serde_json::Value> {
+        let machines = observed.maas_machines.iter_mut();
         let all = machines.filter_map(|it| it.0.pointer_mut("/status/conditions")?.as_array_mut());
         all.flatten().filter(|it| it["type"] == "MachineDeployed")
     }
 
     #[test]
-    fn what_keeps_the_real_provider_is_told_in_maas_words() {
-        let seen = snapshot!("provider-power-unknown");
+    fn power_and_permission_stalls_are_reported() {
+        let observed = snapshot!("provider-power-unknown");
         assert_eq!(
-            told(&seen),
+            warnings(&observed),
             ["pool workers waits for 14 min: its machine is off"]
         );
-        let mut seen = snapshot!("provider-no-administrator");
-        seen.at_ms += MINUTE_MS;
-        let told = told(&seen);
+        let mut observed = snapshot!("provider-no-administrator");
+        observed.at_ms += MINUTE_MS;
+        let warnings = warnings(&observed);
         assert!(
-            told[0].contains("This method is reserved for admin users"),
-            "{told:?}"
+            warnings[0].contains("This method is reserved for admin users"),
+            "{warnings:?}"
         );
-        assert!(!told[0].contains("APIServerAvailable"), "{told:?}");
+        assert!(!warnings[0].contains("APIServerAvailable"), "{warnings:?}");
     }
 
     #[test]
-    fn an_api_server_that_fell_silent_is_mentioned() {
-        let mut seen = snapshot!("provider-deploying");
-        seen.at_ms += 5 * MINUTE_MS;
-        let cluster = seen.cluster.as_mut().unwrap();
+    fn unreachable_api_server_is_reported() {
+        let mut observed = snapshot!("provider-deploying");
+        observed.at_ms += 5 * MINUTE_MS;
+        let cluster = observed.cluster.as_mut().unwrap();
         for condition in cluster.0["status"]["conditions"].as_array_mut().unwrap() {
             if condition["type"] == "ControlPlaneInitialized" {
                 condition["status"] = "True".into();
             }
         }
-        assert!(told(&seen)[0].ends_with("its API server does not answer"));
+        assert!(warnings(&observed)[0].ends_with("its API server does not answer"));
     }
 
     #[test]
-    fn what_moves_is_not_mentioned_until_it_takes_too_long() {
-        for seen in [
+    fn slow_step_is_reported_only_after_threshold() {
+        for observed in [
             snapshot!("creating"),
             snapshot!("created"),
             snapshot!("rolling"),
             snapshot!("upgrading"),
             snapshot!("deleting"),
         ] {
-            assert_eq!(told(&seen), [""; 0]);
+            assert_eq!(warnings(&observed), [""; 0]);
         }
         let mut late = snapshot!("creating");
-        late.at_ms += 2 * DEPLOYMENT_MS;
-        let told = told(&late);
+        late.at_ms += 2 * SLOW_DEPLOYMENT_MS;
+        let warnings = warnings(&late);
         assert!(
-            told[0].starts_with("pool control-plane waits for 2 h 0 min: the provider has got as far as MachineDeploying"),
-            "{told:?}"
+            warnings[0].starts_with("pool control-plane waits for 2 h 0 min: the provider has got as far as MachineDeploying"),
+            "{warnings:?}"
         );
     }
 }
