@@ -1,4 +1,4 @@
-//! Calls to the management cluster: reading objects, applying them field by field, and what is wrong with a cluster that is none.
+//! The back end's [`Context`] and its requests to the management cluster.
 
 use std::collections::BTreeSet;
 
@@ -19,13 +19,13 @@ use crate::problem::{if_found, tolerate};
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::poll::retry_up_to;
 
-/// A controller that restarts, or moves to another node, is waited for so many pauses.
+/// Maximum number of poll intervals to wait for an admission webhook that is restarting.
 const WEBHOOK_RETRIES: u32 = 30;
 
-/// Under this name the API server remembers which fields are this program's.
+/// The field manager for server-side apply.
 pub(super) const FIELD_MANAGER: &str = "palette-maas";
 
-/// Every object of a cluster carries it; Cluster API looks for it, too.
+/// The label that ties an object to its cluster. Cluster API reads it too.
 pub(super) const CLUSTER_NAME_LABEL: &str = "cluster.x-k8s.io/cluster-name";
 
 /// The clients and settings that every operation of this back end reads.
@@ -45,7 +45,7 @@ impl Context {
         self.clock.now().as_millisecond()
     }
 
-    /// The management cluster is known by the namespace that every cluster has from its beginning; where this key may not look at that, by its address.
+    /// Identifies the management cluster by the UID of `kube-system`, or by its address if that is unreadable.
     pub(super) async fn location(&self) -> Result<Place, Error> {
         let path = "/api/v1/namespaces/kube-system";
         let found = self.api.get::<Object>("kubernetes.get", path).await;
@@ -57,7 +57,7 @@ impl Context {
         })
     }
 
-    /// An object by its name, with the management cluster's time.
+    /// Returns an object and the API server's time, from the `Date` header.
     pub(super) async fn get_with_server_time(
         &self,
         kind: &Kind,
@@ -82,7 +82,6 @@ impl Context {
         Ok(self.get_with_server_time(kind, name).await?.0)
     }
 
-    /// All objects of a kind that belong to a cluster.
     pub(super) async fn list_for_cluster(
         &self,
         kind: &Kind,
@@ -93,13 +92,13 @@ impl Context {
         let path = kind.path(&self.namespace);
         let mut found: Vec<Object> = self.api.list("kubernetes.list", &path, &filter).await?;
         for object in &mut found {
-            // Lists name it once for all.
+            // List items have no `kind`.
             object.0["kind"] = json!(kind.name());
         }
         Ok(found)
     }
 
-    /// The same of several kinds, asked for side by side.
+    /// Lists a cluster's objects of several kinds, concurrently.
     pub(super) async fn list_kinds(
         &self,
         kinds: &[&Kind],
@@ -111,7 +110,7 @@ impl Context {
         Ok(try_join_all(lists).await?.concat())
     }
 
-    /// Applies an object, or only asks what would become of it: nobody may do more without a permit. Fields that it does not have stay as they are.
+    /// Without a permit, this is a dry run.
     async fn server_side_apply(
         &self,
         object: &Object,
@@ -130,7 +129,7 @@ impl Context {
         response.map_err(|error| with_object_context(&error, object))
     }
 
-    /// Applies an object, again while the controller that checks it restarts, or moves to another node.
+    /// Applies an object, and retries while its webhook is unavailable. Without a permit, this is a dry run.
     pub(super) async fn apply_with_retry(
         &self,
         object: &Object,
@@ -151,14 +150,14 @@ impl Context {
         .await
     }
 
-    /// Has a machine go before the others when there are to be fewer.
+    /// Makes Cluster API delete this Machine first when its pool scales down.
     pub(super) async fn mark_for_deletion(&self, machine: &str) -> Result<(), Error> {
         let chosen = json!({"cluster.x-k8s.io/delete-machine": "yes"});
         let result = self.set_annotations("kubernetes.remove_first", &MACHINE, machine, chosen);
         if_found(result.await).map(drop)
     }
 
-    /// Notes on a cluster which replacement of machines is approved, or takes the note away.
+    /// Records the approved replacement on the Cluster. `None` removes the annotation.
     pub(super) async fn set_approval(
         &self,
         cluster: &str,
@@ -169,7 +168,7 @@ impl Context {
             .await
     }
 
-    /// Merges annotations into an object; `null` takes one away.
+    /// Merges annotations into an object. A `null` value removes one.
     pub(super) async fn set_annotations(
         &self,
         operation: &'static str,
@@ -183,7 +182,7 @@ impl Context {
         self.api.patch(operation, &path, &change).await
     }
 
-    /// Deletes this very object, not a later one of its name. One that is gone already needs nothing.
+    /// Deletes the object with this UID, not a later one with the same name. Succeeds if it is already gone.
     pub(super) async fn delete(&self, object: &Object, _: Permit) -> Result<(), Error> {
         let path = Kind::for_object(object)?.path(&self.namespace);
         let path = format!("{path}/{}", object.name());
@@ -194,7 +193,6 @@ impl Context {
         if_found(self.api.delete("kubernetes.delete", &path, &options).await).map(drop)
     }
 
-    /// Whether the kubeconfig leads to a management cluster with kinds that this program knows.
     pub(super) async fn check_required_apis(&self) -> Result<(), Error> {
         let each = REQUIRED_APIS.map(|(group, version, plural, component)| async move {
             let path = format!("/apis/{group}/{version}");
@@ -230,13 +228,13 @@ impl Context {
             .with_hint("`clusterctl upgrade plan` says how to get there")
     }
 
-    /// Makes the namespace if there is none. Says whether it was made now.
+    /// Creates the namespace if it is missing, and returns whether it did.
     pub(super) async fn ensure_namespace(&self) -> Result<bool, Error> {
         let name = &self.namespace;
         let path = format!("/api/v1/namespaces/{name}");
         let found: Option<Object> = match self.api.get("kubernetes.get", &path).await {
             Err(error) if error.kind() == ErrorKind::NotFound => None,
-            // Whoever may not look at it may work in it all the same.
+            // A user may have access to a namespace's objects without being able to read the namespace.
             Err(error) if error.kind() == ErrorKind::Forbidden => return Ok(false),
             found => Some(found?),
         };
@@ -259,14 +257,13 @@ impl Context {
     }
 }
 
-/// Whether the API server could not ask a controller, which restarts.
 fn is_webhook_unavailable(error: &Error) -> bool {
     let message = error.message();
     error.kind() == ErrorKind::ServerError
         && (message.contains("failed calling webhook") || message.contains("conversion webhook"))
 }
 
-/// Names the object in an error, and who keeps fields that it would change.
+/// Adds the object's name to an error and, for a conflict, the managers of the conflicting fields.
 fn with_object_context(error: &Error, object: &Object) -> Error {
     let label = format!("{} {}", object.kind(), object.name());
     let mut conflicts = Vec::new();

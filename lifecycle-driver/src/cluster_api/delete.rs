@@ -1,4 +1,4 @@
-//! Deleting a cluster: what it waits for, and what stays behind.
+//! Cluster deletion: safety checks, progress and leftover resources.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ use crate::status::Look;
 use crate::status::machines::AllocationTracker;
 use crate::{DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
-/// What has objects follow a repository: it would make the cluster again.
+/// Field managers of GitOps tools, which would recreate the cluster.
 const GITOPS_MANAGERS: [(&str, &str); 4] = [
     ("argocd-controller", "Argo CD"),
     ("argocd-application-controller", "Argo CD"),
@@ -109,7 +109,7 @@ async fn delete_cluster(
     })
 }
 
-/// The name of the API server, and another one that the provider may have made for it: it forgets the first if it looks again too soon.
+/// Also finds similar names: the provider can create a second record if it reconciles again too soon.
 async fn find_leftover_dns_names(
     context: &Context,
     cluster: &str,
@@ -125,7 +125,7 @@ async fn find_leftover_dns_names(
     [names, similar].concat()
 }
 
-/// Whether deleting it would surprise somebody.
+/// Rejects a cluster that a GitOps tool manages, that has no document, or that hosts the controllers.
 async fn check_deletable(
     context: &Context,
     name: &str,
@@ -155,13 +155,13 @@ async fn check_deletable(
     Ok(())
 }
 
-/// Whether nodes of the management cluster are machines of this one.
+/// Returns whether the management cluster runs on this cluster's machines.
 async fn is_self_hosted(context: &Context, observed: &ObservedCluster) -> Result<bool, Error> {
     let nodes = context
         .api
         .list("kubernetes.nodes", "/api/v1/nodes", "")
         .await;
-    // Whoever may not list nodes has to know it.
+    // Skip the check if the user may not list nodes.
     let nodes: Vec<Object> = tolerate(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
     let id = |object: &Object| object.text("/spec/providerID").to_owned();
     let ours: BTreeSet<String> = observed.machines.iter().map(id).collect();
@@ -169,7 +169,7 @@ async fn is_self_hosted(context: &Context, observed: &ObservedCluster) -> Result
     Ok(nodes.any(|id| !id.is_empty() && ours.contains(&id)))
 }
 
-/// What was applied for a cluster and does not go with it.
+/// Returns the applied objects that are not garbage-collected with the cluster.
 async fn find_leftover_objects(context: &Context, name: &str) -> Result<Vec<Leftover>, Error> {
     let kinds = [
         &MACHINE_TEMPLATE,
@@ -194,19 +194,18 @@ async fn find_leftover_objects(context: &Context, name: &str) -> Result<Vec<Left
     Ok(leftovers.collect())
 }
 
-/// A cluster that goes.
 struct ClusterDeletion<'a> {
     watch: ClusterWatcher<'a>,
     cluster: &'a Object,
     permit: Permit,
-    /// The stages of the deletion that were reported.
+    /// The deletion stages that have been reported.
     stages: BTreeSet<String>,
 }
 
 impl DeletionBackend for ClusterDeletion<'_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
         let observed = self.watch.poll(report).await?;
-        // The reason is the stage of the deletion, the message what it waits for.
+        // The reason names the deletion stage, and the message says what that stage waits for.
         let cluster = observed.cluster.as_ref();
         let deleting = cluster.and_then(|it| it.condition("Deleting"));
         if let Some(deleting) = deleting.filter(|it| it.status == "True")
@@ -217,7 +216,7 @@ impl DeletionBackend for ClusterDeletion<'_> {
         }
         let mut look = self.watch.last.clone();
         if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
-            // Somebody has made another one of this name.
+            // A new cluster with the same name has been created.
             look.state = Some(ClusterState::Deleted.as_str().to_owned());
         }
         Ok(look)

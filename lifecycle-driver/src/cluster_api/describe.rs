@@ -1,4 +1,4 @@
-//! A running cluster: its document, its state, and its kubeconfig.
+//! Read-only queries for an existing cluster: its document, status and kubeconfig.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -1,4 +1,4 @@
-//! What differs between a cluster's objects as they are and as they would be, in the words of a document. Pure.
+//! Compares a cluster's current and desired objects, and describes the differences as document fields.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use super::observe::{is_on_delete, pool_name};
 use crate::Change;
 use crate::plan::diff::{diff_fields, unescape_pointer};
 
-/// An object as it is, and as it would be.
+/// An object before and after a dry run.
 #[derive(Clone, Debug)]
 pub(super) struct ObjectDiff {
     pub(super) before: Option<Object>,
@@ -20,7 +20,7 @@ pub(super) struct ObjectDiff {
 }
 
 impl ObjectDiff {
-    /// Whether applying it changes anything that is anybody's own, or marks it as the cluster's.
+    /// Returns whether applying the object changes its labels or its managed content.
     pub(super) fn differs(&self) -> bool {
         let labels = |object: &Object| object.0.pointer("/metadata/labels").cloned();
         self.before.as_ref().is_none_or(|before| {
@@ -30,7 +30,7 @@ impl ObjectDiff {
     }
 }
 
-/// Where fields of pools stand in objects, beside those that Cluster API only calls otherwise.
+/// JSON pointers of pool fields, in addition to those that `name_in_document` knows.
 const POOL_FIELDS: &[(&str, &str)] = &[
     ("/spec/replicas", "size"),
     ("/spec/version", "kubernetes_version"),
@@ -46,13 +46,12 @@ const POOL_FIELDS: &[(&str, &str)] = &[
     ("/template/image", "image"),
 ];
 
-/// What of the labels stands here reaches running nodes. The others are settings of kubeadm.
+/// Labels in the machine template propagate to running nodes. Other labels are kubeadm settings.
 const NODE_LABELS: &str = "labels";
 
-/// Several fields, which a node reads once.
+/// Stands for all fields that a node reads only at bootstrap.
 const KUBEADM_SETTINGS: &str = "settings of kubeadm";
 
-/// The field of a pool that stands at a place of its objects.
 fn pool_field_at(pointer: &str) -> Option<&'static str> {
     let within = pointer
         .strip_prefix("/template/")
@@ -64,7 +63,6 @@ fn pool_field_at(pointer: &str) -> Option<&'static str> {
     name_in_document(within?).or(other.map(|(_, field)| *field))
 }
 
-/// Whether Cluster API makes new machines for another value of a field.
 fn change_replaces_machines(field: &str) -> bool {
     let groups = ["/workers/0/machines", "/workers/0", ""];
     let mut pointers = groups.iter().map(|group| format!("{group}/{field}"));
@@ -77,7 +75,7 @@ fn change_replaces_machines(field: &str) -> bool {
     }
 }
 
-/// The same of objects that concern the whole cluster.
+/// JSON pointers of cluster-wide fields.
 const CLUSTER_FIELDS: [(&str, &str); 8] = [
     ("/spec/clusterNetwork", "network"),
     (
@@ -100,7 +98,7 @@ fn is_template(object: &Object) -> bool {
     object.kind().ends_with("Template")
 }
 
-/// What of an object is anybody's own.
+/// Returns the parts of an object that a document controls: the spec, the data and some annotations.
 fn managed_content(object: &Object) -> Value {
     let mut own = object.0.clone();
     if let Some(fields) = own.as_object_mut() {
@@ -108,7 +106,7 @@ fn managed_content(object: &Object) -> Value {
     }
     let annotations = object.0.pointer("/metadata/annotations");
     let annotations = annotations.and_then(Value::as_object).into_iter().flatten();
-    // Operations write and remove the approval while others look.
+    // Concurrent operations set and remove the approval annotation.
     let is_managed = |name: &str| {
         name.starts_with("palette-maas/") && name != APPROVED_ANNOTATION
             || name == "kubernetes.io/description"
@@ -122,14 +120,14 @@ fn managed_content(object: &Object) -> Value {
     own
 }
 
-/// What machines are made from, of a template; nothing if it is not known.
+/// Returns the machine spec of the named template, or `null` if the template is unknown.
 fn template_spec(templates: &BTreeMap<String, Object>, name: &Value) -> Value {
     let template = name.as_str().and_then(|name| templates.get(name));
     let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
     content.cloned().unwrap_or_default()
 }
 
-/// The fields of a pool that differ, and whether its machines are replaced for them.
+/// Returns the changed fields of a pool, and whether the change replaces its machines.
 fn diff_pool(pair: &ObjectDiff, templates: &BTreeMap<String, Object>) -> (BTreeSet<String>, bool) {
     let (mut fields, mut replaces) = (BTreeSet::new(), false);
     let Some(before) = &pair.before else {
@@ -165,7 +163,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &BTreeMap<String, Object>) -> (BTreeS
     (fields, replaces && !is_on_delete(&pair.after))
 }
 
-/// The names of the MachineDeployments that were to leave their machines as they are, and no longer are: what is outdated is replaced then.
+/// Returns the MachineDeployments that switch away from `OnDelete`, which replaces their outdated machines.
 pub(super) fn deployments_leaving_on_delete(pairs: &[ObjectDiff]) -> BTreeSet<String> {
     let catches_up = |pair: &&ObjectDiff| {
         let before = pair.before.as_ref();
@@ -175,7 +173,7 @@ pub(super) fn deployments_leaving_on_delete(pairs: &[ObjectDiff]) -> BTreeSet<St
     owners.map(|pair| pair.after.name().to_owned()).collect()
 }
 
-/// The names of the control plane and of the MachineDeployments whose machines are replaced. A pool over several zones has several.
+/// Returns the names of the pool objects whose machines are replaced. A pool has one object for each zone.
 pub(super) fn replaced_owners(
     pairs: &[ObjectDiff],
     surplus: &[Object],
@@ -185,14 +183,14 @@ pub(super) fn replaced_owners(
     let pools: BTreeSet<&str> = owners.clone().map(|pair| pool_name(&pair.after)).collect();
     let replaced = owners.filter(|pair| diff_pool(pair, templates).1);
     let replaced = replaced.map(|pair| pair.after.name());
-    // A pool that goes as a whole is not replaced.
+    // Removing a whole pool is not a replacement.
     let leaving = surplus.iter().filter(|it| is_pool_object(it));
     let leaving = leaving.filter(|it| pools.contains(pool_name(it)));
     let all = replaced.chain(leaving.map(Object::name));
     all.map(str::to_owned).collect()
 }
 
-/// Everything that differs. `surplus` are objects that the document no longer has; `templates` are known by their names.
+/// `surplus` has the objects that the document no longer contains. `templates` is keyed by name.
 pub(super) fn list_changes(
     pairs: &[ObjectDiff],
     surplus: &[Object],
@@ -200,7 +198,7 @@ pub(super) fn list_changes(
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut settings = BTreeSet::new();
-    // A pool over several zones has several objects.
+    // A pool has one object for each zone.
     let mut pools: BTreeMap<&str, Vec<&ObjectDiff>> = BTreeMap::new();
     for pair in pairs.iter().filter(|pair| !is_template(&pair.after)) {
         if is_pool_object(&pair.after) {
@@ -250,7 +248,7 @@ pub(super) fn list_changes(
             });
         }
     }
-    // Where no lost node is replaced any more nobody looks for them.
+    // A pool that remains loses its health check when `max_unhealthy` turns remediation off.
     let selected = |object: &Object| {
         let labels = object.0.pointer("/spec/selector/matchLabels");
         let pool = labels.and_then(|labels| labels.get(POOL_LABEL)?.as_str());
@@ -277,17 +275,17 @@ pub(super) fn list_changes(
     changes
 }
 
-/// Addons may hold secrets.
+/// Addons may contain secrets.
 const REDACTED_PATH: &str = "/addons";
 
-/// The fields that differ: those of each pool, and those of the whole cluster.
+/// The changed fields of each pool and of the whole cluster.
 #[derive(Default)]
 struct DocumentDiff {
     pools: BTreeMap<String, Vec<String>>,
     cluster: Vec<String>,
 }
 
-/// A document without its pools, and each pool by its name.
+/// Converts objects to a document. Returns the document without its pools, and the pools by name.
 fn split_document(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
     let objects: Vec<Value> = objects.iter().map(|object| object.0.clone()).collect();
     let described = document(&objects).ok()?;
@@ -331,7 +329,7 @@ impl DocumentDiff {
     }
 }
 
-/// Says what differs as the document has it, wherever objects can be read back as one.
+/// Replaces the field lists of `changes` with a diff of documents, if the objects can be converted to documents.
 pub(super) fn use_document_fields(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
     let Some(mut diff) = DocumentDiff::between(now, wanted) else {
         return;
@@ -343,7 +341,7 @@ pub(super) fn use_document_fields(changes: &mut [Change], now: &[Object], wanted
         };
         match diff.pools.remove(pool).filter(|own| !own.is_empty()) {
             Some(own) => *fields = own,
-            // Something that all nodes are made from.
+            // A cluster-wide field changed this pool.
             None if !diff.cluster.is_empty() => {
                 fields.clone_from(&diff.cluster);
                 node_fields.clone_from(&diff.cluster);

@@ -1,4 +1,5 @@
-//! Workers of a cluster that are out of service for a while: neither the provider nor a health check replaces them meanwhile.
+//! Protects machines in maintenance, which Cluster API does not know about. Holds stop the controllers from replacing a
+//! worker that is being serviced, and checks reject changes that would release a protected machine.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,12 +23,12 @@ use crate::problem::tolerate;
 use crate::status::count;
 use crate::{Change, Problem};
 
-/// Whatever its value, the provider leaves a MaasMachine with it as it is.
+/// The provider ignores a MaasMachine with this annotation, whatever its value.
 const PAUSED: &str = "cluster.x-k8s.io/paused";
-/// The same for health checks and Machines.
+/// Health checks ignore a Machine with this annotation.
 const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 
-/// How the value of both begins where this program has set them.
+/// The prefix of both annotations' values when this driver has set them.
 const HOLD_PREFIX: &str = "palette-maas ";
 
 fn has_our_hold(object: &Object, key: &str) -> bool {
@@ -36,7 +37,6 @@ fn has_our_hold(object: &Object, key: &str) -> bool {
         .is_some_and(|it| it.starts_with(HOLD_PREFIX))
 }
 
-/// Its workers, and whether one may be missing now; these rules say how pods leave them.
 fn managed_workers(observed: &ObservedCluster, rules: &[DrainRule]) -> ManagedWorkers {
     let cluster_labels = observed.cluster.as_ref().map(Object::labels);
     let cluster_labels = cluster_labels.unwrap_or_default();
@@ -81,7 +81,7 @@ fn managed_workers(observed: &ObservedCluster, rules: &[DrainRule]) -> ManagedWo
     }
 }
 
-/// What is under way that has servers come or go.
+/// Returns why machines are being added or removed, if they are.
 fn busy_reason(observed: &ObservedCluster) -> Option<String> {
     let outdated = observed.outdated_nodes();
     let leaving = observed
@@ -101,7 +101,7 @@ fn busy_reason(observed: &ObservedCluster) -> Option<String> {
     (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
 }
 
-/// Has the controllers look after all servers of a cluster again that are out of service, so that they can be given back.
+/// Clears all holds of a cluster, so that its machines can be released.
 pub(super) async fn clear_remediation_holds(
     context: &Context,
     observed: &ObservedCluster,
@@ -115,7 +115,7 @@ pub(super) async fn clear_remediation_holds(
     Ok(())
 }
 
-/// The rules for drains by name, or why they are not known. Older versions of Cluster API have none.
+/// Returns the drain rules sorted by name, or why they are unreadable. Older Cluster API versions have none.
 async fn list_drain_rules(context: &Context) -> Result<(Vec<DrainRule>, Option<String>), Error> {
     let path = DRAIN_RULE.path(&context.namespace);
     let found = context.api.list("kubernetes.drain_rules", &path, "").await;
@@ -135,7 +135,7 @@ async fn list_drain_rules(context: &Context) -> Result<(Vec<DrainRule>, Option<S
     Ok((rules, None))
 }
 
-/// The shortest time after which a health check of a cluster replaces a silent server.
+/// Returns the shortest time after which a health check replaces a node that is not ready.
 async fn min_remediation_timeout_s(context: &Context, cluster: &str) -> Result<Option<u32>, Error> {
     let path = MACHINE_HEALTH_CHECK.path(&context.namespace);
     let found = context
@@ -159,7 +159,7 @@ async fn clear_remediation_hold(
     maas_machine: &Object,
 ) -> Result<(), Error> {
     let client = context.maas.machine(maas_machine.text("/spec/systemID"));
-    // MAAS releases no server in one of these states, and the provider would take another one for it.
+    // MAAS cannot release a machine in these states, and the provider would allocate another one.
     match client.get().await.map(|it| it.status) {
         Ok(NodeStatus::Testing) => drop(client.abort(None).await?),
         Ok(NodeStatus::FailedTesting) => drop(client.override_failed_testing(None).await?),
@@ -170,7 +170,7 @@ async fn clear_remediation_hold(
     set_hold_annotation(context, &MACHINE, machine, SKIP_REMEDIATION, None).await
 }
 
-/// Sets or removes an annotation, but not one that somebody else has set.
+/// Sets or removes a hold annotation, unless another tool has set it.
 async fn set_hold_annotation(
     context: &Context,
     kind: &Kind,
@@ -228,16 +228,13 @@ impl ClusterManager for Context {
         if run.is_none() {
             return clear_remediation_hold(self, machine, maas_machine).await;
         }
-        // First the one without which the server would be given back.
+        // Pause first, because this annotation prevents the release.
         set_hold_annotation(self, &MAAS_MACHINE, maas_machine, PAUSED, run).await?;
         set_hold_annotation(self, &MACHINE, machine, SKIP_REMEDIATION, run).await
     }
 }
 
-/// Whether nobody works on one of these machines, which are about to be given back; `then` is what cannot be otherwise.
-///
-/// # Errors
-/// [`Refused`](sdk_transport::ErrorKind::Refused) with their host names; those of the client.
+/// Fails with `Refused` if one of these machines is in maintenance. `consequence` completes the message.
 pub(super) async fn check_maintenance(
     context: &Context,
     observed: &ObservedCluster,
@@ -256,10 +253,7 @@ pub(super) async fn check_maintenance(
     reject_machines_in_maintenance(hostnames.collect(), consequence)
 }
 
-/// What is to be said of the servers that would go with a change, or might: somebody works on one, or virtual machines run on it.
-///
-/// # Errors
-/// Those of the client.
+/// Returns a problem if a change may release a machine that is in maintenance or hosts virtual machines.
 pub(super) async fn check_machines_to_release(
     context: &Context,
     document: &ClusterDocument,
@@ -287,7 +281,8 @@ pub(super) async fn check_machines_to_release(
     Ok(in_maintenance.into_iter().chain(guests).collect())
 }
 
-/// The pools from which Cluster API removes machines of its own choice: those that go, and those that get smaller by more than the document names.
+/// Returns the pools in which Cluster API chooses the machines to delete: removed pools, and pools that shrink by more
+/// than `remove_first` lists.
 fn shrinking_pools<'w>(
     document: &'w ClusterDocument,
     staged: &'w StagedChanges,
@@ -301,7 +296,7 @@ fn shrinking_pools<'w>(
         let now = now.filter(|it| pool_name(it) == pool.name);
         let now: u32 = now.filter_map(|it| it.number("/spec/replicas")).sum();
         let named = staged.leaving.iter().filter(|it| it.pool == pool.name);
-        // Where an autoscaler decides, the size is where the pool began.
+        // With an autoscaler, `size` is only the initial size.
         pool.max_size.is_none() && now.saturating_sub(pool.size) > count(named)
     });
     removed.chain(smaller.map(|pool| &*pool.name)).collect()

@@ -41,16 +41,16 @@ use crate::{
     Look, Operation, Preflight, WatchOptions,
 };
 
-/// Where Cluster API's controllers run, and in which namespace a cluster's objects are.
+/// The cluster that runs the Cluster API controllers, and the namespace of the managed cluster's objects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ManagementCluster {
-    /// Its kubeconfig; absent: what `kubectl` would read, the files in `KUBECONFIG` or `~/.kube/config`, and in a pod its service account.
+    /// Path of the kubeconfig. Default: `KUBECONFIG`, `~/.kube/config` or, in a pod, the service account.
     pub kubeconfig: Option<PathBuf>,
-    /// The context in it; absent: the current one.
+    /// The kubeconfig context. Default: the current context.
     pub context: Option<String>,
-    /// The namespace; absent: that of the context, or else `default`.
+    /// The namespace. Default: the context's namespace, or `default`.
     pub namespace: Option<String>,
 }
 

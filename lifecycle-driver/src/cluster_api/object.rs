@@ -1,4 +1,4 @@
-//! An object of Kubernetes as the API server sent it, and what its conditions say. Pure.
+//! Untyped Kubernetes objects, and the kinds that make up a cluster.
 
 use jiff::Timestamp;
 use lifecycle_core::Millis;
@@ -8,19 +8,18 @@ use serde_json::Value;
 
 use crate::kubernetes::drain::Labels;
 
-/// An object of any kind.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(transparent)]
 pub(super) struct Object(pub(super) Value);
 
-/// A controller's answer to one question.
+/// An entry of `status.conditions`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Condition<'o> {
     /// `True`, `False` or `Unknown`.
     pub(super) status: &'o str,
     pub(super) reason: &'o str,
     pub(super) message: &'o str,
-    /// Since when it has this status, by the management cluster's clock.
+    /// The last transition, by the management cluster's clock.
     pub(super) since_ms: Option<Millis>,
 }
 
@@ -31,13 +30,12 @@ fn parse_timestamp_ms(text: &str) -> Option<Millis> {
 }
 
 impl Object {
-    /// The text at this pointer; empty if there is none.
+    /// Returns the string at a JSON pointer, or an empty string.
     pub(super) fn text(&self, pointer: &str) -> &str {
         let value = self.0.pointer(pointer).and_then(Value::as_str);
         value.unwrap_or_default()
     }
 
-    /// The number at this pointer, if there is one.
     pub(super) fn number(&self, pointer: &str) -> Option<u32> {
         let value = self.0.pointer(pointer).and_then(Value::as_u64)?;
         u32::try_from(value).ok()
@@ -55,17 +53,17 @@ impl Object {
         self.text("/kind")
     }
 
-    /// How many machines a control plane or a MachineDeployment is to have.
+    /// Returns the desired replicas of a control plane or a MachineDeployment.
     pub(super) fn size(&self) -> u32 {
         self.number("/spec/replicas").unwrap_or(1)
     }
 
-    /// Whether it is a Secret with a key of the cluster, and no addon.
+    /// Returns whether this is a Secret other than an addon.
     pub(super) fn is_credential_secret(&self) -> bool {
         self.kind() == "Secret" && self.text("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
 
-    /// By which it is found.
+    /// Returns the kind and the name.
     pub(super) fn key(&self) -> (String, String) {
         (self.kind().to_owned(), self.name().to_owned())
     }
@@ -92,12 +90,12 @@ impl Object {
         parse_timestamp_ms(self.text("/metadata/creationTimestamp"))
     }
 
-    /// Since when it is being deleted.
+    /// Returns the deletion timestamp, which is set while finalizers run.
     pub(super) fn deleted_at_ms(&self) -> Option<Millis> {
         parse_timestamp_ms(self.text("/metadata/deletionTimestamp"))
     }
 
-    /// Whether a controller has seen the latest change.
+    /// Returns whether the status reflects the latest generation.
     pub(super) fn is_observed(&self) -> bool {
         let observed = self.number("/status/observedGeneration");
         observed.is_some() && observed >= self.number("/metadata/generation")
@@ -115,19 +113,18 @@ impl Object {
         })
     }
 
-    /// Whether a condition is `True`.
     pub(super) fn is_true(&self, condition: &str) -> bool {
         self.condition(condition)
             .is_some_and(|condition| condition.status == "True")
     }
 
-    /// Whether its owner replaces it: it was made from an earlier template.
+    /// Returns whether this Machine no longer matches its owner's template.
     pub(super) fn is_outdated(&self) -> bool {
         self.condition("UpToDate")
             .is_some_and(|it| it.status == "False")
     }
 
-    /// Who has written fields of it, each once, but for those of its status.
+    /// Returns the distinct field managers, excluding those of subresources such as `status`.
     pub(super) fn field_managers(&self) -> Vec<&str> {
         let fields = self.0.pointer("/metadata/managedFields");
         let entries = fields.and_then(Value::as_array).into_iter().flatten();
@@ -141,7 +138,6 @@ impl Object {
     }
 }
 
-/// Whether it describes a pool of workers.
 pub(super) fn is_worker_pool(object: &Object) -> bool {
     object.kind() == "MachineDeployment"
 }
@@ -150,11 +146,10 @@ pub(super) fn is_control_plane(object: &Object) -> bool {
     object.kind() == "KubeadmControlPlane"
 }
 
-/// A kind of objects.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Kind {
     name: &'static str,
-    /// The path of its group and version.
+    /// The URL path of the group and version.
     api: &'static str,
     plural: &'static str,
 }
@@ -190,7 +185,7 @@ kinds! {
     MAAS_MACHINE "MaasMachine" MAAS "maasmachines";
 }
 
-/// What a management cluster has to serve: group, version, a kind of each, and what brings it.
+/// The group, version and one resource of each required API, and the component that provides it.
 #[rustfmt::skip]
 pub(super) const REQUIRED_APIS: [(&str, &str, &str, &str); 4] = [
     ("cluster.x-k8s.io", "v1beta2", "clusters", "Cluster API 1.11 or newer"),
@@ -200,7 +195,6 @@ pub(super) const REQUIRED_APIS: [(&str, &str, &str, &str); 4] = [
 ];
 
 impl Kind {
-    /// That of an object.
     pub(super) fn for_object(object: &Object) -> Result<&'static Self, Error> {
         let name = object.kind();
         ALL.iter().find(|kind| kind.name == name).ok_or_else(|| {
@@ -215,13 +209,13 @@ impl Kind {
         self.name
     }
 
-    /// The path of all objects of this kind in a namespace.
+    /// Returns the URL path of this kind's collection in a namespace.
     pub(super) fn path(&self, namespace: &str) -> String {
         format!("{}/namespaces/{namespace}/{}", self.api, self.plural)
     }
 }
 
-/// Where an object names a template that it makes machines from, and the kind of that.
+/// The kinds of templates, with the JSON pointers at which pool objects refer to them.
 pub(super) const TEMPLATE_REFS: [(&Kind, &str); 3] = [
     (&MACHINE_TEMPLATE, CONTROL_PLANE_TEMPLATE_REF),
     (&MACHINE_TEMPLATE, WORKER_TEMPLATE_REF),
@@ -232,7 +226,7 @@ pub(super) const CONTROL_PLANE_TEMPLATE_REF: &str =
 pub(super) const WORKER_TEMPLATE_REF: &str = "/spec/template/spec/infrastructureRef/name";
 const WORKER_BOOTSTRAP_REF: &str = "/spec/template/spec/bootstrap/configRef/name";
 
-/// The names of the templates that an object makes machines from.
+/// Returns the name and kind of each template that an object refers to.
 pub(super) fn template_refs(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
     let names = TEMPLATE_REFS.map(|(kind, pointer)| (owner.text(pointer), kind));
     names.into_iter().filter(|(name, _)| !name.is_empty())

@@ -1,4 +1,4 @@
-//! A cluster as its objects show it at one moment, read off their conditions. Pure.
+//! Reads a cluster's objects and derives its state from their conditions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,12 +15,11 @@ use super::object::{
 use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
 use crate::status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
-/// Cluster API's label with the MachineDeployment of a machine.
 pub(super) const DEPLOYMENT_LABEL: &str = "cluster.x-k8s.io/deployment-name";
-/// Cluster API's annotation with the template that something was made from.
+/// The annotation that names the template from which an object was created.
 pub(super) const CLONED_FROM: &str = "cluster.x-k8s.io/cloned-from-name";
 
-/// The questions about a whole cluster whose answers are reported as they change.
+/// Cluster conditions whose changes become events.
 const REPORTED_CONDITIONS: [&str; 4] = [
     "InfrastructureReady",
     "ControlPlaneInitialized",
@@ -51,12 +50,11 @@ impl ClusterState {
     }
 }
 
-/// The objects of a cluster.
+/// The objects of a cluster at one moment.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ObservedCluster {
     /// The management cluster's time.
     pub(super) at_ms: Millis,
-    /// Absent once it is gone.
     pub(super) cluster: Option<Object>,
     pub(super) control_plane: Option<Object>,
     pub(super) deployments: Vec<Object>,
@@ -64,7 +62,7 @@ pub(super) struct ObservedCluster {
     pub(super) maas_machines: Vec<Object>,
 }
 
-/// Whether an object that owns machines has what it wants, by its own account.
+/// Returns whether a pool object's own status says that it has reached its desired state.
 fn reports_settled(owner: &Object) -> bool {
     let count = |name: &str| owner.number(&format!("/status/{name}")).unwrap_or(0);
     let wanted = owner.size();
@@ -81,12 +79,12 @@ fn reports_settled(owner: &Object) -> bool {
         && (is_on_delete(owner) || count("upToDateReplicas") == wanted)
 }
 
-/// Whether machines stay as they are until somebody deletes them.
+/// Returns whether a pool has the `OnDelete` strategy, which keeps outdated machines until they are deleted.
 pub(super) fn is_on_delete(owner: &Object) -> bool {
     owner.text("/spec/rollout/strategy/type") == "OnDelete"
 }
 
-/// The pool of a machine, or of what makes machines.
+/// Returns the document's name for the pool of a machine or a pool object.
 pub(super) fn pool_name(object: &Object) -> &str {
     let control_plane_pool = object
         .label("cluster.x-k8s.io/control-plane")
@@ -98,13 +96,13 @@ pub(super) fn pool_name(object: &Object) -> &str {
         .unwrap_or_else(|| object.name())
 }
 
-/// The name of a machine's MachineDeployment or control plane.
+/// Returns the name of a machine's MachineDeployment or control plane.
 fn owner_names(machine: &Object) -> impl Iterator<Item = &str> {
     let labels = [DEPLOYMENT_LABEL, "cluster.x-k8s.io/control-plane-name"];
     labels.into_iter().filter_map(|label| machine.label(label))
 }
 
-/// The lines of a condition's message as one.
+/// Formats a condition's multi-line message as one line.
 pub(super) fn join_lines(message: &str) -> String {
     let lines = message
         .lines()
@@ -120,19 +118,18 @@ pub(super) fn join_lines(message: &str) -> String {
 }
 
 impl ObservedCluster {
-    /// The control plane, then the worker pools.
+    /// Returns the control plane, then the MachineDeployments.
     pub(super) fn pool_objects(&self) -> impl Iterator<Item = &Object> {
         self.control_plane.iter().chain(&self.deployments)
     }
 
-    /// Whether the control plane is as it was asked for.
     pub(super) fn is_control_plane_settled(&self) -> bool {
         self.control_plane
             .as_ref()
             .is_some_and(|it| self.is_settled_pool(it))
     }
 
-    /// Whether machines of the control plane are being replaced, or will be.
+    /// Returns whether control plane machines are being replaced, or will be.
     pub(super) fn replaces_control_plane(&self) -> bool {
         let outdated = self.outdated_nodes();
         let Some(control_plane) = &self.control_plane else {
@@ -142,7 +139,7 @@ impl ObservedCluster {
         nodes.any(|node| node.pool == pool_name(control_plane) && outdated.contains(&node.name))
     }
 
-    /// Whether a pool is as it was asked for. Counts lag behind a change, so each machine is held against the pool, too.
+    /// Replica counts lag behind a change, so this also compares each machine with its pool.
     fn is_settled_pool(&self, owner: &Object) -> bool {
         let owned_by = |machine: &&Object| owner_names(machine).any(|name| name == owner.name());
         let (version, template) = match is_control_plane(owner) {
@@ -159,7 +156,7 @@ impl ObservedCluster {
         reports_settled(owner) && (is_on_delete(owner) || machines.all(matches_owner))
     }
 
-    /// Whether everything is as it was asked for, and works.
+    /// Returns whether the cluster is available and every pool has reached its desired state.
     pub(super) fn is_settled(&self) -> bool {
         let cluster = self.cluster.as_ref();
         cluster.is_some_and(|cluster| cluster.is_observed() && cluster.is_true("Available"))
@@ -167,7 +164,6 @@ impl ObservedCluster {
             && self.deployments.iter().all(|it| self.is_settled_pool(it))
     }
 
-    /// One word, as Palette has them for its clusters.
     pub(super) fn state(&self) -> ClusterState {
         let Some(cluster) = &self.cluster else {
             return ClusterState::Deleted;
@@ -185,7 +181,7 @@ impl ObservedCluster {
         }
     }
 
-    /// Absent before there is a control plane, and once the cluster is being deleted.
+    /// Returns `None` before the control plane is initialized and during deletion.
     pub(super) fn health(&self) -> Option<String> {
         let cluster = self.cluster.as_ref()?;
         let is_initialized = cluster.is_true("ControlPlaneInitialized");
@@ -199,7 +195,7 @@ impl ObservedCluster {
     }
 
     pub(super) fn conditions(&self) -> Vec<ConditionSeen> {
-        // What is being deleted says only that it goes.
+        // During deletion, the conditions report nothing but the deletion.
         let cluster = self.cluster.as_ref();
         let Some(cluster) = cluster.filter(|it| it.deleted_at_ms().is_none()) else {
             return Vec::new();
@@ -223,13 +219,12 @@ impl ObservedCluster {
         self.machines.iter().find(|it| it.uid() == uid)
     }
 
-    /// What the provider has made of a machine.
     pub(super) fn maas_machine(&self, machine: &Object) -> Option<&Object> {
         let name = machine.text("/spec/infrastructureRef/name");
         self.maas_machines.iter().find(|it| it.name() == name)
     }
 
-    /// The outdated machines of these MachineDeployments.
+    /// Returns the outdated machines of the named MachineDeployments.
     pub(super) fn outdated_machines(&self, owners: &BTreeSet<String>) -> Vec<&Object> {
         let machines = self.machines.iter().filter(|it| it.is_outdated());
         let is_owned = |it: &&Object| {
@@ -239,24 +234,23 @@ impl ObservedCluster {
         machines.filter(is_owned).collect()
     }
 
-    /// Whether a node belongs to one of these MachineDeployments or control planes.
     pub(super) fn is_owned_by(&self, uid: &str, owners: &BTreeSet<String>) -> bool {
         let mut names = self.machine(uid).into_iter().flat_map(owner_names);
         names.any(|name| owners.contains(name))
     }
 
-    /// Whether a node has a machine in MAAS.
+    /// Returns whether a MAAS machine is allocated to the Machine with this UID.
     pub(super) fn has_machine(&self, uid: &str) -> bool {
         let maas_machine = self.machine(uid).and_then(|it| self.maas_machine(it));
         maas_machine.is_some_and(|it| !it.text("/spec/systemID").is_empty())
     }
 
-    /// Which replacement of machines is approved, if the operation that had the approval has not come to its end.
+    /// Returns the replacement that an unfinished operation had approval for.
     pub(super) fn approval_annotation(&self) -> Option<&str> {
         self.cluster.as_ref()?.annotation(APPROVED_ANNOTATION)
     }
 
-    /// The machines in MAAS, each with its pool.
+    /// Returns the system ID and the pool of each allocated MAAS machine.
     pub(super) fn system_ids(&self) -> impl Iterator<Item = (String, String)> {
         let allocated = self.maas_machines.iter();
         let ids = allocated.map(|it| {
@@ -268,7 +262,7 @@ impl ObservedCluster {
         ids.filter(|(id, _)| !id.is_empty())
     }
 
-    /// Its machines as nodes. Those without a name in MAAS have that of their object.
+    /// Returns the Machines as nodes. A node without a hostname has the name of its Machine.
     pub(super) fn nodes(&self) -> Vec<NodeSeen> {
         self.machines.iter().map(|it| self.node(it)).collect()
     }
@@ -278,7 +272,7 @@ impl ObservedCluster {
         let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.text(pointer));
         let is_ready = machine.is_true("Ready") && machine.deleted_at_ms().is_none();
         let has_machine = !maas_text("/spec/systemID").is_empty();
-        // The provider remembers the name of a machine that it has given back.
+        // The provider keeps the hostname of a machine that it has released.
         let hostname = has_machine.then(|| maas_text("/status/hostname"));
         let names = [machine.text("/status/nodeRef/name")].into_iter();
         let mut names = names.chain(hostname).filter(|name| !name.is_empty());
@@ -323,7 +317,7 @@ impl ObservedCluster {
         }
     }
 
-    /// The names of the nodes that are being replaced, or will be.
+    /// Returns the names of the nodes that are being replaced, or will be.
     pub(super) fn outdated_nodes(&self) -> BTreeSet<String> {
         let is_replaced = |machine: &&Object| {
             let mut owners = self.pool_objects();
@@ -334,12 +328,11 @@ impl ObservedCluster {
         outdated.map(|machine| self.node(machine).name).collect()
     }
 
-    /// How many machines are wanted in all.
     pub(super) fn desired_replicas(&self) -> u32 {
         self.pool_objects().map(Object::size).sum()
     }
 
-    /// Whether a machine is what its pool asks for, and has this version of Kubernetes.
+    /// Returns whether a machine matches its pool and has this Kubernetes version. An empty version matches any.
     pub(super) fn is_up_to_date(&self, uid: &str, version: &str) -> bool {
         self.machine(uid).is_some_and(|machine| {
             let is_outdated = machine.is_outdated()
@@ -348,7 +341,7 @@ impl ObservedCluster {
         })
     }
 
-    /// All of it for people, but for what MAAS knows of the machines.
+    /// Returns the status, without the MAAS machines.
     pub(super) fn to_status(&self, at_ms: Millis) -> Look {
         let leaving = self.cluster.as_ref().and_then(Object::deleted_at_ms);
         Look {
@@ -362,7 +355,6 @@ impl ObservedCluster {
         }
     }
 
-    /// Objects as a list has them, each in its place. For snapshots that were written down.
     #[cfg(test)]
     pub(super) fn from_fixture(text: &str) -> Self {
         let snapshot: serde_json::Value = serde_json::from_str(text).unwrap();
@@ -385,14 +377,14 @@ impl ObservedCluster {
         observed
     }
 
-    /// The nodes that have a machine.
+    /// Returns the nodes that have a MAAS machine.
     pub(super) fn nodes_in_use(&self) -> Vec<NodeSeen> {
         let mut nodes = self.nodes();
         nodes.retain(|node| self.has_machine(&node.uid));
         nodes
     }
 
-    /// The Machine and the MaasMachine of a server.
+    /// Returns the Machine and the MaasMachine of a MAAS machine.
     pub(super) fn find_by_system_id(&self, system_id: &str) -> Option<(&Object, &Object)> {
         let machines = self.machines.iter();
         let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
@@ -400,7 +392,6 @@ impl ObservedCluster {
     }
 }
 
-/// The objects of a cluster as they are now.
 pub(super) async fn observe_cluster(
     context: &Context,
     name: &str,
@@ -422,7 +413,7 @@ pub(super) async fn observe_cluster(
     })
 }
 
-/// The same for people, with the machines as MAAS shows them. Those of the look before are followed until MAAS has them back.
+/// Returns the status with the MAAS machines. Machines in `before` stay listed, so that their release is reported.
 pub(super) async fn read_status(
     context: &Context,
     observed: &ObservedCluster,
@@ -438,7 +429,7 @@ pub(super) async fn read_status(
     let machines = machines.into_iter().map(|machine| {
         let status = to_engine_status(machine.status);
         let is_taken = allocated.contains_key(&machine.system_id);
-        // What the provider has let go of and somebody uses is used by somebody else.
+        // If the provider no longer has the machine and it is in use, another user has allocated it.
         let is_released =
             !is_taken && !is_being_released(status) && (is_free(status) || is_in_use(status));
         let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
@@ -451,7 +442,7 @@ pub(super) async fn read_status(
     })
 }
 
-/// A cluster that exists: all of its objects, and the `Cluster` among them.
+/// Returns a cluster's objects and its `Cluster`, or fails with `NotFound`.
 pub(super) async fn observe_existing(
     context: &Context,
     name: &str,
@@ -471,7 +462,7 @@ pub(super) async fn observe_existing(
 
 #[cfg(test)]
 pub(super) mod snapshots {
-    //! Clusters as the controllers of Cluster API show them: `tests/fixtures/cluster-api/ORIGIN.md` says where they come from.
+    //! Recorded cluster objects. See `tests/fixtures/cluster-api/ORIGIN.md`.
 
     macro_rules! snapshot {
         ($name:literal) => {

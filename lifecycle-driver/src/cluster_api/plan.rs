@@ -1,4 +1,4 @@
-//! From a document to what has to be applied, stage by stage, tried out before anything is changed.
+//! Turns a document into staged changes, validated by a server-side dry run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,14 +33,14 @@ use crate::reconcile::operation::Reporter;
 use crate::status::count;
 use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
 
-/// The objects of a document, marked with their cluster. What means the same as in one of the `earlier` ones stays as it is there.
+/// Renders a document's objects with the cluster label. Values that are equivalent in `earlier` keep their form.
 fn render_objects(
     document: &ClusterDocument,
     namespace: &str,
     earlier: &[Object],
 ) -> Result<(Vec<Object>, Vec<Problem>), Refused> {
     let mut document = document.clone();
-    // Manifests have no place for them: `apply` sees to all three.
+    // Manifests cannot express these three fields. The driver implements them.
     document.update_order.clear();
     document.max_lost = None;
     for pool in &mut document.workers {
@@ -57,17 +57,15 @@ fn render_objects(
     Ok((objects.collect(), warnings.collect()))
 }
 
-/// What has to be done, with everything that is known to stand in the way. Changes nothing.
-///
-/// # Errors
-/// A management cluster or a MAAS that cannot be asked, and [`Refused`](ErrorKind::Refused) with all that is wrong in the document.
+/// Returns the changes that a document requires, with all known blockers. Makes no writes. Fails with `Refused` if the
+/// document is invalid.
 pub(super) async fn plan_changes(
     context: &Context,
     source: DocumentRef<'_>,
     report: Option<&Reporter>,
 ) -> Result<StagedChanges, Error> {
     let (document, positions) = source.into_owned();
-    // Whoever has read the document from a file has read its addons, too.
+    // A document that was loaded from a file already contains its addons.
     let document = with_addons(&document, "")?;
     let name = &document.name;
     let refused = |refused: Refused| {
@@ -118,7 +116,7 @@ pub(super) async fn plan_changes(
         ..StagedChanges::default()
     };
     if staged.blockers.iter().all(is_capacity_problem) {
-        // The API server would refuse more than one minor version at a time.
+        // The API server rejects an upgrade by more than one minor version.
         let first = step_objects.first().map_or(&[][..], |(_, objects)| objects);
         let candidates = objects.iter().map(|object| {
             let first = first.iter().find(|it| is_control_plane(it));
@@ -170,7 +168,7 @@ pub(super) async fn plan_changes(
     Ok(staged)
 }
 
-/// The objects of a cluster that say what its machines are made from.
+/// Returns the pool objects, templates and MaasCluster from which the cluster's machines are created.
 async fn fetch_machine_config(
     context: &Context,
     observed: &ObservedCluster,
@@ -180,7 +178,7 @@ async fn fetch_machine_config(
     };
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
     let mut objects = context.list_kinds(&templates, cluster.name()).await?;
-    // Templates that `kubectl` has applied do not carry the cluster's name.
+    // Templates that were applied with `kubectl` lack the cluster label.
     let infrastructure = cluster.text("/spec/infrastructureRef/name");
     let named = observed.pool_objects().flat_map(template_refs);
     let named: BTreeSet<(&str, &Kind)> = named
@@ -197,7 +195,7 @@ async fn fetch_machine_config(
     Ok(objects)
 }
 
-/// Why the name is not free: a cluster that was made otherwise would lose its control plane.
+/// Rejects a cluster of the same name that was created in another way: it would lose its control plane.
 fn check_name_conflict(
     context: &Context,
     observed: &ObservedCluster,
@@ -222,7 +220,7 @@ fn check_name_conflict(
     })
 }
 
-/// Has the API server and the controllers judge the objects, and says what would become of them.
+/// Returns each object before and after a server-side dry run. Rejected objects become blockers.
 async fn dry_run_objects<'o>(
     context: &Context,
     objects: impl Iterator<Item = &'o Object>,
@@ -241,7 +239,7 @@ async fn dry_run_objects<'o>(
         let (object, before, after) = outcome?;
         let after = match after {
             Ok(after) => after,
-            // The namespace is made later.
+            // The namespace is created later.
             Err(error) if error.kind() == ErrorKind::NotFound && before.is_none() => object.clone(),
             Err(error)
                 if matches!(
@@ -262,7 +260,7 @@ async fn dry_run_objects<'o>(
     Ok(pairs)
 }
 
-/// The templates that machines are made from now, and those that they would be made from.
+/// Returns the current and the desired templates by name.
 async fn fetch_templates(
     context: &Context,
     pairs: &[ObjectDiff],
@@ -278,7 +276,7 @@ async fn fetch_templates(
     Ok(all.map(|it| (it.name().to_owned(), it)).collect())
 }
 
-/// What else belongs to a cluster: its pools, what watches them, and its addons.
+/// Lists a cluster's worker pools, health checks and addons.
 async fn list_related_objects(
     context: &Context,
     observed: &ObservedCluster,
@@ -296,7 +294,7 @@ async fn list_related_objects(
     context.list_kinds(&kinds, cluster.name()).await
 }
 
-/// What an earlier document had and this one has not. Pools of others stay, and are mentioned.
+/// Returns the driver's objects that the document no longer contains. Warns about pools that other tools manage.
 fn find_surplus(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem>) -> Vec<Object> {
     let found = others.iter().cloned();
     let is_wanted = |object: &Object| wanted.iter().any(|it| it.key() == object.key());
@@ -314,7 +312,8 @@ fn find_surplus(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem
     ours
 }
 
-/// What MAAS lacks. The machines of a cluster that exists are its own already: what it waits for is told as it goes.
+/// Returns the preflight problems in MAAS. Capacity is ignored for an existing cluster, whose machines are already
+/// allocated: a shortage is reported as a stall.
 fn maas_problems(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Problem> {
     let checks = preflight.checks.iter();
     let checks = checks.filter(|check| check.name != CheckName::Document);
@@ -324,7 +323,7 @@ fn maas_problems(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Pr
             is_new || check.name != CheckName::Machines || is_unfit
         });
         problems.cloned().map(|problem| {
-            // The provider has a key of its own.
+            // The provider uses its own API key.
             let is_about_key =
                 check.name == CheckName::MaasKey && problem.code == Code::ForbiddenRole.as_str();
             match is_about_key {

@@ -1,4 +1,4 @@
-//! What Cluster API's provider needs of MAAS: it asks for nothing before it takes machines, and repeats for ever what fails.
+//! Preflight checks against MAAS. The provider validates nothing before it allocates, and retries failures forever.
 
 use cluster_api::{Options, zone_sizes};
 use lifecycle_core::spec::ClusterDocument;
@@ -14,10 +14,8 @@ use crate::preflight::maas::check_vm_host_capacity;
 use crate::preflight::{access_failure_checks, maas};
 use crate::{Check, CheckName, Preflight, Problem};
 
-/// Whether MAAS has what a cluster needs that Cluster API carries out: the image, enough free machines by what the provider asks for, zones, resource
-/// pools, the domain, and an administrator's key. Changes nothing.
-///
-/// It never fails: what cannot be read is a finding.
+/// Checks that MAAS has what a Cluster API cluster needs: the image, free machines, zones, resource pools, the domain
+/// and an admin API key. Changes nothing and never fails: errors become findings.
 pub async fn check(
     client: &maas_client::Client,
     document: &ClusterDocument,
@@ -25,7 +23,7 @@ pub async fn check(
 ) -> Preflight {
     let mut document = document.clone();
     document.managed_by = ManagedBy::ClusterApi;
-    // The provider takes a name without a system for an uploaded image.
+    // The provider treats a name without an OS prefix as a custom image.
     if let Some(image) = document.image.as_mut().filter(|image| !image.contains('/')) {
         image.insert_str(0, "custom/");
     }
@@ -49,7 +47,7 @@ pub async fn check(
     Preflight::from_checks(checks, None).located(positions)
 }
 
-/// What keeps the document from becoming manifests. What these leave out is said when they are written.
+/// Checks that the document converts to manifests. Omitted fields are reported when the manifests are rendered.
 fn check_expressible(document: &ClusterDocument) -> Check {
     let mut document = document.clone();
     document.addons.clear();
@@ -76,14 +74,14 @@ fn check_admin_key(inventory: &MaasInventory) -> Check {
     Check::failed(CheckName::MaasKey, inventory.describe_user(), problem)
 }
 
-/// Machines of one pool in one zone: a MachineDeployment, or a part of the control plane.
+/// The machines of one pool in one zone: a MachineDeployment, or a part of the control plane.
 struct ZoneGroup {
     path: String,
     pool: String,
     spec: PoolSpec,
 }
 
-/// What the provider asks MAAS for: nothing of disks and architecture.
+/// Splits the pools by zone, and drops the constraints that the provider ignores, such as architecture.
 fn zone_groups(plan: &ClusterSpec) -> Vec<ZoneGroup> {
     let mut groups = Vec::new();
     for (path, pool) in maas::pool_paths(plan) {

@@ -1,4 +1,4 @@
-//! What `apply` would do with a cluster, whether it exists or not.
+//! Previews and checks of `apply`, for new and existing clusters.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +39,7 @@ pub(super) fn preview_apply<'a>(
             && !replacement.is_approved_by(staged.observed.approval_annotation());
         if staged.blockers.is_empty() {
             let plan = simulate_rollout(context, document, &staged).await?;
-            // Cluster API begins all the same, and waits for what is missing.
+            // Cluster API starts despite a shortage, and waits for machines.
             let missing = plan.blockers.iter().cloned().map(Problem::from);
             let missing = missing.map(Problem::into_warning);
             preview.warnings = missing.filter(is_capacity_problem).collect();
@@ -47,7 +47,7 @@ pub(super) fn preview_apply<'a>(
             preview.without_workers_s = worker_outage_s(document, &preview.plan);
         }
         let nodes = staged.observed.nodes().into_iter();
-        // An earlier change may still be going on: `apply` waits for it.
+        // An earlier rollout may still be in progress. `apply` waits for it.
         let outdated = staged.observed.outdated_nodes();
         preview.replaces = nodes
             .filter(|node| staged.replaces_node(node) || outdated.contains(&node.name))
@@ -81,16 +81,16 @@ pub(super) fn preview_apply<'a>(
     })
 }
 
-/// How it goes step by step, or what is missing for it.
+/// Runs the lifecycle engine to get the steps and the duration of the rollout, or its blockers.
 pub(super) async fn simulate_rollout(
     context: &Context,
     document: &ClusterDocument,
     staged: &StagedChanges,
 ) -> Result<Plan, Error> {
     let mut target = document.plan();
-    // No gateway of Palette takes part.
+    // No Palette gateway is involved.
     target.pcg_id = None;
-    // That there are these resource pools was checked.
+    // Preflight has verified that these resource pools exist.
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
     let (machines, subnets) = tokio::try_join!(
@@ -99,7 +99,7 @@ pub(super) async fn simulate_rollout(
     )?;
     let observed = &staged.observed;
     let mut look = observed.to_status(context.now_ms());
-    // What has no machine yet is made by the plan, or goes by itself.
+    // A node without a machine is either created by the plan or removed by Cluster API.
     look.nodes.retain(|node| observed.has_machine(&node.uid));
     let present = observed.cluster.as_ref();
     let present = present.map(|_| observed_spec(&target, &staged.replaced_pools(), observed));
@@ -133,7 +133,7 @@ pub(super) async fn simulate_rollout(
     Ok(plan)
 }
 
-/// The cluster as its objects have it, as the engine sees it.
+/// Returns the engine's spec for the cluster's current objects.
 fn observed_spec(
     target: &ClusterSpec,
     replaced: &BTreeSet<&str>,
@@ -171,7 +171,7 @@ pub(super) fn check_document<'a>(
     })
 }
 
-/// The same where no kubeconfig leads to a management cluster: the check says why.
+/// Runs only the MAAS checks, when no management cluster is configured. `reason` explains the skipped check.
 pub(crate) async fn check_maas_only(
     maas: &maas_client::Client,
     source: DocumentRef<'_>,

@@ -1,4 +1,4 @@
-//! The way of a cluster in Cluster API to what its document describes: the objects are applied stage by stage, each when the one before has become true.
+//! The `apply` operation: approval, the reconciler that applies one stage at a time, and template cleanup.
 
 use std::collections::BTreeSet;
 
@@ -31,41 +31,38 @@ use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::{Look, count};
 use crate::{AppliedCluster, ApplyOptions, DocumentRef, Resource};
 
-/// A controller may need a moment to begin: then one poll that finds all well says nothing.
+/// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
 const SETTLED_POLLS: u32 = 2;
 
-/// A cluster that is being made as described.
 struct ApplyReconciler<'a> {
     context: &'a Context,
     source: DocumentRef<'a>,
     watch: ClusterWatcher<'a>,
-    /// How it was seen before anything is applied.
+    /// The observation from planning, which the first iteration reuses.
     first: Option<ObservedCluster>,
-    /// What is left to do, if it was just compared.
+    /// The remaining changes, if this iteration has computed them.
     staged: Option<StagedChanges>,
-    /// Whether what was applied last is about the control plane alone.
+    /// Whether to wait only for the control plane to settle.
     is_control_plane_only: bool,
-    /// Whether a step ended before its end: then the rest is found by another comparison.
+    /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,
-    /// So many polls running all was as asked for, and how many it takes.
+    /// Consecutive polls that found the cluster settled.
     settled_polls: u32,
     required_polls: u32,
-    /// What is approved: see [`ReplacementTargets`](crate::plan::approval::ReplacementTargets).
+    /// The approved [`ReplacementTargets`](crate::plan::approval::ReplacementTargets), as text.
     approved: String,
-    /// Where the cluster is, for what somebody has agreed to.
     place: Place,
     losses: ClusterLosses,
-    /// The names of the objects that were applied, and the objects of each stage.
+    /// The names of the applied objects.
     applied: BTreeSet<String>,
     stages: Vec<Vec<Object>>,
     uid: String,
 }
 
-/// What is sent to the management cluster.
 enum Step {
-    /// A stage, with the machines that go first from pools that get smaller.
+    /// A stage, with the Machines to mark for deletion first.
     Apply(Stage, Vec<String>, Permit),
-    /// Objects that the document no longer has.
+    /// Objects that the document no longer contains.
     Remove(Vec<Object>, Permit),
 }
 
@@ -99,7 +96,7 @@ impl<'a> ApplyReconciler<'a> {
         }
     }
 
-    /// Whether somebody has agreed to what is left to do.
+    /// Checks the remaining changes against the saved plan and the loss limit.
     fn permit(&self, staged: &StagedChanges) -> Result<Permit, Error> {
         let document = self.source.document();
         let needed = staged.required_agreement(document, self.place.clone());
@@ -140,7 +137,7 @@ impl<'a> ApplyReconciler<'a> {
         let cluster = context.get(&CLUSTER, name).await?;
         let uid = cluster.as_ref().map_or("", Object::uid);
         if exists && uid != self.uid {
-            // Somebody has deleted it in between. What was applied since is nobody's.
+            // The cluster was deleted concurrently, so the objects that were just applied are orphans.
             for object in applied.iter().chain(&cluster) {
                 context.delete(object, permit).await?;
             }
@@ -230,7 +227,7 @@ impl Reconciler for ApplyReconciler<'_> {
                 }
             });
         };
-        // An earlier run may have left the control plane at work, or a pool whose turn comes before.
+        // An earlier run may still be replacing the control plane, or a pool that comes earlier in the order.
         let is_control_plane_only = staged.stages[at].is_control_plane_only;
         let waits_for_control_plane = !is_control_plane_only
             && !staged.replaced_pools().is_empty()
@@ -245,7 +242,7 @@ impl Reconciler for ApplyReconciler<'_> {
         }
         let permit = permit()?;
         let stage = staged.stages.swap_remove(at);
-        // What was applied and differs again is somebody else's will.
+        // If an applied stage differs again, another client has changed it.
         if self.stages.contains(&stage.objects) {
             return Err(concurrent_change_error(name, &staged.changes));
         }
@@ -364,7 +361,7 @@ async fn apply_document(
     })
 }
 
-/// Says which nodes go, and notes on the cluster that this is approved, before anything is changed. Whether there is such a note now.
+/// Announces the replaced nodes and records the approval. Returns whether an annotation must be cleared later.
 async fn approve_replacement(
     context: &Context,
     source: DocumentRef<'_>,
@@ -392,8 +389,7 @@ async fn approve_replacement(
     Ok(true)
 }
 
-/// Removes templates that nothing refers to, earlier ones and those that this operation `applied` itself. That they stay would do no harm, so no
-/// failure is one of the operation.
+/// Deletes unreferenced templates. Errors are ignored, because leftover templates are harmless.
 async fn delete_unused_templates(
     context: &Context,
     cluster: &str,
@@ -416,7 +412,7 @@ async fn list_unused_templates(
 ) -> Result<Vec<Object>, Error> {
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
     let mut templates = context.list_kinds(&templates, cluster).await?;
-    // Sets without machines name theirs, too: Cluster API goes back to them.
+    // Empty MachineSets count too, because Cluster API can reuse them.
     let users = [
         &CONTROL_PLANE,
         &MACHINE_DEPLOYMENT,
@@ -428,7 +424,7 @@ async fn list_unused_templates(
     let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
     let used: BTreeSet<&str> = named.chain(cloned).collect();
     let is_unused = |template: &Object| {
-        // Another program may have made it a moment ago, and refer to it in the next.
+        // Another process may have just created the template and be about to refer to it.
         let is_old = template
             .created_ms()
             .is_some_and(|at_ms| at_ms < started_ms);

@@ -1,4 +1,4 @@
-//! In which order the objects of a document are applied. Pure.
+//! The changes of one `apply` and their order: stages, upgrade steps and scale-down targets. No I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,38 +14,36 @@ use crate::plan::limits::PoolSize;
 use crate::status::NodeSeen;
 use crate::{Change, Problem};
 
-/// What makes a cluster as described.
+/// The changes that bring a cluster to the state in its document.
 #[derive(Default)]
 pub(super) struct StagedChanges {
     pub(super) observed: ObservedCluster,
     pub(super) stages: Vec<Stage>,
-    /// Objects that the document no longer has. They go when all that is new runs.
+    /// Objects that the document no longer contains. They are deleted after the last stage has settled.
     pub(super) surplus: Vec<Object>,
-    /// What goes first from pools that get smaller.
     pub(super) leaving: Vec<ScaleDownTarget>,
     pub(super) changes: Vec<Change>,
-    /// The objects whose machines are replaced, by name.
+    /// The names of the pool objects whose machines are replaced.
     pub(super) replaced_owners: BTreeSet<String>,
-    /// The uids of machines that were left behind, and are replaced now.
+    /// The UIDs of outdated machines that `OnDelete` has kept and that are now replaced.
     pub(super) overdue_machines: BTreeSet<String>,
-    /// The objects that are not yet as they would be applied, by kind and name.
+    /// The kind and name of each object that applying would change.
     pub(super) differing: BTreeSet<(String, String)>,
     pub(super) warnings: Vec<Problem>,
-    /// That more machines are replaced than there are. It is news before the change only.
+    /// Warns that the control plane is replaced more than once. Only previews show it.
     pub(super) multi_step_warning: Option<Problem>,
-    /// How many versions lie between: for each, the control plane is replaced once more.
+    /// The control plane is replaced once more for each intermediate minor version.
     pub(super) intermediate_versions: u32,
     pub(super) blockers: Vec<Problem>,
 }
 
 impl StagedChanges {
-    /// Whether something of a stage is still to be applied.
     pub(super) fn is_pending(&self, stage: &Stage) -> bool {
         let mut objects = stage.objects.iter();
         objects.any(|object| self.differing.contains(&object.key()))
     }
 
-    /// Whether the provider looks for machines: for a new cluster, for a change, and for an earlier one that still goes on.
+    /// Returns whether the provider may allocate machines: for a new cluster, a change or an unfinished rollout.
     pub(super) fn allocates_machines(&self) -> bool {
         let observed = &self.observed;
         observed.cluster.is_none()
@@ -53,7 +51,6 @@ impl StagedChanges {
             || !observed.outdated_nodes().is_empty()
     }
 
-    /// The pools whose nodes are replaced.
     pub(super) fn replaced_pools(&self) -> BTreeSet<&str> {
         let changes = self.changes.iter();
         let replacing = changes.filter(|change| change.replaces_nodes());
@@ -64,14 +61,13 @@ impl StagedChanges {
         pools.collect()
     }
 
-    /// Whether this node is replaced.
     pub(super) fn replaces_node(&self, node: &NodeSeen) -> bool {
         self.overdue_machines.contains(&node.uid)
             || (self.replaced_pools().contains(&*node.pool)
                 && self.observed.is_owned_by(&node.uid, &self.replaced_owners))
     }
 
-    /// What replaces nodes, and their names. Those that never had a machine are no loss.
+    /// Returns the replacement to approve and the names of its nodes, excluding nodes without a machine.
     pub(super) fn replacement(
         &self,
         document: &ClusterDocument,
@@ -87,7 +83,6 @@ impl StagedChanges {
         )
     }
 
-    /// The pools as Cluster API was asked to have them.
     pub(super) fn pool_sizes(&self, document: &ClusterDocument) -> Vec<PoolSize> {
         let (plan, replaced) = (document.plan(), self.replaced_pools());
         let owners = self.observed.pool_objects().map(|owner| {
@@ -102,7 +97,7 @@ impl StagedChanges {
         owners.collect()
     }
 
-    /// What makes the cluster as described takes and costs.
+    /// Returns the agreement that these changes require: the machines to allocate and to release.
     pub(super) fn required_agreement(&self, document: &ClusterDocument, place: Place) -> Agreement {
         let mut needed = Agreement::for_apply(document, place);
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
@@ -119,14 +114,14 @@ impl StagedChanges {
     }
 }
 
-/// Objects that are applied together, and what has to be as asked for before the next stage.
+/// Objects that are applied together, and must settle before the next stage.
 pub(super) struct Stage {
     pub(super) description: String,
     pub(super) objects: Vec<Object>,
     pub(super) is_control_plane_only: bool,
 }
 
-/// The control plane before the workers wherever its machines are replaced, and one minor version after the other.
+/// Orders the objects by minor version. If the control plane is replaced, it comes before the workers.
 pub(super) fn build_stages(
     steps: Vec<(&ClusterDocument, Vec<Object>)>,
     staged: &StagedChanges,
@@ -158,7 +153,7 @@ pub(super) fn build_stages(
         let version = step.kubernetes_version.map(|it| it.to_string());
         let version = version.unwrap_or_default();
         if is_last && !replaces {
-            // The control plane has it by then.
+            // The control plane already has this version at this stage.
             let is_behind = |it: &Object| {
                 let now = it.text("/spec/template/spec/version");
                 !version.is_empty() && now.trim_start_matches('v') != version
@@ -205,8 +200,8 @@ pub(super) fn build_stages(
     stages
 }
 
-/// Objects in the order of their turns, each with the names of the pools that it is about: those whose machines are replaced wait for each other where
-/// a document gives an order, and those that it does not name come last.
+/// Splits objects into batches, each with the names of its replaced pools. Replaced pools follow `update_order`, with
+/// unlisted pools last. All other objects are in the first batch.
 fn group_by_update_order(
     objects: Vec<Object>,
     order: &[String],
@@ -217,7 +212,7 @@ fn group_by_update_order(
         .machines
         .iter()
         .filter(|it| it.is_outdated());
-    // An earlier run may have left a pool at work.
+    // An earlier run may have left a rollout in progress.
     let mut replaced: BTreeSet<&str> = outdated.map(pool_name).collect();
     replaced.extend(staged.replaced_pools());
     let place = |object: &Object| {
@@ -252,10 +247,10 @@ fn format_pool_suffix(pools: &BTreeSet<String>) -> String {
     }
 }
 
-/// Workers may be so many minor versions behind their control plane.
+/// Maximum number of minor versions by which workers may lag behind the control plane.
 pub(super) const MAX_WORKER_SKEW: u32 = 3;
 
-/// The documents to apply one after the other, the wanted one last. `images` are those of MAAS.
+/// Returns one document for each minor version up to the desired one. `images` are the image names in MAAS.
 pub(super) fn upgrade_path(
     document: &ClusterDocument,
     now: Option<Version>,
@@ -294,7 +289,6 @@ pub(super) fn upgrade_path(
     Ok(steps)
 }
 
-/// That the control plane is replaced more than once, if it is.
 pub(super) fn multi_step_warning(steps: &[ClusterDocument]) -> Option<Problem> {
     let versions = steps.iter().filter_map(|step| step.kubernetes_version);
     let versions: Vec<String> = versions.map(|version| version.to_string()).collect();
@@ -308,7 +302,7 @@ pub(super) fn multi_step_warning(steps: &[ClusterDocument]) -> Option<Problem> {
     (count > 1).then(|| problem.into_warning())
 }
 
-/// The newest image with this minor version; one that is named like the wanted image comes first.
+/// Returns the newest image with this minor version, preferring the family of the document's image.
 fn find_image(
     document: &ClusterDocument,
     images: &[String],
@@ -324,17 +318,16 @@ fn find_image(
     best.map(|(version, image)| (version, image.clone()))
 }
 
-/// A machine that goes before the others of its pool.
+/// A machine that is deleted first when its pool scales down.
 #[derive(Debug, PartialEq)]
 pub(super) struct ScaleDownTarget {
     pub(super) pool: String,
     node: String,
-    /// The name of its object.
+    /// The name of the Machine object.
     pub(super) machine: String,
 }
 
 impl ScaleDownTarget {
-    /// Says so where the change of its pool is told.
     pub(super) fn add_to_changes(&self, changes: &mut [Change]) {
         for change in changes {
             match change {
@@ -347,7 +340,7 @@ impl ScaleDownTarget {
     }
 }
 
-/// As many machines as the pools lose, and what is to be said of names that choose none. Each zone of a pool has a size of its own.
+/// Resolves `remove_first`, up to the number of machines that each zone loses. Warns about names without effect.
 pub(super) fn select_scale_down_targets(
     document: &ClusterDocument,
     objects: &[Object],
@@ -369,7 +362,7 @@ pub(super) fn select_scale_down_targets(
             if reductions.values().sum::<u32>() == 0 {
                 break;
             }
-            // MAAS shows a machine with its domain.
+            // MAAS shows hostnames with their domain.
             let host = name.split('.').next().unwrap_or_default();
             let mut machines = observed
                 .machines
@@ -404,7 +397,6 @@ pub(super) fn select_scale_down_targets(
     (leaving, problems)
 }
 
-/// Whether more machines in MAAS would be enough.
 pub(super) fn is_capacity_problem(problem: &Problem) -> bool {
     problem.code == Code::Capacity.as_str()
 }

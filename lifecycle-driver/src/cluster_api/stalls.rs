@@ -1,4 +1,4 @@
-//! What a cluster waits for that does not come by itself: since when, why, and what would help. Pure.
+//! Diagnoses why a rollout is stalled: the cause, its age and a remedy. No I/O.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -11,26 +11,26 @@ use super::observe::{ClusterState, ObservedCluster, join_lines, pool_name};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
-/// Steps that usually take minutes are worth a word after this time.
+/// A step that usually takes minutes is reported after this time.
 const SLOW_STEP_MS: Millis = 15 * MINUTE_MS;
-/// Servers need long to start: until then nobody is bothered with a deployment.
+/// Machines boot slowly, so a deployment is reported only after this time.
 const SLOW_DEPLOYMENT_MS: Millis = 60 * MINUTE_MS;
 
 const NO_MACHINE_HINT: &str = "give such a machine free in MAAS or add one, or ask for less in the document; it then goes on by itself, at the latest after 17 minutes";
 const NO_SPARE_HINT: &str = "give such a machine free in MAAS or add one, and it goes on by itself after 17 minutes at the latest; `rolling_update: contract_first` needs no spare one";
 
-/// One reason for waiting.
+/// One reason why a cluster makes no progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Stall {
-    /// The pool or the machine that waits, for people.
+    /// The display name of the affected pool or cluster.
     pub(super) subject: String,
     pub(super) reason: String,
     pub(super) help: Cow<'static, str>,
     pub(super) code: ErrorKind,
     pub(super) since_ms: Option<Millis>,
-    /// How old it is before it is reported.
+    /// Minimum age at which the stall is reported.
     after_ms: Millis,
-    /// Whether waiting does harm, and nobody but the user can end it.
+    /// Whether waiting does harm and only the user can resolve the stall.
     pub(super) is_fatal: bool,
 }
 
@@ -66,7 +66,6 @@ impl Stall {
             .map_or(0, |since_ms| (now_ms - since_ms).max(0))
     }
 
-    /// As a warning: how long, why, and what would help.
     pub(super) fn to_warning(&self, now_ms: Millis) -> Problem {
         let age_ms = self.age_ms(now_ms);
         let seconds = u32::try_from(age_ms / 1000).unwrap_or(u32::MAX);
@@ -85,7 +84,7 @@ impl Stall {
     }
 }
 
-/// What MAAS was asked for when it had no machine, in words.
+/// Summarizes the constraints in a MAAS allocation error.
 fn describe_unmet_constraints(message: &str) -> String {
     let resolved = message.split("resolved to \"").nth(1);
     let resolved = resolved.and_then(|rest| rest.split('"').next());
@@ -114,7 +113,7 @@ fn describe_unmet_constraints(message: &str) -> String {
     format!("no machine{with} is free{within}")
 }
 
-/// MAAS's own words in what the provider says, without the steps that led there.
+/// Strips the provider's error chain from a MAAS message.
 fn extract_maas_message(message: &str) -> String {
     let text = message.split_once("message: ").map_or(message, |it| it.1);
     let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {
@@ -128,8 +127,8 @@ fn extract_maas_message(message: &str) -> String {
     text.trim_end_matches('.').to_owned()
 }
 
-/// A machine that should run and does not, by its state in MAAS: the provider says `MachinePoweredOff` of one that is being deployed, and nothing of one
-/// that has run before.
+/// Detects a deployed machine that is off. The provider's `MachinePoweredOff` reason is unreliable: it appears during
+/// deployment, and not for a machine that has run before.
 fn power_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
     let is_on = maas_machine.0.pointer("/status/machinePowered") == Some(&true.into());
     if is_on || maas_machine.text("/status/machineState") != "Deployed" {
@@ -140,14 +139,14 @@ fn power_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option
     Some(stall.since(machine.condition("Ready")?.since_ms))
 }
 
-/// Whether the provider asks for one zone only because it had a machine there that failed.
+/// Returns whether the provider is restricted to a zone only because a machine failed there.
 fn is_bound_to_zone(machine: &Object, maas_machine: &Object) -> bool {
     let has_zone = |object: &Object| !object.text("/spec/failureDomain").is_empty();
     let had_machine = !maas_machine.text("/status/hostname").is_empty();
     had_machine && has_zone(maas_machine) && !has_zone(machine)
 }
 
-/// Why there is no machine, or none that works, as the provider says.
+/// Detects a failed or slow allocation or deployment.
 fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
     let condition = maas_machine.condition("MachineDeployed")?;
     if condition.status == "True" {
@@ -190,13 +189,13 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
     Some(stall.since(condition.since_ms))
 }
 
-/// Why nobody reaches the cluster's API server by its name.
+/// Detects an API server that is unreachable by its DNS name.
 fn endpoint_stall(cluster: &Object) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
     if condition.status == "True" || cluster.deleted_at_ms().is_some() {
         return None;
     }
-    // The API server's silence is among the provider's reasons, also before there is a machine for it.
+    // The provider lists `APIServerAvailable` even before a control plane machine exists.
     let (unreachable, reasons): (Vec<&str>, Vec<&str>) = condition
         .message
         .lines()
@@ -214,7 +213,7 @@ fn endpoint_stall(cluster: &Object) -> Option<Stall> {
     Some(stall.since(condition.since_ms).report_after(MINUTE_MS))
 }
 
-/// Why a machine that runs is no node, or one that is not ready.
+/// Detects a deployed machine whose node has not joined or is not ready.
 fn node_health_stall(machine: &Object, subject: &str) -> Option<Stall> {
     let condition = machine.condition("NodeHealthy")?;
     if condition.status == "True" {
@@ -249,7 +248,7 @@ fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
     has_message.then(|| stall.since(Some(since_ms)).report_after(5 * MINUTE_MS))
 }
 
-/// Everything that does not move, each reason once for each pool, the oldest first.
+/// Returns each cause once for each pool, oldest first.
 pub(super) fn find_stalls(observed: &ObservedCluster) -> Vec<Stall> {
     let mut stalls: Vec<Stall> = Vec::new();
     let Some(cluster) = &observed.cluster else {
@@ -282,7 +281,7 @@ pub(super) fn find_stalls(observed: &ObservedCluster) -> Vec<Stall> {
         }
     }
     if observed.state() == ClusterState::Updating {
-        // Then a machine more is needed only for a while.
+        // A rolling update needs the extra machine only temporarily.
         let short = stalls
             .iter_mut()
             .filter(|stall| stall.help == NO_MACHINE_HINT);
@@ -332,7 +331,7 @@ mod tests {
         );
         let help = "`kubectl delete machine edge-workers-5467t-dkgq9` has it look in every zone";
         assert!(stalls[0].help.ends_with(help), "{stalls:?}");
-        // A pool that is to be in this zone does not get around it.
+        // The hint does not apply if the pool itself requires this zone.
         observed.machines[0].0["spec"]["failureDomain"] = "zone-a".into();
         assert_eq!(find_stalls(&observed)[0].help, NO_MACHINE_HINT);
     }
@@ -342,7 +341,7 @@ mod tests {
         let mut observed = snapshot!("provider-deploying");
         observed.at_ms += 20 * MINUTE_MS;
         assert_eq!(warnings(&observed), [""; 0]);
-        // It looked while the machine started, and looks again only after five minutes.
+        // The provider polled during boot, and polls again only after five minutes.
         for condition in deployed_conditions(&mut observed) {
             condition["reason"] = "MachinePoweredOff".into();
         }

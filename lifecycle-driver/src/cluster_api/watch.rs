@@ -1,4 +1,4 @@
-//! Looking at a cluster again and again, and reporting what is new.
+//! Polls a cluster and reports its changes and stalls as events.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -16,20 +16,20 @@ use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::status::machines::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, cluster_timeout_error};
 
-/// A reason for waiting is told again when it has become so much older, and at least this old.
+/// A stall is reported again when its age has doubled and is at least this long.
 const MIN_REPEAT_AGE_MS: Millis = 10 * 60_000;
 
-/// So many polls running a hopeless state lasts before it ends an operation: controllers need a moment for a change.
+/// Consecutive polls with a fatal stall that fail an operation. Controllers need time to react to a fix.
 const FATAL_STALL_POLLS: u32 = 3;
 
-/// What the provider does after a failure. It gives back a machine that is marked as broken, too, and MAAS then has it as Ready.
+/// The provider also releases a machine that is marked broken, which makes it Ready again.
 fn describe_provider_retry(hostname: &str) -> String {
     format!(
         ". The provider gives it back and takes one of the same zone, perhaps {hostname} again: `palette-maas maas machine update {hostname} --pool OTHER` keeps it away"
     )
 }
 
-/// The reasons for waiting that are new, or have become much older since they were told. One that has ended and comes again is new.
+/// Returns the stalls that are new, have recurred or are due to be repeated, and updates `reported`.
 fn stalls_to_report<'w>(
     reported: &mut BTreeMap<String, Millis>,
     stalls: &'w [Stall],
@@ -50,32 +50,29 @@ fn stalls_to_report<'w>(
     due
 }
 
-/// A machine of a cluster, as what an operation has to answer for.
 pub(super) fn machine_resource(machine: &MachineSeen) -> Resource {
     Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
 }
 
-/// A cluster under watch: remembers what was seen, so that each poll tells only what is new.
+/// Remembers the last poll, so that each poll reports only changes.
 pub(super) struct ClusterWatcher<'a> {
     pub(super) context: &'a Context,
     pub(super) name: &'a str,
     pub(super) last: Look,
-    /// How old each reason for waiting was when it was told.
+    /// The age of each stall when it was last reported.
     reported: BTreeMap<String, Millis>,
-    /// The same as objects.
     observed: ObservedCluster,
-    /// What it waits for, in words.
     oldest_stall: Option<Stall>,
     fatal_polls: u32,
     allocations: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
-    /// The version of Kubernetes that nodes are to have.
+    /// The desired Kubernetes version of the nodes.
     pub(super) version: String,
 }
 
 impl<'a> ClusterWatcher<'a> {
-    /// Begins with a look whose content is no news.
+    /// Changes are reported relative to `last`.
     pub(super) fn new(context: &'a Context, name: &'a str, last: Look) -> Self {
         Self {
             context,
@@ -92,10 +89,7 @@ impl<'a> ClusterWatcher<'a> {
         }
     }
 
-    /// Looks once, and reports what is new.
-    ///
-    /// # Errors
-    /// [`FailedState`](ErrorKind::FailedState) if waiting does harm; those of the clients.
+    /// Observes the cluster and reports changes. Fails with `FailedState` on a persistent fatal stall.
     pub(super) async fn poll(&mut self, report: &Reporter) -> Result<ObservedCluster, Error> {
         let observed = observe_cluster(self.context, self.name).await?;
         let look = read_status(self.context, &observed, &self.last).await?;
@@ -118,7 +112,6 @@ impl<'a> ClusterWatcher<'a> {
         Ok(observed)
     }
 
-    /// The error of an operation that takes too long: what it waits for.
     pub(super) fn timeout_error(&self) -> Error {
         let passed_ms = self.context.now_ms().saturating_sub(self.started_ms);
         let (_, done, total) = self.progress();
@@ -132,7 +125,7 @@ impl<'a> ClusterWatcher<'a> {
         cluster_timeout_error(self.name, passed_ms, &how_far, &self.last, &reason).with_hint(hint)
     }
 
-    /// How far a creation or a change is.
+    /// Returns `(percent, done, total)`.
     pub(super) fn progress(&self) -> (u8, u32, u32) {
         let (observed, timings) = (&self.observed, &self.context.policy.timings);
         self.last
@@ -148,7 +141,7 @@ pub(super) fn follow_cluster(context: &Context, name: &str) -> Operation<()> {
         let (observed, _) = observe_existing(&context, &name).await?;
         let initial = read_status(&context, &observed, &Look::default()).await?;
         let mut reconciler = FollowReconciler(ClusterWatcher::new(&context, &name, initial));
-        // What is there is the first news.
+        // Report the current state as the first changes.
         reconciler.0.last = Look::default();
         let options = without_timeout(&context.watch);
         Box::pin(reconcile(
@@ -164,13 +157,13 @@ pub(super) fn follow_cluster(context: &Context, name: &str) -> Operation<()> {
 struct FollowReconciler<'a>(ClusterWatcher<'a>);
 
 impl Reconciler for FollowReconciler<'_> {
-    /// Whether the cluster is there.
+    /// Whether the cluster exists.
     type Observation = bool;
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<bool, Error> {
         match self.0.poll(report).await {
-            // Its reason was told: somebody may help.
+            // The stall has been reported, and the user may still resolve it.
             Err(error) if error.kind() == ErrorKind::FailedState => Ok(true),
             observed => Ok(observed?.cluster.is_some()),
         }
