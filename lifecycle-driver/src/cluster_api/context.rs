@@ -22,6 +22,8 @@ use crate::reconcile::poll::retry_up_to;
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
 const WEBHOOK_RETRIES: u32 = 30;
 
+/// The operation name of a server-side apply.
+const APPLY: &str = "kubernetes.apply";
 /// The field manager for server-side apply.
 pub(super) const FIELD_MANAGER: &str = "palette-maas";
 
@@ -118,13 +120,9 @@ impl Context {
     ) -> Result<Object, Error> {
         let path = Kind::for_object(object)?.path(&self.namespace);
         let dry_run = if permit.is_none() { "&dryRun=All" } else { "" };
-        let path = format!(
-            "{path}/{}?fieldManager={FIELD_MANAGER}&fieldValidation=Strict{dry_run}",
-            object.name()
-        );
-        let call = self
-            .api
-            .build_apply_call("kubernetes.apply", &path, &object.0);
+        let query = format!("fieldManager={FIELD_MANAGER}&fieldValidation=Strict{dry_run}");
+        let path = format!("{path}/{}?{query}", object.name());
+        let call = self.api.build_apply_call(APPLY, &path, &object.0);
         let response = self.api.json(&call?).await;
         response.map_err(|error| with_object_context(&error, object))
     }
@@ -239,7 +237,7 @@ impl Context {
             found => Some(found?),
         };
         if let Some(found) = found {
-            if found.deleted_at_ms().is_some() || found.text("/status/phase") == "Terminating" {
+            if found.is_deleting() || found.text("/status/phase") == "Terminating" {
                 let message = format!("the namespace {name} is being deleted");
                 return Err(Error::new(ErrorKind::StateConflict, message)
                     .with_hint("apply the document again when it is gone, or choose another one"));
@@ -249,9 +247,7 @@ impl Context {
         let namespace =
             json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
         let path = format!("{path}?fieldManager={FIELD_MANAGER}");
-        let call = self
-            .api
-            .build_apply_call("kubernetes.apply", &path, &namespace);
+        let call = self.api.build_apply_call(APPLY, &path, &namespace);
         self.api.execute(&call?).await?;
         Ok(true)
     }
@@ -276,9 +272,9 @@ fn with_object_context(error: &Error, object: &Object) -> Error {
     }
     if error.kind() != ErrorKind::StateConflict || conflicts.is_empty() {
         let message = format!("{label}: {}", error.message());
-        let hint = error.hint().map(str::to_owned);
+
         let named = Error::new(error.kind(), message).with_retryable(error.is_retryable());
-        return match hint {
+        return match error.hint() {
             Some(hint) => named.with_hint(hint),
             None => named,
         };

@@ -8,7 +8,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::context::{Context, FIELD_MANAGER};
 use super::maintenance::{check_maintenance, clear_remediation_holds};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
-use super::observe::{ClusterState, ObservedCluster, join_lines, observe_existing, read_status};
+use super::observe::{ClusterState, Snapshot, join_lines, observe_existing, read_status};
 use super::watch::{ClusterWatcher, machine_resource};
 use crate::deletion::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
 use crate::inventory::vm_hosts::check_no_guests;
@@ -28,75 +28,70 @@ const GITOPS_MANAGERS: [(&str, &str); 4] = [
     ("helm-controller", "Flux"),
 ];
 
-pub(super) fn start_delete(context: &Context, name: &str) -> Operation<DeletedCluster> {
-    let (context, name) = (context.clone(), name.to_owned());
-    Operation::start(context.clock.clone(), move |report| async move {
-        delete_cluster(&context, &name, &report).await
+pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluster> {
+    let (ctx, name) = (ctx.clone(), name.to_owned());
+    Operation::start(ctx.clock.clone(), move |report| async move {
+        delete_cluster(&ctx, &name, &report).await
     })
 }
 
-pub(super) async fn preview_deletion(
-    context: &Context,
-    name: &str,
-) -> Result<DeletionPreview, Error> {
-    let (observed, cluster) = &observe_existing(context, name).await?;
-    let before = read_status(context, observed, &Look::default()).await?;
+pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
+    let (observed, cluster) = &observe_existing(ctx, name).await?;
+    let before = read_status(ctx, observed, &Look::default()).await?;
     let held = before.unreleased_machines();
     let held = held.map(|machine| &*machine.system_id).collect();
     let consequence = format!("{name} is not deleted");
     let outcomes = [
-        check_deletable(context, name, cluster, observed).await,
-        check_maintenance(context, observed, &held, &consequence).await,
-        check_no_guests(&context.maas, &held, &consequence).await,
+        check_deletable(ctx, name, cluster, observed).await,
+        check_maintenance(ctx, observed, &held, &consequence).await,
+        check_no_guests(&ctx.maas, &held, &consequence).await,
     ];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let needed = deletion_agreement(observed, name, cluster, context.location().await?);
+    let needed = deletion_agreement(observed, name, cluster, ctx.location().await?);
     Ok(DeletionPreview::new(needed, blockers))
 }
 
 async fn delete_cluster(
-    context: &Context,
+    ctx: &Context,
     name: &str,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
     report.step(format!("looking at {name}"));
-    let (observed, cluster) = &observe_existing(context, name).await?;
-    if cluster.deleted_at_ms().is_none() {
-        check_deletable(context, name, cluster, observed).await?;
+    let (observed, cluster) = &observe_existing(ctx, name).await?;
+    if !cluster.is_deleting() {
+        check_deletable(ctx, name, cluster, observed).await?;
     }
-    let before = read_status(context, observed, &Look::default()).await?;
-    if cluster.deleted_at_ms().is_none() {
+    let before = read_status(ctx, observed, &Look::default()).await?;
+    if !cluster.is_deleting() {
         let held = before.unreleased_machines();
         let held = held.map(|machine| &*machine.system_id).collect();
         let consequence = format!("{name} is not deleted");
-        check_maintenance(context, observed, &held, &consequence).await?;
-        check_no_guests(&context.maas, &held, &consequence).await?;
+        check_maintenance(ctx, observed, &held, &consequence).await?;
+        check_no_guests(&ctx.maas, &held, &consequence).await?;
     }
-    let needed = deletion_agreement(observed, name, cluster, context.location().await?);
-    context
-        .limits
-        .check(&needed, needed.machines_lost(), None)?;
-    let permit = context.limits.permit(&needed, None)?;
+    let needed = deletion_agreement(observed, name, cluster, ctx.location().await?);
+    ctx.limits.check(&needed, needed.machines_lost(), None)?;
+    let permit = ctx.limits.permit(&needed, None)?;
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
-    let resource = resource.in_namespace(&context.namespace);
+    let resource = resource.in_namespace(&ctx.namespace);
     report.update_created(|created| created.put(resource.clone()));
     AllocationTracker::default().record(&before, machine_resource, report);
     report.announce(format!("deleting {name}")).await;
-    clear_remediation_holds(context, observed).await?;
+    clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
         "Cluster API goes on deleting {name}: `delete` again waits for it"
     ));
     let mut backend = ClusterDeletion {
-        watch: ClusterWatcher::new(context, name, before),
+        watch: ClusterWatcher::new(ctx, name, before),
         cluster,
         permit,
         stages: BTreeSet::new(),
     };
     let deletion = DeletionReconciler::new(&mut backend, false);
-    let look = deletion.run(&context.clock, &context.watch, report).await?;
+    let look = deletion.run(&ctx.clock, &ctx.watch, report).await?;
     report.record_removed(&resource);
-    report.step(format!("the namespace {} stays", context.namespace));
+    report.step(format!("the namespace {} stays", ctx.namespace));
     let host = cluster.text("/spec/controlPlaneEndpoint/host");
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -104,33 +99,33 @@ async fn delete_cluster(
         duration_s: report.duration_s(),
         leftovers: leftover_machines(&look, machine_resource),
         machines: look.machines.clone(),
-        dns_names: find_leftover_dns_names(context, name, host, report).await,
-        objects: find_leftover_objects(context, name).await?,
+        dns_names: find_leftover_dns_names(ctx, name, host, report).await,
+        objects: find_leftover_objects(ctx, name).await?,
     })
 }
 
 /// Also finds similar names: the provider can create a second record if it reconciles again too soon.
 async fn find_leftover_dns_names(
-    context: &Context,
+    ctx: &Context,
     cluster: &str,
     host: &str,
     report: &Reporter,
 ) -> Vec<Leftover> {
     let mut names = Vec::new();
     if !host.is_empty() {
-        names = leftover_dns_names(&context.maas, cluster, &[host.to_owned()], report).await;
+        names = leftover_dns_names(&ctx.maas, cluster, &[host.to_owned()], report).await;
     }
-    let mut similar = leftover_dns_names(&context.maas, cluster, &[], report).await;
+    let mut similar = leftover_dns_names(&ctx.maas, cluster, &[], report).await;
     similar.retain(|name| !names.contains(name));
     [names, similar].concat()
 }
 
 /// Rejects a cluster that a GitOps tool manages, that has no document, or that hosts the controllers.
 async fn check_deletable(
-    context: &Context,
+    ctx: &Context,
     name: &str,
     cluster: &Object,
-    observed: &ObservedCluster,
+    observed: &Snapshot,
 ) -> Result<(), Error> {
     let refused = |message: String| Error::refused(Code::Unsupported.as_str(), message);
     let managers = cluster.field_managers();
@@ -141,12 +136,11 @@ async fn check_deletable(
     }
     if !managers.contains(&FIELD_MANAGER) && cluster.label(::cluster_api::CLUSTER_LABEL).is_none() {
         let by = managers.join(" and ");
-        return Err(
-            refused(format!("{name} was not made from a document, but by {by}"))
-                .with_hint("whoever made it can delete it, with its machines and their data"),
-        );
+        let message = format!("{name} was not made from a document, but by {by}");
+        let hint = "whoever made it can delete it, with its machines and their data";
+        return Err(refused(message).with_hint(hint));
     }
-    if is_self_hosted(context, observed).await? {
+    if is_self_hosted(ctx, observed).await? {
         return Err(refused(format!(
             "the controllers of Cluster API run on {name} itself: it cannot delete itself to the end"
         ))
@@ -156,11 +150,8 @@ async fn check_deletable(
 }
 
 /// Returns whether the management cluster runs on this cluster's machines.
-async fn is_self_hosted(context: &Context, observed: &ObservedCluster) -> Result<bool, Error> {
-    let nodes = context
-        .api
-        .list("kubernetes.nodes", "/api/v1/nodes", "")
-        .await;
+async fn is_self_hosted(ctx: &Context, observed: &Snapshot) -> Result<bool, Error> {
+    let nodes = ctx.api.list("kubernetes.nodes", "/api/v1/nodes", "").await;
     // Skip the check if the user may not list nodes.
     let nodes: Vec<Object> = tolerate(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
     let id = |object: &Object| object.text("/spec/providerID").to_owned();
@@ -170,7 +161,7 @@ async fn is_self_hosted(context: &Context, observed: &ObservedCluster) -> Result
 }
 
 /// Returns the applied objects that are not garbage-collected with the cluster.
-async fn find_leftover_objects(context: &Context, name: &str) -> Result<Vec<Leftover>, Error> {
+async fn find_leftover_objects(ctx: &Context, name: &str) -> Result<Vec<Leftover>, Error> {
     let kinds = [
         &MACHINE_TEMPLATE,
         &KUBEADM_TEMPLATE,
@@ -178,16 +169,16 @@ async fn find_leftover_objects(context: &Context, name: &str) -> Result<Vec<Left
         &CONFIG_MAP,
         &SECRET,
     ];
-    let found = context.list_kinds(&kinds, name).await?.into_iter();
+    let found = ctx.list_kinds(&kinds, name).await?.into_iter();
     let stays = |object: &Object| {
         object.field_managers().contains(&FIELD_MANAGER)
-            && object.deleted_at_ms().is_none()
+            && !object.is_deleting()
             && object.0.pointer("/metadata/ownerReferences").is_none()
     };
     let leftovers = found.filter(stays).map(|object| {
         let label = format!("{}/{}", object.kind().to_lowercase(), object.name());
         Leftover {
-            resource: Resource::object(label, object.uid()).in_namespace(&context.namespace),
+            resource: Resource::object(label, object.uid()).in_namespace(&ctx.namespace),
             detail: "nothing refers to it any more".to_owned(),
         }
     });
@@ -223,7 +214,7 @@ impl DeletionBackend for ClusterDeletion<'_> {
     }
 
     async fn delete(&mut self) -> Result<(), Error> {
-        self.watch.context.delete(self.cluster, self.permit).await
+        self.watch.ctx.delete(self.cluster, self.permit).await
     }
 
     fn timeout_error(&self) -> Error {
@@ -233,7 +224,7 @@ impl DeletionBackend for ClusterDeletion<'_> {
 
 /// Returns the agreement that deleting the cluster requires.
 fn deletion_agreement(
-    observed: &ObservedCluster,
+    observed: &Snapshot,
     name: &str,
     cluster: &Object,
     place: Place,

@@ -20,24 +20,19 @@ use crate::Problem;
 use crate::problem::problems_to_error;
 use crate::status::Look;
 
-pub(super) async fn read_document(context: &Context, name: &str) -> Result<ClusterDocument, Error> {
-    let (observed, cluster) = observe_existing(context, name).await?;
+pub(super) async fn read_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
+    let (observed, cluster) = observe_existing(ctx, name).await?;
     let infrastructure = (cluster.text("/spec/infrastructureRef/name"), &MAAS_CLUSTER);
-    let named = observed
-        .pool_objects()
-        .flat_map(template_refs)
-        .chain([infrastructure]);
-    let templates = try_join_all(named.map(|(name, kind)| context.get(kind, name)));
+    let named = observed.pool_objects().flat_map(template_refs);
+    let named = named.chain([infrastructure]);
+    let templates = try_join_all(named.map(|(name, kind)| ctx.get(kind, name)));
     let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
-    let (templates, others) = tokio::try_join!(templates, context.list_kinds(&others, name))?;
+    let (templates, others) = tokio::try_join!(templates, ctx.list_kinds(&others, name))?;
     let mut objects: Vec<Value> = Vec::new();
-    let owners = observed
-        .cluster
-        .iter()
-        .chain(observed.pool_objects())
-        .cloned();
+    let owners = observed.cluster.iter().chain(observed.pool_objects());
     let others = others.into_iter().filter(|it| !it.is_credential_secret());
-    for object in owners.chain(templates.into_iter().flatten()).chain(others) {
+    let templates = templates.into_iter().flatten();
+    for object in owners.cloned().chain(templates).chain(others) {
         if !objects.contains(&object.0) {
             objects.push(object.0);
         }
@@ -49,18 +44,18 @@ pub(super) async fn read_document(context: &Context, name: &str) -> Result<Clust
     Ok(described.document)
 }
 
-pub(super) async fn current_status(context: &Context, name: &str) -> Result<Look, Error> {
-    let (observed, _) = observe_existing(context, name).await?;
+pub(super) async fn current_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+    let (observed, _) = observe_existing(ctx, name).await?;
     for stall in find_stalls(&observed) {
         warn(&stall.to_warning(observed.at_ms).to_string());
     }
-    read_status(context, &observed, &Look::default()).await
+    read_status(ctx, &observed, &Look::default()).await
 }
 
-pub(super) async fn read_kubeconfig(context: &Context, name: &str) -> Result<Kubeconfig, Error> {
-    let secret = context.get(&SECRET, &format!("{name}-kubeconfig")).await?;
+pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubeconfig, Error> {
+    let secret = ctx.get(&SECRET, &format!("{name}-kubeconfig")).await?;
     let Some(secret) = secret else {
-        observe_existing(context, name).await?;
+        observe_existing(ctx, name).await?;
         let message = format!("{name} has no kubeconfig yet");
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint("Cluster API writes it as soon as the address of the API server is known"));

@@ -12,6 +12,9 @@ use super::observe::{is_on_delete, pool_name};
 use crate::Change;
 use crate::plan::diff::{diff_fields, unescape_pointer};
 
+/// Templates by name.
+pub(super) type Templates = BTreeMap<String, Object>;
+
 /// An object before and after a dry run.
 #[derive(Clone, Debug)]
 pub(super) struct ObjectDiff {
@@ -53,12 +56,10 @@ const NODE_LABELS: &str = "labels";
 const KUBEADM_SETTINGS: &str = "settings of kubeadm";
 
 fn pool_field_at(pointer: &str) -> Option<&'static str> {
-    let within = pointer
-        .strip_prefix("/template/")
-        .or(pointer.strip_prefix('/'));
-    let others = POOL_FIELDS
-        .iter()
-        .filter(|(start, _)| pointer.starts_with(start));
+    let within = pointer.strip_prefix("/template/");
+    let within = within.or(pointer.strip_prefix('/'));
+    let others = POOL_FIELDS.iter();
+    let others = others.filter(|(start, _)| pointer.starts_with(start));
     let other = others.max_by_key(|(start, _)| start.len());
     name_in_document(within?).or(other.map(|(_, field)| *field))
 }
@@ -121,14 +122,14 @@ fn managed_content(object: &Object) -> Value {
 }
 
 /// Returns the machine spec of the named template, or `null` if the template is unknown.
-fn template_spec(templates: &BTreeMap<String, Object>, name: &Value) -> Value {
+fn template_spec(templates: &Templates, name: &Value) -> Value {
     let template = name.as_str().and_then(|name| templates.get(name));
     let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
     content.cloned().unwrap_or_default()
 }
 
 /// Returns the changed fields of a pool, and whether the change replaces its machines.
-fn diff_pool(pair: &ObjectDiff, templates: &BTreeMap<String, Object>) -> (BTreeSet<String>, bool) {
+fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, bool) {
     let (mut fields, mut replaces) = (BTreeSet::new(), false);
     let Some(before) = &pair.before else {
         return (fields, replaces);
@@ -140,10 +141,8 @@ fn diff_pool(pair: &ObjectDiff, templates: &BTreeMap<String, Object>) -> (BTreeS
             continue;
         }
         replaces = true;
-        let (now, wanted) = (
-            template_spec(templates, &difference.current),
-            template_spec(templates, &difference.desired),
-        );
+        let now = template_spec(templates, &difference.current);
+        let wanted = template_spec(templates, &difference.desired);
         let is_bootstrap = difference.path.contains("configRef");
         let parts = diff_fields(&now, &wanted).into_iter();
         pointers.extend(parts.map(|part| match is_bootstrap {
@@ -177,7 +176,7 @@ pub(super) fn deployments_leaving_on_delete(pairs: &[ObjectDiff]) -> BTreeSet<St
 pub(super) fn replaced_owners(
     pairs: &[ObjectDiff],
     surplus: &[Object],
-    templates: &BTreeMap<String, Object>,
+    templates: &Templates,
 ) -> BTreeSet<String> {
     let owners = pairs.iter().filter(|pair| is_pool_object(&pair.after));
     let pools: BTreeSet<&str> = owners.clone().map(|pair| pool_name(&pair.after)).collect();
@@ -190,11 +189,11 @@ pub(super) fn replaced_owners(
     all.map(str::to_owned).collect()
 }
 
-/// `surplus` has the objects that the document no longer contains. `templates` is keyed by name.
+/// `surplus` has the objects that the document no longer contains.
 pub(super) fn list_changes(
     pairs: &[ObjectDiff],
     surplus: &[Object],
-    templates: &BTreeMap<String, Object>,
+    templates: &Templates,
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut settings = BTreeSet::new();
@@ -205,11 +204,7 @@ pub(super) fn list_changes(
             pools.entry(pool_name(&pair.after)).or_default().push(pair);
             continue;
         }
-        let before = pair
-            .before
-            .as_ref()
-            .map(managed_content)
-            .unwrap_or_default();
+        let before = pair.before.as_ref().map_or(Value::Null, managed_content);
         for difference in diff_fields(&before, &managed_content(&pair.after)) {
             let mut known = CLUSTER_FIELDS.iter();
             let known = known.find(|(start, _)| difference.path.starts_with(start));
@@ -254,10 +249,8 @@ pub(super) fn list_changes(
         let pool = labels.and_then(|labels| labels.get(POOL_LABEL)?.as_str());
         pool.is_some_and(|pool| pools.contains_key(pool))
     };
-    let mut checks = surplus
-        .iter()
-        .filter(|it| it.kind() == "MachineHealthCheck");
-    if checks.any(selected) {
+    let is_health_check = |object: &&Object| object.kind() == "MachineHealthCheck";
+    if surplus.iter().filter(is_health_check).any(selected) {
         settings.insert("max_unhealthy".to_owned());
     }
     let mut gone: BTreeSet<&str> = surplus_owners().map(pool_name).collect();
@@ -369,17 +362,13 @@ mod tests {
     #[test]
     fn approval_annotation_is_ignored_in_diff() {
         let cluster = |annotation: &str, value: &str| {
-            let annotations = json!({annotation: value});
-            Object(
-                json!({"kind": "Cluster", "metadata": {"name": "edge", "annotations": annotations}}),
-            )
+            let metadata = json!({"name": "edge", "annotations": {annotation: value}});
+            Object(json!({"kind": "Cluster", "metadata": metadata}))
         };
         let differs = |annotation: &str| {
-            let pair = ObjectDiff {
-                before: Some(cluster(annotation, "one")),
-                after: cluster(annotation, "another"),
-            };
-            pair.differs()
+            let before = Some(cluster(annotation, "one"));
+            let after = cluster(annotation, "another");
+            ObjectDiff { before, after }.differs()
         };
         assert!(differs(TAGS_ANNOTATION));
         assert!(!differs(APPROVED_ANNOTATION));

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::context::Context;
 use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
-use super::observe::{ObservedCluster, observe_cluster, observe_existing, pool_name};
+use super::observe::{Snapshot, observe_cluster, observe_existing, pool_name};
 use super::stages::StagedChanges;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
@@ -32,12 +32,11 @@ const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 const HOLD_PREFIX: &str = "palette-maas ";
 
 fn has_our_hold(object: &Object, key: &str) -> bool {
-    object
-        .annotation(key)
-        .is_some_and(|it| it.starts_with(HOLD_PREFIX))
+    let value = object.annotation(key);
+    value.is_some_and(|value| value.starts_with(HOLD_PREFIX))
 }
 
-fn managed_workers(observed: &ObservedCluster, rules: &[DrainRule]) -> ManagedWorkers {
+fn managed_workers(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
     let cluster_labels = observed.cluster.as_ref().map(Object::labels);
     let cluster_labels = cluster_labels.unwrap_or_default();
     let pools = observed.deployments.iter().map(|pool| {
@@ -57,7 +56,7 @@ fn managed_workers(observed: &ObservedCluster, rules: &[DrainRule]) -> ManagedWo
             continue;
         }
         let is_held = has_our_hold(maas_machine, PAUSED);
-        let is_leaving = machine.deleted_at_ms().is_some();
+        let is_leaving = machine.is_deleting();
         if is_leaving && !is_held {
             continue;
         }
@@ -82,47 +81,42 @@ fn managed_workers(observed: &ObservedCluster, rules: &[DrainRule]) -> ManagedWo
 }
 
 /// Returns why machines are being added or removed, if they are.
-fn busy_reason(observed: &ObservedCluster) -> Option<String> {
+fn busy_reason(observed: &Snapshot) -> Option<String> {
     let outdated = observed.outdated_nodes();
-    let leaving = observed
-        .machines
-        .iter()
-        .find(|it| it.deleted_at_ms().is_some());
+    let machines = &observed.machines;
+    let leaving = machines.iter().find(|machine| machine.is_deleting());
     let leaving = leaving.map(|it| observed.node(it).name);
     if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
         return Some(format!("{name} is being replaced"));
     }
     let (actual, wanted) = (observed.machines.len(), observed.desired_replicas());
-    let is_complete = actual == wanted as usize
-        && observed
-            .machines
-            .iter()
-            .all(|it| observed.has_machine(it.uid()));
+    let is_allocated = |machine: &Object| observed.has_machine(machine.uid());
+    let is_complete = actual == wanted as usize && machines.iter().all(is_allocated);
     (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
 }
 
 /// Clears all holds of a cluster, so that its machines can be released.
 pub(super) async fn clear_remediation_holds(
-    context: &Context,
-    observed: &ObservedCluster,
+    ctx: &Context,
+    observed: &Snapshot,
 ) -> Result<(), Error> {
     for machine in &observed.machines {
         let maas_machine = observed.maas_machine(machine);
         if let Some(maas_machine) = maas_machine.filter(|it| has_our_hold(it, PAUSED)) {
-            clear_remediation_hold(context, machine, maas_machine).await?;
+            clear_remediation_hold(ctx, machine, maas_machine).await?;
         }
     }
     Ok(())
 }
 
 /// Returns the drain rules sorted by name, or why they are unreadable. Older Cluster API versions have none.
-async fn list_drain_rules(context: &Context) -> Result<(Vec<DrainRule>, Option<String>), Error> {
-    let path = DRAIN_RULE.path(&context.namespace);
-    let found = context.api.list("kubernetes.drain_rules", &path, "").await;
+async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<String>), Error> {
+    let path = DRAIN_RULE.path(&ctx.namespace);
+    let found = ctx.api.list("kubernetes.drain_rules", &path, "").await;
     let mut rules: Vec<DrainRule> = match found {
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
         Err(error) if error.kind() == ErrorKind::Forbidden => {
-            let (file, namespace) = (&context.api.file, &context.namespace);
+            let (file, namespace) = (&ctx.api.file, &ctx.namespace);
             let reason = format!(
                 "the user of {file} may not list {}s in {namespace}: servers are drained as if there were none",
                 DRAIN_RULE.name()
@@ -136,17 +130,13 @@ async fn list_drain_rules(context: &Context) -> Result<(Vec<DrainRule>, Option<S
 }
 
 /// Returns the shortest time after which a health check replaces a node that is not ready.
-async fn min_remediation_timeout_s(context: &Context, cluster: &str) -> Result<Option<u32>, Error> {
-    let path = MACHINE_HEALTH_CHECK.path(&context.namespace);
-    let found = context
-        .api
-        .list("kubernetes.health_checks", &path, "")
-        .await;
+async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Option<u32>, Error> {
+    let path = MACHINE_HEALTH_CHECK.path(&ctx.namespace);
+    let found = ctx.api.list("kubernetes.health_checks", &path, "").await;
     let checks = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
     let checks: Vec<Value> = checks.unwrap_or_default();
-    let ours = checks
-        .iter()
-        .filter(|it| it["spec"]["clusterName"] == *cluster);
+    let checks = checks.iter();
+    let ours = checks.filter(|check| check["spec"]["clusterName"] == *cluster);
     let lost = ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
     let lost = lost.flatten().filter(|it| it["type"] == "Ready");
     let times = lost.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
@@ -154,11 +144,11 @@ async fn min_remediation_timeout_s(context: &Context, cluster: &str) -> Result<O
 }
 
 async fn clear_remediation_hold(
-    context: &Context,
+    ctx: &Context,
     machine: &Object,
     maas_machine: &Object,
 ) -> Result<(), Error> {
-    let client = context.maas.machine(maas_machine.text("/spec/systemID"));
+    let client = ctx.maas.machine(maas_machine.text("/spec/systemID"));
     // MAAS cannot release a machine in these states, and the provider would allocate another one.
     match client.get().await.map(|it| it.status) {
         Ok(NodeStatus::Testing) => drop(client.abort(None).await?),
@@ -166,13 +156,13 @@ async fn clear_remediation_hold(
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}
     }
-    set_hold_annotation(context, &MAAS_MACHINE, maas_machine, PAUSED, None).await?;
-    set_hold_annotation(context, &MACHINE, machine, SKIP_REMEDIATION, None).await
+    set_hold_annotation(ctx, &MAAS_MACHINE, maas_machine, PAUSED, None).await?;
+    set_hold_annotation(ctx, &MACHINE, machine, SKIP_REMEDIATION, None).await
 }
 
 /// Sets or removes a hold annotation, unless another tool has set it.
 async fn set_hold_annotation(
-    context: &Context,
+    ctx: &Context,
     kind: &Kind,
     object: &Object,
     key: &str,
@@ -183,7 +173,7 @@ async fn set_hold_annotation(
     }
     let value = value.map(|value| format!("{HOLD_PREFIX}{value}"));
     let change = json!({key: value});
-    let result = context.set_annotations("kubernetes.annotate", kind, object.name(), change);
+    let result = ctx.set_annotations("kubernetes.annotate", kind, object.name(), change);
     match result.await {
         Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
         outcome => outcome,
@@ -236,15 +226,15 @@ impl ClusterManager for Context {
 
 /// Fails with `Refused` if one of these machines is in maintenance. `consequence` completes the message.
 pub(super) async fn check_maintenance(
-    context: &Context,
-    observed: &ObservedCluster,
+    ctx: &Context,
+    observed: &Snapshot,
     system_ids: &BTreeSet<&str>,
     consequence: &str,
 ) -> Result<(), Error> {
     if system_ids.is_empty() {
         return Ok(());
     }
-    let in_maintenance = list_ids_in_maintenance(&context.maas, &context.policy).await?;
+    let in_maintenance = list_ids_in_maintenance(&ctx.maas, &ctx.policy).await?;
     let machines = observed.maas_machines.iter().filter(|machine| {
         let id = machine.text("/spec/systemID");
         system_ids.contains(id) && in_maintenance.contains(id)
@@ -255,7 +245,7 @@ pub(super) async fn check_maintenance(
 
 /// Returns a problem if a change may release a machine that is in maintenance or hosts virtual machines.
 pub(super) async fn check_machines_to_release(
-    context: &Context,
+    ctx: &Context,
     document: &ClusterDocument,
     staged: &StagedChanges,
 ) -> Result<Vec<Problem>, Error> {
@@ -272,11 +262,11 @@ pub(super) async fn check_machines_to_release(
         leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
     }
     let consequence = "Cluster API would give it back";
-    let in_maintenance = match check_maintenance(context, observed, &released, consequence).await {
+    let in_maintenance = match check_maintenance(ctx, observed, &released, consequence).await {
         Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
         checked => checked.map(|()| None)?,
     };
-    let guests = Guests::list(&context.maas, &released).await?;
+    let guests = Guests::list(&ctx.maas, &released).await?;
     let guests = guests.check_change(leaving, released);
     Ok(in_maintenance.into_iter().chain(guests).collect())
 }
@@ -311,16 +301,10 @@ mod tests {
     fn cluster_is_busy_only_during_a_rollout() {
         let observed = snapshot!("created");
         let managed = managed_workers(&observed, &[]);
-        assert_eq!(
-            (managed.workers.len(), &managed.busy_reason),
-            (observed.machines.len() - 1, &None)
-        );
-        assert!(
-            managed
-                .workers
-                .iter()
-                .all(|it| managed.pools.contains_key(&it.pool))
-        );
+        assert_eq!(managed.workers.len(), observed.machines.len() - 1);
+        assert_eq!(managed.busy_reason, None);
+        let mut workers = managed.workers.iter();
+        assert!(workers.all(|worker| managed.pools.contains_key(&worker.pool)));
         let busy = managed_workers(&snapshot!("rolling"), &[]).busy_reason;
         assert!(busy.unwrap().contains("is being replaced"));
     }
@@ -331,21 +315,17 @@ mod tests {
         let annotate = |object: &mut Object, key: &str, value: &str| {
             object.0["metadata"]["annotations"][key] = json!(value);
         };
-        let place = observed
-            .maas_machines
-            .iter()
-            .position(|it| it.label("cluster.x-k8s.io/control-plane").is_none());
-        annotate(&mut observed.maas_machines[place.unwrap()], PAUSED, "");
-        let skipped = |observed: &ObservedCluster| {
+        let is_worker =
+            |machine: &Object| machine.label("cluster.x-k8s.io/control-plane").is_none();
+        let index = observed.maas_machines.iter().position(is_worker).unwrap();
+        annotate(&mut observed.maas_machines[index], PAUSED, "");
+        let skipped = |observed: &Snapshot| {
             let workers = managed_workers(observed, &[]).workers;
             workers.iter().filter(|it| it.skip_reason.is_some()).count()
         };
         assert_eq!(skipped(&observed), 1);
-        annotate(
-            &mut observed.maas_machines[place.unwrap()],
-            PAUSED,
-            "palette-maas 1 host/2.3",
-        );
+        let hold = "palette-maas 1 host/2.3";
+        annotate(&mut observed.maas_machines[index], PAUSED, hold);
         annotate(&mut observed.machines[0], SKIP_REMEDIATION, "");
         assert_eq!(skipped(&observed), 0);
     }

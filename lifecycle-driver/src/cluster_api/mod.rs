@@ -211,8 +211,8 @@ impl ClusterApiDriver {
     /// Deletes a cluster, waits until MAAS has released its machines, and lists the leftover resources.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if the cluster was
-    /// not created from a document, is managed by a GitOps tool or hosts the Cluster API controllers;
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if the
+    /// cluster was not created from a document, is managed by a GitOps tool or hosts the controllers;
     /// [`Timeout`](sdk_transport::ErrorKind::Timeout); a failed request.
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
         delete::start_delete(&self.context, name)

@@ -24,9 +24,7 @@ pub(super) struct Condition<'o> {
 }
 
 fn parse_timestamp_ms(text: &str) -> Option<Millis> {
-    text.parse::<Timestamp>()
-        .ok()
-        .map(Timestamp::as_millisecond)
+    Some(text.parse::<Timestamp>().ok()?.as_millisecond())
 }
 
 impl Object {
@@ -93,6 +91,10 @@ impl Object {
     /// Returns the deletion timestamp, which is set while finalizers run.
     pub(super) fn deleted_at_ms(&self) -> Option<Millis> {
         parse_timestamp_ms(self.text("/metadata/deletionTimestamp"))
+    }
+
+    pub(super) fn is_deleting(&self) -> bool {
+        self.deleted_at_ms().is_some()
     }
 
     /// Returns whether the status reflects the latest generation.
@@ -197,12 +199,9 @@ pub(super) const REQUIRED_APIS: [(&str, &str, &str, &str); 4] = [
 impl Kind {
     pub(super) fn for_object(object: &Object) -> Result<&'static Self, Error> {
         let name = object.kind();
-        ALL.iter().find(|kind| kind.name == name).ok_or_else(|| {
-            Error::new(
-                ErrorKind::Internal,
-                format!("{name} is no kind of a cluster"),
-            )
-        })
+        let message = || format!("{name} is no kind of a cluster");
+        let kind = ALL.iter().find(|kind| kind.name == name);
+        kind.ok_or_else(|| Error::new(ErrorKind::Internal, message()))
     }
 
     pub(super) const fn name(&self) -> &'static str {

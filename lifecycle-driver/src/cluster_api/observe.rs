@@ -52,7 +52,7 @@ impl ClusterState {
 
 /// The objects of a cluster at one moment.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ObservedCluster {
+pub(super) struct Snapshot {
     /// The management cluster's time.
     pub(super) at_ms: Millis,
     pub(super) cluster: Option<Object>,
@@ -66,14 +66,11 @@ pub(super) struct ObservedCluster {
 fn reports_settled(owner: &Object) -> bool {
     let count = |name: &str| owner.number(&format!("/status/{name}")).unwrap_or(0);
     let wanted = owner.size();
-    let is_changing = ["RollingOut", "ScalingUp", "ScalingDown"]
-        .iter()
-        .any(|condition| {
-            owner.is_true(condition) && !(is_on_delete(owner) && *condition == "RollingOut")
-        });
+    let is_rolling_out = owner.is_true("RollingOut") && !is_on_delete(owner);
+    let is_changing = is_rolling_out || owner.is_true("ScalingUp") || owner.is_true("ScalingDown");
     owner.is_observed()
         && !is_changing
-        && owner.deleted_at_ms().is_none()
+        && !owner.is_deleting()
         && count("replicas") == wanted
         && count("availableReplicas") == wanted
         && (is_on_delete(owner) || count("upToDateReplicas") == wanted)
@@ -86,14 +83,11 @@ pub(super) fn is_on_delete(owner: &Object) -> bool {
 
 /// Returns the document's name for the pool of a machine or a pool object.
 pub(super) fn pool_name(object: &Object) -> &str {
-    let control_plane_pool = object
-        .label("cluster.x-k8s.io/control-plane")
-        .or(is_control_plane(object).then_some(""))
-        .map(|_| "control-plane");
-    let known = object.label(POOL_LABEL).or(control_plane_pool);
-    known
-        .or_else(|| object.label(DEPLOYMENT_LABEL))
-        .unwrap_or_else(|| object.name())
+    let is_member = object.label("cluster.x-k8s.io/control-plane").is_some();
+    let control_plane = (is_member || is_control_plane(object)).then_some("control-plane");
+    let pool = object.label(POOL_LABEL).or(control_plane);
+    pool.or(object.label(DEPLOYMENT_LABEL))
+        .unwrap_or(object.name())
 }
 
 /// Returns the name of a machine's MachineDeployment or control plane.
@@ -104,9 +98,8 @@ fn owner_names(machine: &Object) -> impl Iterator<Item = &str> {
 
 /// Formats a condition's multi-line message as one line.
 pub(super) fn join_lines(message: &str) -> String {
-    let lines = message
-        .lines()
-        .map(|line| line.trim().trim_start_matches("* "));
+    let lines = message.lines().map(str::trim);
+    let lines = lines.map(|line| line.trim_start_matches("* "));
     let mut text = String::new();
     for line in lines.filter(|line| !line.is_empty()) {
         if !text.is_empty() {
@@ -117,16 +110,15 @@ pub(super) fn join_lines(message: &str) -> String {
     text
 }
 
-impl ObservedCluster {
+impl Snapshot {
     /// Returns the control plane, then the MachineDeployments.
     pub(super) fn pool_objects(&self) -> impl Iterator<Item = &Object> {
         self.control_plane.iter().chain(&self.deployments)
     }
 
     pub(super) fn is_control_plane_settled(&self) -> bool {
-        self.control_plane
-            .as_ref()
-            .is_some_and(|it| self.is_settled_pool(it))
+        let control_plane = self.control_plane.as_ref();
+        control_plane.is_some_and(|pool| self.is_settled_pool(pool))
     }
 
     /// Returns whether control plane machines are being replaced, or will be.
@@ -168,9 +160,8 @@ impl ObservedCluster {
         let Some(cluster) = &self.cluster else {
             return ClusterState::Deleted;
         };
-        let replaces =
-            |machine: &Object| machine.deleted_at_ms().is_some() || machine.is_outdated();
-        if cluster.deleted_at_ms().is_some() {
+        let replaces = |machine: &Object| machine.is_deleting() || machine.is_outdated();
+        if cluster.is_deleting() {
             ClusterState::Deleting
         } else if self.is_settled() {
             ClusterState::Running
@@ -185,19 +176,16 @@ impl ObservedCluster {
     pub(super) fn health(&self) -> Option<String> {
         let cluster = self.cluster.as_ref()?;
         let is_initialized = cluster.is_true("ControlPlaneInitialized");
-        let counts = is_initialized && cluster.deleted_at_ms().is_none();
-        let health = if cluster.is_true("Available") {
-            "Healthy"
-        } else {
-            "Unhealthy"
-        };
+        let counts = is_initialized && !cluster.is_deleting();
+        let is_available = cluster.is_true("Available");
+        let health = if is_available { "Healthy" } else { "Unhealthy" };
         counts.then(|| health.to_owned())
     }
 
     pub(super) fn conditions(&self) -> Vec<ConditionSeen> {
         // During deletion, the conditions report nothing but the deletion.
         let cluster = self.cluster.as_ref();
-        let Some(cluster) = cluster.filter(|it| it.deleted_at_ms().is_none()) else {
+        let Some(cluster) = cluster.filter(|it| !it.is_deleting()) else {
             return Vec::new();
         };
         let conditions = REPORTED_CONDITIONS.iter().filter_map(|name| {
@@ -270,16 +258,14 @@ impl ObservedCluster {
     pub(super) fn node(&self, machine: &Object) -> NodeSeen {
         let maas_machine = self.maas_machine(machine);
         let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.text(pointer));
-        let is_ready = machine.is_true("Ready") && machine.deleted_at_ms().is_none();
+        let is_ready = machine.is_true("Ready") && !machine.is_deleting();
         let has_machine = !maas_text("/spec/systemID").is_empty();
         // The provider keeps the hostname of a machine that it has released.
         let hostname = has_machine.then(|| maas_text("/status/hostname"));
         let names = [machine.text("/status/nodeRef/name")].into_iter();
         let mut names = names.chain(hostname).filter(|name| !name.is_empty());
-        let zone = [
-            maas_text("/spec/failureDomain"),
-            machine.text("/spec/failureDomain"),
-        ];
+        let pointer = "/spec/failureDomain";
+        let zone = [maas_text(pointer), machine.text(pointer)];
         let mut zone = zone.into_iter().filter(|zone| !zone.is_empty());
         let listed = machine.0.pointer("/status/addresses");
         let listed = listed.and_then(|it| it.as_array()).into_iter().flatten();
@@ -291,7 +277,7 @@ impl ObservedCluster {
                 addresses.push(address.to_owned());
             }
         }
-        let state = if machine.deleted_at_ms().is_some() {
+        let state = if machine.is_deleting() {
             "Deleting"
         } else if is_ready {
             "Running"
@@ -337,7 +323,7 @@ impl ObservedCluster {
         self.machine(uid).is_some_and(|machine| {
             let is_outdated = machine.is_outdated()
                 || (!version.is_empty() && machine.text("/spec/version") != version);
-            machine.deleted_at_ms().is_none() && !is_outdated
+            !machine.is_deleting() && !is_outdated
         })
     }
 
@@ -392,19 +378,16 @@ impl ObservedCluster {
     }
 }
 
-pub(super) async fn observe_cluster(
-    context: &Context,
-    name: &str,
-) -> Result<ObservedCluster, Error> {
+pub(super) async fn observe_cluster(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
     let ((cluster, at_ms), control_planes, deployments, machines, maas_machines) = tokio::try_join!(
-        context.get_with_server_time(&CLUSTER, name),
-        context.list_for_cluster(&CONTROL_PLANE, name),
-        context.list_for_cluster(&MACHINE_DEPLOYMENT, name),
-        context.list_for_cluster(&MACHINE, name),
-        context.list_for_cluster(&MAAS_MACHINE, name),
+        ctx.get_with_server_time(&CLUSTER, name),
+        ctx.list_for_cluster(&CONTROL_PLANE, name),
+        ctx.list_for_cluster(&MACHINE_DEPLOYMENT, name),
+        ctx.list_for_cluster(&MACHINE, name),
+        ctx.list_for_cluster(&MAAS_MACHINE, name),
     )?;
-    Ok(ObservedCluster {
-        at_ms: at_ms.unwrap_or_else(|| context.now_ms()),
+    Ok(Snapshot {
+        at_ms: at_ms.unwrap_or_else(|| ctx.now_ms()),
         cluster,
         control_plane: control_planes.into_iter().next(),
         deployments,
@@ -415,17 +398,17 @@ pub(super) async fn observe_cluster(
 
 /// Returns the status with the MAAS machines. Machines in `before` stay listed, so that their release is reported.
 pub(super) async fn read_status(
-    context: &Context,
-    observed: &ObservedCluster,
+    ctx: &Context,
+    observed: &Snapshot,
     before: &Look,
 ) -> Result<Look, Error> {
-    let at_ms = context.now_ms();
+    let at_ms = ctx.now_ms();
     let allocated: BTreeMap<String, String> = observed.system_ids().collect();
     let earlier = before.machines.iter();
     let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
     let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();
     let ids: Vec<String> = pools.keys().cloned().collect();
-    let machines = list_machines_by(MachineFilter::system_id, &ids, &context.maas).await?;
+    let machines = list_machines_by(MachineFilter::system_id, &ids, &ctx.maas).await?;
     let machines = machines.into_iter().map(|machine| {
         let status = to_engine_status(machine.status);
         let is_taken = allocated.contains_key(&machine.system_id);
@@ -444,18 +427,16 @@ pub(super) async fn read_status(
 
 /// Returns a cluster's objects and its `Cluster`, or fails with `NotFound`.
 pub(super) async fn observe_existing(
-    context: &Context,
+    ctx: &Context,
     name: &str,
-) -> Result<(ObservedCluster, Object), Error> {
-    context.check_required_apis().await?;
-    let observed = observe_cluster(context, name).await?;
+) -> Result<(Snapshot, Object), Error> {
+    ctx.check_required_apis().await?;
+    let observed = observe_cluster(ctx, name).await?;
     if let Some(cluster) = observed.cluster.clone() {
         return Ok((observed, cluster));
     }
-    let message = format!(
-        "there is no cluster named {name} in the namespace {}",
-        context.namespace
-    );
+    let namespace = &ctx.namespace;
+    let message = format!("there is no cluster named {name} in the namespace {namespace}");
     Err(Error::new(ErrorKind::NotFound, message)
         .with_hint("`kubectl get clusters --all-namespaces` lists all of them"))
 }
@@ -466,7 +447,7 @@ pub(super) mod snapshots {
 
     macro_rules! snapshot {
         ($name:literal) => {
-            crate::cluster_api::observe::ObservedCluster::from_fixture(include_str!(concat!(
+            crate::cluster_api::observe::Snapshot::from_fixture(include_str!(concat!(
                 "../../../tests/fixtures/cluster-api/",
                 $name,
                 ".json"
@@ -510,10 +491,8 @@ mod tests {
     #[test]
     fn outdated_nodes_exclude_on_delete_pools() {
         let mut observed = snapshot!("rolling");
-        assert_eq!(
-            observed.outdated_nodes().into_iter().collect::<Vec<_>>(),
-            ["node02", "node11"]
-        );
+        let outdated = Vec::from_iter(observed.outdated_nodes());
+        assert_eq!(outdated, ["node02", "node11"]);
         let strategy = &mut observed.deployments[0].0["spec"]["rollout"]["strategy"];
         *strategy = serde_json::json!({"type": "OnDelete"});
         assert!(observed.outdated_nodes().is_empty());

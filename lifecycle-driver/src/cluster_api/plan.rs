@@ -1,6 +1,6 @@
 //! Turns a document into staged changes, validated by a server-side dry run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cluster_api::{Options, Refused, manifests};
 use futures_util::future::{join_all, try_join_all};
@@ -12,7 +12,8 @@ use serde_json::json;
 
 use super::context::{CLUSTER_NAME_LABEL, Context, FIELD_MANAGER};
 use super::diff::{
-    ObjectDiff, deployments_leaving_on_delete, list_changes, replaced_owners, use_document_fields,
+    ObjectDiff, Templates, deployments_leaving_on_delete, list_changes, replaced_owners,
+    use_document_fields,
 };
 use super::maintenance::check_machines_to_release;
 use super::object::{
@@ -20,7 +21,7 @@ use super::object::{
     MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool,
     template_refs,
 };
-use super::observe::{ClusterState, ObservedCluster, observe_cluster, pool_name};
+use super::observe::{ClusterState, Snapshot, observe_cluster, pool_name};
 use super::preflight;
 use super::stages::{
     StagedChanges, build_stages, is_capacity_problem, multi_step_warning,
@@ -60,7 +61,7 @@ fn render_objects(
 /// Returns the changes that a document requires, with all known blockers. Makes no writes. Fails with `Refused` if the
 /// document is invalid.
 pub(super) async fn plan_changes(
-    context: &Context,
+    ctx: &Context,
     source: DocumentRef<'_>,
     report: Option<&Reporter>,
 ) -> Result<StagedChanges, Error> {
@@ -72,24 +73,24 @@ pub(super) async fn plan_changes(
         let problems = refused.findings.into_iter().map(Problem::from);
         problems_to_error(&locate_all(problems.collect(), &positions))
     };
-    let (_, mut warnings) = render_objects(&document, &context.namespace, &[]).map_err(refused)?;
-    context.check_required_apis().await?;
+    let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
+    ctx.check_required_apis().await?;
     let (observed, preflight, images) = tokio::join!(
-        observe_cluster(context, name),
-        preflight::check(&context.maas, &document, &positions),
-        list_images(&context.maas),
+        observe_cluster(ctx, name),
+        preflight::check(&ctx.maas, &document, &positions),
+        list_images(&ctx.maas),
     );
     let (observed, images) = (observed?, images?);
     let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
     if observed.state() == ClusterState::Deleting {
         return Err(crate::deletion::being_deleted_error(name));
     }
-    let earlier = fetch_machine_config(context, &observed).await?;
-    let (objects, _) = render_objects(&document, &context.namespace, &earlier).map_err(refused)?;
+    let earlier = fetch_machine_config(ctx, &observed).await?;
+    let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
         maas_problems(&preflight, observed.cluster.is_none()).partition(Problem::is_error);
     warnings.extend(more);
-    blockers.extend(check_name_conflict(context, &observed, &objects, name));
+    blockers.extend(check_name_conflict(ctx, &observed, &objects, name));
     let version = observed.control_plane.as_ref();
     let version = version.and_then(|it| it.text("/spec/version").parse::<Version>().ok());
     let steps = upgrade_path(&document, version, &images).unwrap_or_else(|problem| {
@@ -98,10 +99,10 @@ pub(super) async fn plan_changes(
     });
     let mut step_objects = Vec::with_capacity(steps.len());
     for step in &steps {
-        let (objects, _) = render_objects(step, &context.namespace, &earlier).map_err(refused)?;
+        let (objects, _) = render_objects(step, &ctx.namespace, &earlier).map_err(refused)?;
         step_objects.push((step, objects));
     }
-    let others = list_related_objects(context, &observed).await?;
+    let others = list_related_objects(ctx, &observed).await?;
     let surplus = find_surplus(&objects, &others, &mut warnings);
     let (leaving, unknown) = select_scale_down_targets(&document, &objects, &observed);
     warnings.extend(unknown);
@@ -122,14 +123,13 @@ pub(super) async fn plan_changes(
             let first = first.iter().find(|it| is_control_plane(it));
             first.filter(|_| is_control_plane(object)).unwrap_or(object)
         });
-        let pairs = dry_run_objects(context, candidates, &mut staged, report).await?;
+        let pairs = dry_run_objects(ctx, candidates, &mut staged, report).await?;
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
-        let templates = fetch_templates(context, &pairs, &known).await?;
+        let templates = fetch_templates(ctx, &pairs, &known).await?;
         staged.changes = list_changes(&pairs, &staged.surplus, &templates);
         staged.replaced_owners = replaced_owners(&pairs, &staged.surplus, &templates);
-        let outdated = staged
-            .observed
-            .outdated_machines(&deployments_leaving_on_delete(&pairs));
+        let switched = deployments_leaving_on_delete(&pairs);
+        let outdated = staged.observed.outdated_machines(&switched);
         let pools: BTreeSet<&str> = outdated.iter().copied().map(pool_name).collect();
         for change in &mut staged.changes {
             if let Change::Pool {
@@ -143,18 +143,17 @@ pub(super) async fn plan_changes(
         }
         staged.overdue_machines = outdated.iter().map(|it| it.uid().to_owned()).collect();
         let cluster = staged.observed.cluster.iter().cloned();
-        let others = others
-            .into_iter()
-            .filter(|it| !is_worker_pool(it) && !it.is_credential_secret());
+        let others = others.into_iter().filter(|other| !is_worker_pool(other));
+        let others = others.filter(|other| !other.is_credential_secret());
         let now: Vec<Object> = cluster.chain(earlier).chain(others).collect();
         use_document_fields(&mut staged.changes, &now, &objects);
         let differing = pairs.iter().filter(|pair| pair.differs());
         staged.differing = differing.map(|pair| pair.after.key()).collect();
-        for it in &staged.leaving {
-            it.add_to_changes(&mut staged.changes);
+        for target in &staged.leaving {
+            target.add_to_changes(&mut staged.changes);
         }
     }
-    for problem in check_machines_to_release(context, &document, &staged).await? {
+    for problem in check_machines_to_release(ctx, &document, &staged).await? {
         match problem.is_error() {
             true => staged.blockers.push(problem),
             false => staged.warnings.push(problem),
@@ -169,15 +168,12 @@ pub(super) async fn plan_changes(
 }
 
 /// Returns the pool objects, templates and MaasCluster from which the cluster's machines are created.
-async fn fetch_machine_config(
-    context: &Context,
-    observed: &ObservedCluster,
-) -> Result<Vec<Object>, Error> {
+async fn fetch_machine_config(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {
     let Some(cluster) = &observed.cluster else {
         return Ok(Vec::new());
     };
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-    let mut objects = context.list_kinds(&templates, cluster.name()).await?;
+    let mut objects = ctx.list_kinds(&templates, cluster.name()).await?;
     // Templates that were applied with `kubectl` lack the cluster label.
     let infrastructure = cluster.text("/spec/infrastructureRef/name");
     let named = observed.pool_objects().flat_map(template_refs);
@@ -186,9 +182,7 @@ async fn fetch_machine_config(
         .filter(|(name, _)| !name.is_empty())
         .filter(|(name, _)| objects.iter().all(|it| it.name() != *name))
         .collect();
-    let named = named
-        .into_iter()
-        .map(|(name, kind)| context.get(kind, name));
+    let named = named.into_iter().map(|(name, kind)| ctx.get(kind, name));
     let named = try_join_all(named).await?;
     objects.extend(named.into_iter().flatten());
     objects.extend(observed.pool_objects().cloned());
@@ -197,8 +191,8 @@ async fn fetch_machine_config(
 
 /// Rejects a cluster of the same name that was created in another way: it would lose its control plane.
 fn check_name_conflict(
-    context: &Context,
-    observed: &ObservedCluster,
+    ctx: &Context,
+    observed: &Snapshot,
     objects: &[Object],
     name: &str,
 ) -> Option<Problem> {
@@ -212,26 +206,22 @@ fn check_name_conflict(
     });
     let message = format!(
         "the namespace {} has another cluster named {name}, which was not made from such a document",
-        context.namespace
+        ctx.namespace
     );
-    differs.then(|| {
-        Problem::new(Code::NameTaken, "/name", message)
-            .hint("choose another name, or another namespace")
-    })
+    let problem = Problem::new(Code::NameTaken, "/name", message);
+    differs.then(|| problem.hint("choose another name, or another namespace"))
 }
 
 /// Returns each object before and after a server-side dry run. Rejected objects become blockers.
 async fn dry_run_objects<'o>(
-    context: &Context,
+    ctx: &Context,
     objects: impl Iterator<Item = &'o Object>,
     staged: &mut StagedChanges,
     report: Option<&Reporter>,
 ) -> Result<Vec<ObjectDiff>, Error> {
     let outcomes = objects.map(|object| async move {
-        let before = context
-            .get(Kind::for_object(object)?, object.name())
-            .await?;
-        let after = context.apply_with_retry(object, None, report).await;
+        let before = ctx.get(Kind::for_object(object)?, object.name()).await?;
+        let after = ctx.apply_with_retry(object, None, report).await;
         Ok::<_, Error>((object, before, after))
     });
     let mut pairs = Vec::new();
@@ -262,25 +252,22 @@ async fn dry_run_objects<'o>(
 
 /// Returns the current and the desired templates by name.
 async fn fetch_templates(
-    context: &Context,
+    ctx: &Context,
     pairs: &[ObjectDiff],
     wanted: &[Object],
-) -> Result<BTreeMap<String, Object>, Error> {
+) -> Result<Templates, Error> {
     let used = pairs.iter().filter_map(|pair| pair.before.as_ref());
     let used = used.flat_map(template_refs);
     let wanted_names: BTreeSet<&str> = wanted.iter().map(Object::name).collect();
     let unknown = used.filter(|(name, _)| !wanted_names.contains(name));
-    let found = unknown.map(|(name, kind)| context.get(kind, name));
+    let found = unknown.map(|(name, kind)| ctx.get(kind, name));
     let found = try_join_all(found).await?;
     let all = found.into_iter().flatten().chain(wanted.iter().cloned());
     Ok(all.map(|it| (it.name().to_owned(), it)).collect())
 }
 
 /// Lists a cluster's worker pools, health checks and addons.
-async fn list_related_objects(
-    context: &Context,
-    observed: &ObservedCluster,
-) -> Result<Vec<Object>, Error> {
+async fn list_related_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {
     let Some(cluster) = &observed.cluster else {
         return Ok(Vec::new());
     };
@@ -291,7 +278,7 @@ async fn list_related_objects(
         &CONFIG_MAP,
         &SECRET,
     ];
-    context.list_kinds(&kinds, cluster.name()).await
+    ctx.list_kinds(&kinds, cluster.name()).await
 }
 
 /// Returns the driver's objects that the document no longer contains. Warns about pools that other tools manage.
@@ -299,7 +286,7 @@ fn find_surplus(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem
     let found = others.iter().cloned();
     let is_wanted = |object: &Object| wanted.iter().any(|it| it.key() == object.key());
     let (ours, foreign): (Vec<Object>, Vec<Object>) = found
-        .filter(|object| !is_wanted(object) && object.deleted_at_ms().is_none())
+        .filter(|object| !is_wanted(object) && !object.is_deleting())
         .partition(|object| object.field_managers().contains(&FIELD_MANAGER));
     for pool in foreign.iter().filter(|it| is_worker_pool(it)) {
         let message = format!(

@@ -36,11 +36,8 @@ pub async fn check(
             checks.push(check_machines(&document, &inventory, now_ms));
         }
         Err(error) => {
-            checks.extend(access_failure_checks(
-                CheckName::MaasServer,
-                CheckName::MaasKey,
-                &error,
-            ));
+            let (server, key) = (CheckName::MaasServer, CheckName::MaasKey);
+            checks.extend(access_failure_checks(server, key, &error));
             checks.extend(maas::skipped_maas_checks());
         }
     }
@@ -94,25 +91,20 @@ fn zone_groups(plan: &ClusterSpec) -> Vec<ZoneGroup> {
             }
         };
         for (index, (azs, size)) in zones.into_iter().enumerate() {
+            let disk_gb = pool.min_disk_gb;
+            let min_disk_gb = if is_virtual(pool) { disk_gb } else { 0 };
             let spec = PoolSpec {
                 id: format!("{}-{index}", pool.id),
                 role: PoolRole::Worker,
                 size,
                 azs,
-                min_disk_gb: if is_virtual(pool) {
-                    pool.min_disk_gb
-                } else {
-                    0
-                },
+                min_disk_gb,
                 arch: None,
                 spread_by: None,
                 ..pool.clone()
             };
-            groups.push(ZoneGroup {
-                path: path.clone(),
-                pool: pool.id.clone(),
-                spec,
-            });
+            let (path, pool) = (path.clone(), pool.id.clone());
+            groups.push(ZoneGroup { path, pool, spec });
         }
     }
     groups
@@ -138,10 +130,8 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .collect();
     problems.extend(maas::ignored_constraint_warnings(document, machines));
     let control_plane = &document.control_plane;
-    let pools = document
-        .workers
-        .iter()
-        .map(|pool| (&pool.name, pool.in_memory));
+    let workers = document.workers.iter();
+    let pools = workers.map(|pool| (&pool.name, pool.in_memory));
     let mut pools = pools.chain([(&control_plane.name, control_plane.in_memory)]);
     let from_memory = pools.find(|(_, in_memory)| *in_memory);
     let too_old =
@@ -198,14 +188,11 @@ impl ZoneGroup {
                 found.need,
                 found.missing()
             );
-            let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message);
-            return Some(
-                problem
-                    .hint(maas::shortage_hint(&self.spec, found, inventory))
-                    .arg("pool", self.pool.clone())
-                    .arg("need", found.need)
-                    .arg("missing", found.missing()),
-            );
+            let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message)
+                .hint(maas::shortage_hint(&self.spec, found, inventory))
+                .arg("pool", self.pool.clone())
+                .arg("need", found.need);
+            return Some(problem.arg("missing", found.missing()));
         }
         let needs_spare = self.spec.strategy == Strategy::ExpandFirst && self.spec.size > 0;
         (needs_spare && found.spare == 0).then(|| {

@@ -8,7 +8,7 @@ use lifecycle_core::{ClusterSpec, Plan, PoolSpec, PreviewOptions, Request, previ
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::observe::{ClusterState, ObservedCluster, pool_name};
+use super::observe::{ClusterState, Snapshot, pool_name};
 use super::plan::plan_changes;
 use super::preflight;
 use super::stages::{StagedChanges, is_capacity_problem};
@@ -21,13 +21,13 @@ use crate::status::engine_input::{EngineInput, current_spec};
 use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
 pub(super) fn preview_apply<'a>(
-    context: &'a Context,
+    ctx: &'a Context,
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
     Box::pin(async move {
         let document = source.document();
         let mut preview = ClusterPreview::empty(source.name());
-        let staged = match plan_changes(context, source, None).await {
+        let staged = match plan_changes(ctx, source, None).await {
             Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) => {
                 preview.blockers = problems_from_error(&error);
                 return Ok(preview);
@@ -38,7 +38,7 @@ pub(super) fn preview_apply<'a>(
         preview.needs_approval = !replacement.is_empty()
             && !replacement.is_approved_by(staged.observed.approval_annotation());
         if staged.blockers.is_empty() {
-            let plan = simulate_rollout(context, document, &staged).await?;
+            let plan = simulate_rollout(ctx, document, &staged).await?;
             // Cluster API starts despite a shortage, and waits for machines.
             let missing = plan.blockers.iter().cloned().map(Problem::from);
             let missing = missing.map(Problem::into_warning);
@@ -62,8 +62,7 @@ pub(super) fn preview_apply<'a>(
         preview.feasible = staged.blockers.is_empty();
         preview.in_use = count(staged.observed.nodes_in_use().iter());
         if preview.feasible {
-            preview.agreement =
-                Some(staged.required_agreement(document, context.location().await?));
+            preview.agreement = Some(staged.required_agreement(document, ctx.location().await?));
         }
         if !preview.is_new {
             preview.changes = staged.changes;
@@ -72,7 +71,7 @@ pub(super) fn preview_apply<'a>(
         preview.warnings.extend(staged.warnings);
         preview.warnings.extend(staged.multi_step_warning);
         let needed = preview.agreement.as_ref();
-        let too_many = context
+        let too_many = ctx
             .limits
             .limit_warning(needed, preview.in_use, document.max_lost);
         preview.warnings.extend(too_many);
@@ -83,7 +82,7 @@ pub(super) fn preview_apply<'a>(
 
 /// Runs the lifecycle engine to get the steps and the duration of the rollout, or its blockers.
 pub(super) async fn simulate_rollout(
-    context: &Context,
+    ctx: &Context,
     document: &ClusterDocument,
     staged: &StagedChanges,
 ) -> Result<Plan, Error> {
@@ -94,11 +93,11 @@ pub(super) async fn simulate_rollout(
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
     let (machines, subnets) = tokio::try_join!(
-        list_candidates(&context.maas, &target, &pools),
-        list_subnets(&context.maas, document),
+        list_candidates(&ctx.maas, &target, &pools),
+        list_subnets(&ctx.maas, document),
     )?;
     let observed = &staged.observed;
-    let mut look = observed.to_status(context.now_ms());
+    let mut look = observed.to_status(ctx.now_ms());
     // A node without a machine is either created by the plan or removed by Cluster API.
     look.nodes.retain(|node| observed.has_machine(&node.uid));
     let present = observed.cluster.as_ref();
@@ -110,7 +109,7 @@ pub(super) async fn simulate_rollout(
         subnets,
         ..EngineInput::default()
     };
-    let mut world = parts.into_world(context.now_ms(), &context.policy);
+    let mut world = parts.into_world(ctx.now_ms(), &ctx.policy);
     let outdated = observed.outdated_nodes();
     let nodes = world.observed.nodes.iter_mut();
     for node in nodes.filter(|node| outdated.contains(&node.id)) {
@@ -137,7 +136,7 @@ pub(super) async fn simulate_rollout(
 fn observed_spec(
     target: &ClusterSpec,
     replaced: &BTreeSet<&str>,
-    observed: &ObservedCluster,
+    observed: &Snapshot,
 ) -> ClusterSpec {
     let mut sizes: BTreeMap<&str, u32> = BTreeMap::new();
     for owner in observed.pool_objects() {
@@ -153,14 +152,14 @@ fn observed_spec(
 }
 
 pub(super) fn check_document<'a>(
-    context: &'a Context,
+    ctx: &'a Context,
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
         let (document, positions) = source.into_owned();
         let (maas_checks, preview) = tokio::join!(
-            preflight::check(&context.maas, &document, &positions),
-            preview_apply(context, source),
+            preflight::check(&ctx.maas, &document, &positions),
+            preview_apply(ctx, source),
         );
         match preview {
             Err(error) if maas_checks.ok && is_unreachable(&error) => {

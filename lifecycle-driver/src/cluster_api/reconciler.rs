@@ -12,7 +12,7 @@ use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
     MACHINE_TEMPLATE, Object, template_refs,
 };
-use super::observe::{CLONED_FROM, ObservedCluster, pool_name, read_status};
+use super::observe::{CLONED_FROM, Snapshot, pool_name, read_status};
 use super::plan::plan_changes;
 use super::preview::simulate_rollout;
 use super::stages::{Stage, StagedChanges, is_capacity_problem};
@@ -35,11 +35,11 @@ use crate::{AppliedCluster, ApplyOptions, DocumentRef, Resource};
 const SETTLED_POLLS: u32 = 2;
 
 struct ApplyReconciler<'a> {
-    context: &'a Context,
+    ctx: &'a Context,
     source: DocumentRef<'a>,
     watch: ClusterWatcher<'a>,
     /// The observation from planning, which the first iteration reuses.
-    first: Option<ObservedCluster>,
+    first: Option<Snapshot>,
     /// The remaining changes, if this iteration has computed them.
     staged: Option<StagedChanges>,
     /// Whether to wait only for the control plane to settle.
@@ -67,19 +67,14 @@ enum Step {
 }
 
 impl<'a> ApplyReconciler<'a> {
-    fn new(
-        context: &'a Context,
-        source: DocumentRef<'a>,
-        staged: StagedChanges,
-        before: Look,
-    ) -> Self {
-        let mut watch = ClusterWatcher::new(context, source.name(), before);
+    fn new(ctx: &'a Context, source: DocumentRef<'a>, staged: StagedChanges, before: Look) -> Self {
+        let mut watch = ClusterWatcher::new(ctx, source.name(), before);
         let version = source.document().kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
         let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
             uid: uid.to_owned(),
-            context,
+            ctx,
             source,
             watch,
             first: Some(staged.observed.clone()),
@@ -103,10 +98,11 @@ impl<'a> ApplyReconciler<'a> {
         let (replacement, _) = staged.replacement(document);
         let has_started = !self.stages.is_empty()
             || replacement.is_approved_by(staged.observed.approval_annotation());
-        self.losses
-            .check(&needed.name, &staged.pool_sizes(document))?;
-        let now = has_started.then(|| staged.pool_sizes(document));
-        self.context.limits.permit(&needed, now)
+        let sizes = staged.pool_sizes(document);
+        self.losses.check(&needed.name, &sizes)?;
+        self.ctx
+            .limits
+            .permit(&needed, has_started.then_some(sizes))
     }
 
     async fn apply_stage(
@@ -116,30 +112,29 @@ impl<'a> ApplyReconciler<'a> {
         permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let (context, name) = (self.context, self.source.name());
+        let (ctx, name) = (self.ctx, self.source.name());
         report.announce(stage.description).await;
-        let pending = Resource::cluster(name, None).in_namespace(&context.namespace);
+        let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
         if !exists {
             report.record_pending(&pending);
         }
         for machine in leaving {
-            context.mark_for_deletion(machine).await?;
+            ctx.mark_for_deletion(machine).await?;
         }
         let mut applied = Vec::new();
         for object in &stage.objects {
-            let object = context
-                .apply_with_retry(object, Some(permit), Some(report))
-                .await?;
+            let applying = ctx.apply_with_retry(object, Some(permit), Some(report));
+            let object = applying.await?;
             self.applied.insert(object.name().to_owned());
             applied.push(object);
         }
-        let cluster = context.get(&CLUSTER, name).await?;
+        let cluster = ctx.get(&CLUSTER, name).await?;
         let uid = cluster.as_ref().map_or("", Object::uid);
         if exists && uid != self.uid {
             // The cluster was deleted concurrently, so the objects that were just applied are orphans.
             for object in applied.iter().chain(&cluster) {
-                context.delete(object, permit).await?;
+                ctx.delete(object, permit).await?;
             }
             return Err(concurrent_deletion_error(name));
         }
@@ -151,7 +146,7 @@ impl<'a> ApplyReconciler<'a> {
         ));
         if !exists && !self.uid.is_empty() {
             let cluster = Resource::cluster(name, Some(self.uid.clone()));
-            report.record_created(cluster.in_namespace(&context.namespace));
+            report.record_created(cluster.in_namespace(&ctx.namespace));
         }
         Ok(())
     }
@@ -167,10 +162,10 @@ fn concurrent_deletion_error(name: &str) -> Error {
 }
 
 impl Reconciler for ApplyReconciler<'_> {
-    type Observation = ObservedCluster;
+    type Observation = Snapshot;
     type Step = Step;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<ObservedCluster, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
         let observed = match self.first.take() {
             Some(observed) => observed,
             None => self.watch.poll(report).await?,
@@ -179,15 +174,11 @@ impl Reconciler for ApplyReconciler<'_> {
             true => observed.is_control_plane_settled(),
             false => observed.is_settled(),
         };
-        self.settled_polls = if is_settled {
-            self.settled_polls + 1
-        } else {
-            0
-        };
-        if self.staged.is_none()
-            && (self.settled_polls >= self.required_polls || self.is_interrupted)
-        {
-            let staged = plan_changes(self.context, self.source, None).await?;
+        let polls = self.settled_polls + 1;
+        self.settled_polls = if is_settled { polls } else { 0 };
+        let is_due = self.settled_polls >= self.required_polls || self.is_interrupted;
+        if self.staged.is_none() && is_due {
+            let staged = plan_changes(self.ctx, self.source, None).await?;
             let mut blockers = staged.blockers.clone();
             blockers.retain(|it| !is_capacity_problem(it));
             if !blockers.is_empty() {
@@ -198,13 +189,13 @@ impl Reconciler for ApplyReconciler<'_> {
         Ok(observed)
     }
 
-    fn plan(&mut self, observed: ObservedCluster) -> Result<Next<Step>, Error> {
+    fn plan(&mut self, observed: Snapshot) -> Result<Next<Step>, Error> {
         let name = self.source.name();
         if !self.stages.is_empty() {
             let Some(cluster) = &observed.cluster else {
                 return Err(concurrent_deletion_error(name));
             };
-            if cluster.deleted_at_ms().is_some() {
+            if cluster.is_deleting() {
                 return Err(being_deleted_error(name));
             }
             cluster.uid().clone_into(&mut self.uid);
@@ -213,18 +204,12 @@ impl Reconciler for ApplyReconciler<'_> {
             return Ok(Next::Wait);
         };
         let permit = || self.permit(&staged);
-        let to_apply = staged
-            .stages
-            .iter()
-            .position(|stage| staged.is_pending(stage));
-        let Some(at) = to_apply else {
+        let is_pending = |stage| staged.is_pending(stage);
+        let Some(at) = staged.stages.iter().position(is_pending) else {
             return Ok(match staged.surplus.is_empty() {
                 _ if self.settled_polls < self.required_polls => Next::Wait,
                 true => Next::Done,
-                false => {
-                    let permit = permit()?;
-                    Next::Execute(Step::Remove(staged.surplus, permit))
-                }
+                false => Next::Execute(Step::Remove(staged.surplus.clone(), permit()?)),
             });
         };
         // An earlier run may still be replacing the control plane, or a pool that comes earlier in the order.
@@ -261,11 +246,10 @@ impl Reconciler for ApplyReconciler<'_> {
             }
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
-                report
-                    .announce(format!("removing {}", names.join(", ")))
-                    .await;
+                let message = format!("removing {}", names.join(", "));
+                report.announce(message).await;
                 for object in &surplus {
-                    self.context.delete(object, permit).await?;
+                    self.ctx.delete(object, permit).await?;
                 }
             }
         }
@@ -283,71 +267,65 @@ impl Reconciler for ApplyReconciler<'_> {
 }
 
 pub(super) fn start_apply(
-    context: &Context,
+    ctx: &Context,
     (document, positions): (ClusterDocument, Positions),
     options: ApplyOptions,
 ) -> Operation<AppliedCluster> {
-    let context = context.clone();
-    Operation::start(context.clock.clone(), move |report| async move {
+    let ctx = ctx.clone();
+    Operation::start(ctx.clock.clone(), move |report| async move {
         let source = DocumentRef::from((&document, &positions));
-        apply_document(&context, source, &options, &report).await
+        apply_document(&ctx, source, &options, &report).await
     })
 }
 
 async fn apply_document(
-    context: &Context,
+    ctx: &Context,
     source: DocumentRef<'_>,
     options: &ApplyOptions,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
     report.step(format!("looking at {name}, and at what MAAS has for it"));
-    let staged = plan_changes(context, source, Some(report)).await?;
+    let staged = plan_changes(ctx, source, Some(report)).await?;
     let blockers = staged.blockers.iter();
     let blockers = blockers.filter(|it| !(options.despite_blockers && is_capacity_problem(it)));
     let blockers: Vec<_> = blockers.cloned().collect();
     if !blockers.is_empty() {
         return Err(problems_to_error(&blockers));
     }
-    let place = context.location().await?;
+    let place = ctx.location().await?;
     let document = source.document();
     let needed = staged.required_agreement(document, place.clone());
     let in_use = count(staged.observed.nodes_in_use().iter());
-    context.limits.check(&needed, in_use, document.max_lost)?;
+    ctx.limits.check(&needed, in_use, document.max_lost)?;
     let (replacement, _) = staged.replacement(document);
     let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
     let now = has_started.then(|| staged.pool_sizes(document));
-    context.limits.permit(&needed, now)?;
-    let has_annotation = approve_replacement(context, source, &staged, options, report).await?;
+    ctx.limits.permit(&needed, now)?;
+    let has_annotation = approve_replacement(ctx, source, &staged, options, report).await?;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
-        let plan = simulate_rollout(context, source.document(), &staged).await?;
+        let plan = simulate_rollout(ctx, source.document(), &staged).await?;
         if plan.feasible {
             report.set_eta(plan.duration_p50_s);
         }
     }
     let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
-    if context.ensure_namespace().await? {
-        report.step(format!("made the namespace {}", context.namespace));
+    if ctx.ensure_namespace().await? {
+        report.step(format!("made the namespace {}", ctx.namespace));
     }
-    let before = read_status(context, &staged.observed, &Default::default()).await?;
+    let before = read_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
     let approved = replacement.to_string();
-    let limit = context.limits.loss_limit(document.max_lost);
+    let limit = ctx.limits.loss_limit(document.max_lost);
     let planned = needed.machines_lost();
     let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
-    let mut rollout = ApplyReconciler::new(context, source, staged, before);
+    let mut rollout = ApplyReconciler::new(ctx, source, staged, before);
     rollout.losses = losses;
     rollout.approved = approved;
     rollout.place = place;
-    Box::pin(reconcile(
-        &mut rollout,
-        &context.clock,
-        &context.watch,
-        report,
-    ))
-    .await?;
-    delete_unused_templates(context, name, at_ms, &rollout.applied).await;
-    if has_annotation && let Err(error) = context.set_approval(name, None).await {
+    Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
+    delete_unused_templates(ctx, name, at_ms, &rollout.applied).await;
+    if has_annotation && let Err(error) = ctx.set_approval(name, None).await {
         report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
     }
     Ok(AppliedCluster {
@@ -363,7 +341,7 @@ async fn apply_document(
 
 /// Announces the replaced nodes and records the approval. Returns whether an annotation must be cleared later.
 async fn approve_replacement(
-    context: &Context,
+    ctx: &Context,
     source: DocumentRef<'_>,
     staged: &StagedChanges,
     options: &ApplyOptions,
@@ -375,13 +353,13 @@ async fn approve_replacement(
         return Ok(annotation.is_some());
     }
     let is_approved = replacement.is_approved_by(annotation);
-    if !is_approved && !options.approve_repave && !context.limits.approves_replacement() {
+    if !is_approved && !options.approve_repave && !ctx.limits.approves_replacement() {
         return Err(unapproved_error(name, &nodes));
     }
     report.announce(describe_replacement(name, &nodes)).await;
     if !is_approved {
         let annotation = replacement.to_string();
-        let result = context.set_approval(name, Some(&annotation)).await;
+        let result = ctx.set_approval(name, Some(&annotation)).await;
         if let Err(error) = result {
             report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
         }
@@ -391,27 +369,27 @@ async fn approve_replacement(
 
 /// Deletes unreferenced templates. Errors are ignored, because leftover templates are harmless.
 async fn delete_unused_templates(
-    context: &Context,
+    ctx: &Context,
     cluster: &str,
     started_ms: Millis,
     applied: &BTreeSet<String>,
 ) {
-    if let Ok(unused) = list_unused_templates(context, cluster, started_ms, applied).await {
+    if let Ok(unused) = list_unused_templates(ctx, cluster, started_ms, applied).await {
         for template in unused {
-            let permit = context.limits.permit_unused_templates();
-            drop(context.delete(&template, permit).await);
+            let permit = ctx.limits.permit_unused_templates();
+            drop(ctx.delete(&template, permit).await);
         }
     }
 }
 
 async fn list_unused_templates(
-    context: &Context,
+    ctx: &Context,
     cluster: &str,
     started_ms: Millis,
     applied: &BTreeSet<String>,
 ) -> Result<Vec<Object>, Error> {
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-    let mut templates = context.list_kinds(&templates, cluster).await?;
+    let mut templates = ctx.list_kinds(&templates, cluster).await?;
     // Empty MachineSets count too, because Cluster API can reuse them.
     let users = [
         &CONTROL_PLANE,
@@ -419,19 +397,16 @@ async fn list_unused_templates(
         &MACHINE_SET,
         &MAAS_MACHINE,
     ];
-    let users = context.list_kinds(&users, cluster).await?;
+    let users = ctx.list_kinds(&users, cluster).await?;
     let named = users.iter().flat_map(template_refs).map(|(name, _)| name);
     let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
     let used: BTreeSet<&str> = named.chain(cloned).collect();
     let is_unused = |template: &Object| {
         // Another process may have just created the template and be about to refer to it.
-        let is_old = template
-            .created_ms()
-            .is_some_and(|at_ms| at_ms < started_ms);
+        let is_old = template.created_ms().is_some_and(|ms| ms < started_ms);
         let is_done = is_old || applied.contains(template.name());
-        is_done
-            && template.field_managers().contains(&FIELD_MANAGER)
-            && !used.contains(template.name())
+        let is_ours = template.field_managers().contains(&FIELD_MANAGER);
+        is_done && is_ours && !used.contains(template.name())
     };
     templates.retain(is_unused);
     Ok(templates)

@@ -7,7 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Version};
 
 use super::object::{Object, is_worker_pool};
-use super::observe::{DEPLOYMENT_LABEL, ObservedCluster, pool_name};
+use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
 use crate::plan::agreement::{Agreement, Place};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::limits::PoolSize;
@@ -17,7 +17,7 @@ use crate::{Change, Problem};
 /// The changes that bring a cluster to the state in its document.
 #[derive(Default)]
 pub(super) struct StagedChanges {
-    pub(super) observed: ObservedCluster,
+    pub(super) observed: Snapshot,
     pub(super) stages: Vec<Stage>,
     /// Objects that the document no longer contains. They are deleted after the last stage has settled.
     pub(super) surplus: Vec<Object>,
@@ -137,11 +137,8 @@ pub(super) fn build_stages(
     });
     let count = steps.len();
     let versions = staged.observed.deployments.iter();
-    let versions = versions.filter_map(|it| {
-        it.text("/spec/template/spec/version")
-            .parse::<Version>()
-            .ok()
-    });
+    let versions = versions.map(|pool| pool.text("/spec/template/spec/version"));
+    let versions = versions.filter_map(|text| text.parse::<Version>().ok());
     let mut workers = versions.map(|version| version.minor).min();
     let minors: Vec<Option<u32>> = steps
         .iter()
@@ -207,11 +204,8 @@ fn group_by_update_order(
     order: &[String],
     staged: &StagedChanges,
 ) -> Vec<(BTreeSet<String>, Vec<Object>)> {
-    let outdated = staged
-        .observed
-        .machines
-        .iter()
-        .filter(|it| it.is_outdated());
+    let machines = staged.observed.machines.iter();
+    let outdated = machines.filter(|machine| machine.is_outdated());
     // An earlier run may have left a rollout in progress.
     let mut replaced: BTreeSet<&str> = outdated.map(pool_name).collect();
     replaced.extend(staged.replaced_pools());
@@ -264,9 +258,8 @@ pub(super) fn upgrade_path(
         let message =
             format!("the control plane has Kubernetes {now}, and cannot go back to {wanted}");
         let problem = Problem::new(Code::Downgrade, "/kubernetes_version", message);
-        return Err(Box::new(
-            problem.hint("create another cluster with the earlier version"),
-        ));
+        let problem = problem.hint("create another cluster with the earlier version");
+        return Err(Box::new(problem));
     }
     let mut steps = Vec::new();
     for minor in now.minor + 1..wanted.minor {
@@ -330,11 +323,10 @@ pub(super) struct ScaleDownTarget {
 impl ScaleDownTarget {
     pub(super) fn add_to_changes(&self, changes: &mut [Change]) {
         for change in changes {
-            match change {
-                Change::Pool { pool, fields, .. } if *pool == self.pool => {
-                    fields.push(format!("without {}", self.node));
-                }
-                _ => {}
+            if let Change::Pool { pool, fields, .. } = change
+                && *pool == self.pool
+            {
+                fields.push(format!("without {}", self.node));
             }
         }
     }
@@ -344,7 +336,7 @@ impl ScaleDownTarget {
 pub(super) fn select_scale_down_targets(
     document: &ClusterDocument,
     objects: &[Object],
-    observed: &ObservedCluster,
+    observed: &Snapshot,
 ) -> (Vec<ScaleDownTarget>, Vec<Problem>) {
     let (mut leaving, mut problems) = (Vec::new(), Vec::new());
     for (index, pool) in document.workers.iter().enumerate() {
@@ -364,10 +356,8 @@ pub(super) fn select_scale_down_targets(
             }
             // MAAS shows hostnames with their domain.
             let host = name.split('.').next().unwrap_or_default();
-            let mut machines = observed
-                .machines
-                .iter()
-                .filter(|it| pool_name(it) == pool.name);
+            let machines = observed.machines.iter();
+            let mut machines = machines.filter(|machine| pool_name(machine) == pool.name);
             let machine = machines.find(|it| observed.node(it).name == host);
             let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
             match (machine, of_zone) {
@@ -413,9 +403,8 @@ mod tests {
     fn update_order_applies_only_to_replaced_pools() {
         let pool = |name: &str| {
             let labels = json!({ POOL_LABEL: name });
-            Object(
-                json!({"kind": "MachineDeployment", "metadata": {"name": name, "labels": labels}}),
-            )
+            let metadata = json!({"name": name, "labels": labels});
+            Object(json!({"kind": "MachineDeployment", "metadata": metadata}))
         };
         let replaced = |name: &str| Change::Pool {
             pool: name.to_owned(),
@@ -437,10 +426,8 @@ mod tests {
                 .collect::<Vec<Vec<String>>>()
         };
         let batches = names(&["canary", "workers"]);
-        assert_eq!(
-            batches,
-            [vec!["new", "canary"], vec!["workers"], vec!["late"]]
-        );
+        let expected = [vec!["new", "canary"], vec!["workers"], vec!["late"]];
+        assert_eq!(batches, expected);
         assert_eq!(names(&[]).len(), 1);
     }
 
@@ -495,10 +482,8 @@ mod tests {
         assert_eq!(problem.code, "E_VERSION_SKIP");
         let problem = upgrade_path(&document("1.32.1"), now, &[]).unwrap_err();
         assert_eq!(problem.code, "E_DOWNGRADE");
-        assert_eq!(
-            upgrade_path(&document("1.33.1"), now, &[]).unwrap().len(),
-            1
-        );
+        let steps = upgrade_path(&document("1.33.1"), now, &[]).unwrap();
+        assert_eq!(steps.len(), 1);
     }
 
     #[test]
@@ -507,20 +492,15 @@ mod tests {
         let mut wanted = observed.deployments.clone();
         let before = wanted[0].number("/spec/replicas").unwrap();
         let pool = pool_name(&wanted[0]).to_owned();
-        let nodes: Vec<_> = observed
-            .nodes()
-            .into_iter()
-            .filter(|it| it.pool == pool)
-            .collect();
+        let mut nodes = observed.nodes();
+        nodes.retain(|node| node.pool == pool);
         let text = include_str!("../../../examples/cluster.yaml");
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         document.workers[0].name = pool;
         let named = format!("{}.maas", nodes[0].name);
         document.workers[0].remove_first = vec!["nobody".to_owned(), named, nodes[0].name.clone()];
-        assert_eq!(
-            select_scale_down_targets(&document, &wanted, &observed),
-            (Vec::new(), Vec::new())
-        );
+        let selected = select_scale_down_targets(&document, &wanted, &observed);
+        assert_eq!(selected, (Vec::new(), Vec::new()));
         wanted[0].0["spec"]["replicas"] = (before - 1).into();
         let (going, problems) = select_scale_down_targets(&document, &wanted, &observed);
         assert_eq!(going.len(), 1);

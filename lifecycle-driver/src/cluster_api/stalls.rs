@@ -7,7 +7,7 @@ use lifecycle_core::{Millis, duration_text};
 use sdk_transport::ErrorKind;
 
 use super::object::Object;
-use super::observe::{ClusterState, ObservedCluster, join_lines, pool_name};
+use super::observe::{ClusterState, Snapshot, join_lines, pool_name};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
@@ -117,11 +117,7 @@ fn describe_unmet_constraints(message: &str) -> String {
 fn extract_maas_message(message: &str) -> String {
     let text = message.split_once("message: ").map_or(message, |it| it.1);
     let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {
-        Ok(by_field) => by_field
-            .into_values()
-            .flatten()
-            .collect::<Vec<_>>()
-            .join("; "),
+        Ok(by_field) => Vec::from_iter(by_field.into_values().flatten()).join("; "),
         Err(_) => join_lines(text),
     };
     text.trim_end_matches('.').to_owned()
@@ -192,14 +188,13 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
 /// Detects an API server that is unreachable by its DNS name.
 fn endpoint_stall(cluster: &Object) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
-    if condition.status == "True" || cluster.deleted_at_ms().is_some() {
+    if condition.status == "True" || cluster.is_deleting() {
         return None;
     }
     // The provider lists `APIServerAvailable` even before a control plane machine exists.
-    let (unreachable, reasons): (Vec<&str>, Vec<&str>) = condition
-        .message
-        .lines()
-        .partition(|line| line.contains("APIServerAvailable"));
+    let lines = condition.message.lines();
+    let (unreachable, reasons): (Vec<_>, Vec<_>) =
+        lines.partition(|line| line.contains("APIServerAvailable"));
     let reasons = join_lines(&reasons.join("\n"));
     let stall = if !reasons.is_empty() {
         let help = "the provider needs the API key of an administrator of MAAS, and the domain has to exist";
@@ -249,7 +244,7 @@ fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
 }
 
 /// Returns each cause once for each pool, oldest first.
-pub(super) fn find_stalls(observed: &ObservedCluster) -> Vec<Stall> {
+pub(super) fn find_stalls(observed: &Snapshot) -> Vec<Stall> {
     let mut stalls: Vec<Stall> = Vec::new();
     let Some(cluster) = &observed.cluster else {
         return stalls;
@@ -261,7 +256,7 @@ pub(super) fn find_stalls(observed: &ObservedCluster) -> Vec<Stall> {
     stalls.extend(endpoint_stall(cluster));
     for machine in &observed.machines {
         let subject = format!("pool {}", pool_name(machine));
-        let stall = if machine.deleted_at_ms().is_some() {
+        let stall = if machine.is_deleting() {
             deletion_stall(machine, &subject)
         } else if machine.is_true("Ready") {
             None
@@ -297,7 +292,7 @@ mod tests {
     use super::super::observe::snapshots::snapshot;
     use super::*;
 
-    fn warnings(observed: &ObservedCluster) -> Vec<String> {
+    fn warnings(observed: &Snapshot) -> Vec<String> {
         let stalls = find_stalls(observed).into_iter();
         stalls
             .map(|stall| stall.to_warning(observed.at_ms).message)
@@ -306,12 +301,8 @@ mod tests {
 
     #[test]
     fn maas_errors_are_summarized_in_stall_warnings() {
-        assert_eq!(
-            warnings(&snapshot!("no-machine-fits")),
-            [
-                "pool large waits: no machine with 1000 CPUs and 4096 MiB is free in resource pool default"
-            ]
-        );
+        let expected = "pool large waits: no machine with 1000 CPUs and 4096 MiB is free in resource pool default";
+        assert_eq!(warnings(&snapshot!("no-machine-fits")), [expected]);
         let mut later = snapshot!("no-machine-fits");
         later.at_ms += 25 * MINUTE_MS;
         assert!(warnings(&later)[0].starts_with("pool large waits for 25 min: no machine with"));
@@ -324,11 +315,8 @@ mod tests {
     fn hint_explains_zone_pinned_by_failed_machine() {
         let mut observed = snapshot!("provider-bound-to-a-zone");
         let stalls = find_stalls(&observed);
-        assert!(
-            stalls[0]
-                .reason
-                .ends_with("resource pool pool-a, zone zone-a")
-        );
+        let reason = &stalls[0].reason;
+        assert!(reason.ends_with("resource pool pool-a, zone zone-a"));
         let help = "`kubectl delete machine edge-workers-5467t-dkgq9` has it look in every zone";
         assert!(stalls[0].help.ends_with(help), "{stalls:?}");
         // The hint does not apply if the pool itself requires this zone.
@@ -356,15 +344,12 @@ mod tests {
             condition["message"] = "failed to deploy MaasMachine instance: Unable to deploy machine: status: 409, message: Can't deploy a machine that is in the 'Failed deployment' state".into();
         }
         let warnings = warnings(&observed);
-        assert!(
-            warnings[0]
-                .ends_with("MAAS could not deploy its machine; the provider takes another one"),
-            "{warnings:?}"
-        );
+        let expected = "MAAS could not deploy its machine; the provider takes another one";
+        assert!(warnings[0].ends_with(expected), "{warnings:?}");
     }
 
     fn deployed_conditions(
-        observed: &mut ObservedCluster,
+        observed: &mut Snapshot,
     ) -> impl Iterator<Item = &mut serde_json::Value> {
         let machines = observed.maas_machines.iter_mut();
         let all = machines.filter_map(|it| it.0.pointer_mut("/status/conditions")?.as_array_mut());
@@ -374,17 +359,13 @@ mod tests {
     #[test]
     fn power_and_permission_stalls_are_reported() {
         let observed = snapshot!("provider-power-unknown");
-        assert_eq!(
-            warnings(&observed),
-            ["pool workers waits for 14 min: its machine is off"]
-        );
+        let expected = "pool workers waits for 14 min: its machine is off";
+        assert_eq!(warnings(&observed), [expected]);
         let mut observed = snapshot!("provider-no-administrator");
         observed.at_ms += MINUTE_MS;
         let warnings = warnings(&observed);
-        assert!(
-            warnings[0].contains("This method is reserved for admin users"),
-            "{warnings:?}"
-        );
+        let expected = "This method is reserved for admin users";
+        assert!(warnings[0].contains(expected), "{warnings:?}");
         assert!(!warnings[0].contains("APIServerAvailable"), "{warnings:?}");
     }
 
@@ -415,9 +396,7 @@ mod tests {
         let mut late = snapshot!("creating");
         late.at_ms += 2 * SLOW_DEPLOYMENT_MS;
         let warnings = warnings(&late);
-        assert!(
-            warnings[0].starts_with("pool control-plane waits for 2 h 0 min: the provider has got as far as MachineDeploying"),
-            "{warnings:?}"
-        );
+        let expected = "pool control-plane waits for 2 h 0 min: the provider has got as far as MachineDeploying";
+        assert!(warnings[0].starts_with(expected), "{warnings:?}");
     }
 }

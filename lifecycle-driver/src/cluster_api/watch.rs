@@ -7,7 +7,7 @@ use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::observe::{ObservedCluster, observe_cluster, observe_existing, read_status};
+use super::observe::{Snapshot, observe_cluster, observe_existing, read_status};
 use super::stalls::{Stall, find_stalls};
 use crate::Resource;
 use crate::reconcile::operation::{Operation, Reporter};
@@ -56,12 +56,12 @@ pub(super) fn machine_resource(machine: &MachineSeen) -> Resource {
 
 /// Remembers the last poll, so that each poll reports only changes.
 pub(super) struct ClusterWatcher<'a> {
-    pub(super) context: &'a Context,
+    pub(super) ctx: &'a Context,
     pub(super) name: &'a str,
     pub(super) last: Look,
     /// The age of each stall when it was last reported.
     reported: BTreeMap<String, Millis>,
-    observed: ObservedCluster,
+    observed: Snapshot,
     oldest_stall: Option<Stall>,
     fatal_polls: u32,
     allocations: AllocationTracker,
@@ -73,26 +73,26 @@ pub(super) struct ClusterWatcher<'a> {
 
 impl<'a> ClusterWatcher<'a> {
     /// Changes are reported relative to `last`.
-    pub(super) fn new(context: &'a Context, name: &'a str, last: Look) -> Self {
+    pub(super) fn new(ctx: &'a Context, name: &'a str, last: Look) -> Self {
         Self {
-            context,
+            ctx,
             name,
             reported: BTreeMap::new(),
-            observed: ObservedCluster::default(),
+            observed: Snapshot::default(),
             oldest_stall: None,
             fatal_polls: 0,
             allocations: AllocationTracker::new(&last),
-            started_ms: context.now_ms(),
-            failures: MachineFailures::new(&context.maas, describe_provider_retry),
+            started_ms: ctx.now_ms(),
+            failures: MachineFailures::new(&ctx.maas, describe_provider_retry),
             version: String::new(),
             last,
         }
     }
 
     /// Observes the cluster and reports changes. Fails with `FailedState` on a persistent fatal stall.
-    pub(super) async fn poll(&mut self, report: &Reporter) -> Result<ObservedCluster, Error> {
-        let observed = observe_cluster(self.context, self.name).await?;
-        let look = read_status(self.context, &observed, &self.last).await?;
+    pub(super) async fn poll(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
+        let observed = observe_cluster(self.ctx, self.name).await?;
+        let look = read_status(self.ctx, &observed, &self.last).await?;
         let changes = self.failures.explain_changes(&self.last, &look).await;
         changes.into_iter().for_each(|change| report.emit(change));
         self.allocations.record(&look, machine_resource, report);
@@ -113,7 +113,7 @@ impl<'a> ClusterWatcher<'a> {
     }
 
     pub(super) fn timeout_error(&self) -> Error {
-        let passed_ms = self.context.now_ms().saturating_sub(self.started_ms);
+        let passed_ms = self.ctx.now_ms().saturating_sub(self.started_ms);
         let (_, done, total) = self.progress();
         let how_far = format!("{done} of {total} are as they should be");
         let mut reason = self.failures.summary();
@@ -127,7 +127,7 @@ impl<'a> ClusterWatcher<'a> {
 
     /// Returns `(percent, done, total)`.
     pub(super) fn progress(&self) -> (u8, u32, u32) {
-        let (observed, timings) = (&self.observed, &self.context.policy.timings);
+        let (observed, timings) = (&self.observed, &self.ctx.policy.timings);
         self.last
             .progress(observed.desired_replicas(), timings, |node| {
                 observed.is_up_to_date(&node.uid, &self.version)
@@ -135,22 +135,16 @@ impl<'a> ClusterWatcher<'a> {
     }
 }
 
-pub(super) fn follow_cluster(context: &Context, name: &str) -> Operation<()> {
-    let (context, name) = (context.clone(), name.to_owned());
-    Operation::start(context.clock.clone(), |report| async move {
-        let (observed, _) = observe_existing(&context, &name).await?;
-        let initial = read_status(&context, &observed, &Look::default()).await?;
-        let mut reconciler = FollowReconciler(ClusterWatcher::new(&context, &name, initial));
+pub(super) fn follow_cluster(ctx: &Context, name: &str) -> Operation<()> {
+    let (ctx, name) = (ctx.clone(), name.to_owned());
+    Operation::start(ctx.clock.clone(), |report| async move {
+        let (observed, _) = observe_existing(&ctx, &name).await?;
+        let initial = read_status(&ctx, &observed, &Look::default()).await?;
+        let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));
         // Report the current state as the first changes.
         reconciler.0.last = Look::default();
-        let options = without_timeout(&context.watch);
-        Box::pin(reconcile(
-            &mut reconciler,
-            &context.clock,
-            &options,
-            &report,
-        ))
-        .await
+        let options = without_timeout(&ctx.watch);
+        Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, &report)).await
     })
 }
 
@@ -188,22 +182,12 @@ mod tests {
         let observed = snapshot!("no-machine-fits");
         let (stalls, now_ms) = (find_stalls(&observed), observed.at_ms);
         let mut reported = BTreeMap::new();
-        assert_eq!(stalls_to_report(&mut reported, &stalls, now_ms).len(), 1);
-        assert_eq!(
-            stalls_to_report(&mut reported, &stalls, now_ms + 60_000).len(),
-            0
-        );
-        assert_eq!(
-            stalls_to_report(&mut reported, &[], now_ms + 80_000).len(),
-            0
-        );
-        assert_eq!(
-            stalls_to_report(&mut reported, &stalls, now_ms + 100_000).len(),
-            1
-        );
-        assert_eq!(
-            stalls_to_report(&mut reported, &stalls, now_ms + MIN_REPEAT_AGE_MS).len(),
-            1
-        );
+        let mut due =
+            |stalls: &[Stall], at_ms| stalls_to_report(&mut reported, stalls, at_ms).len();
+        assert_eq!(due(&stalls, now_ms), 1);
+        assert_eq!(due(&stalls, now_ms + 60_000), 0);
+        assert_eq!(due(&[], now_ms + 80_000), 0);
+        assert_eq!(due(&stalls, now_ms + 100_000), 1);
+        assert_eq!(due(&stalls, now_ms + MIN_REPEAT_AGE_MS), 1);
     }
 }
