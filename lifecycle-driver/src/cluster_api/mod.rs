@@ -24,21 +24,22 @@ pub(crate) use self::preview::check_maas_only;
 pub use self::preflight::check;
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use call_definitions::Setters;
 use futures_util::future::BoxFuture;
-use lifecycle_core::Policy;
 use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::{Pct, Policy};
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
 use self::context::Context;
 use crate::kubernetes::ApiServer;
-use crate::plan::limits::{OperationLimits, limit_setters};
+use crate::plan::limits::OperationLimits;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview, DocumentRef,
-    Look, Operation, Preflight, WatchOptions,
+    Agreement, AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview,
+    DocumentRef, Look, Operation, Preflight, WatchOptions,
 };
 
 /// The cluster that runs the Cluster API controllers, and the namespace of the managed cluster's objects.
@@ -121,7 +122,21 @@ impl ClusterApiDriver {
         self
     }
 
-    limit_setters!(context);
+    /// Restricts operations to a saved plan, which a preview has in its `agreement`. An operation that would exceed
+    /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
+    #[must_use]
+    pub fn agreed(mut self, agreement: &Agreement) -> Self {
+        self.context.limits.agreement = Some(Arc::new(agreement.clone()));
+        self
+    }
+
+    /// Rejects operations that would release or redeploy more in-use machines than `limit`, a number or a
+    /// percentage. Overrides `max_lost` in the document.
+    #[must_use]
+    pub fn max_lost(mut self, limit: Pct) -> Self {
+        self.context.limits.max_lost = Some(limit);
+        self
+    }
 
     /// Checks that MAAS has what the provider needs and that the management cluster accepts the document's objects.
     ///

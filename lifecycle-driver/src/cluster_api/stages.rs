@@ -448,26 +448,13 @@ mod tests {
             "ubuntu/jammy",
         ];
         let images = images.map(str::to_owned);
-        let path =
-            upgrade_path(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap();
-        let path: Vec<_> = path
-            .iter()
-            .map(|it| {
-                (
-                    it.kubernetes_version.unwrap().to_string(),
-                    it.image.clone().unwrap(),
-                )
-            })
-            .collect();
-        let reported = multi_step_warning(
-            &upgrade_path(&document("1.35.2"), Some(Version::new(1, 33, 5)), &images).unwrap(),
-        );
-        assert!(
-            reported
-                .unwrap()
-                .message
-                .ends_with("replaced 2 times, with Kubernetes 1.34.3, then 1.35.2")
-        );
+        let now = Some(Version::new(1, 33, 5));
+        let steps = upgrade_path(&document("1.35.2"), now, &images).unwrap();
+        let message = multi_step_warning(&steps).unwrap().message;
+        assert!(message.ends_with("replaced 2 times, with Kubernetes 1.34.3, then 1.35.2"));
+        let versions = steps.iter().map(|step| step.kubernetes_version.unwrap());
+        let images = steps.iter().map(|step| step.image.clone().unwrap());
+        let path: Vec<_> = versions.map(|it| it.to_string()).zip(images).collect();
         let expected = [
             ("1.34.3", "custom/u-2204-0-k-1343-0"),
             ("1.35.2", "custom/u-2204-0-k-1352-0"),

@@ -282,26 +282,3 @@ impl OperationLimits {
 /// Proof that a request is within the saved plan. Every call that allocates or releases machines requires one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Permit(());
-
-/// Defines the setters `agreed` and `max_lost` for a driver.
-macro_rules! limit_setters {
-    ($($context:ident)?) => {
-        /// Restricts operations to a saved plan, which a preview has in its `agreement`. An operation that would exceed
-        /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
-        #[must_use]
-        pub fn agreed(mut self, agreement: &$crate::Agreement) -> Self {
-            self$(.$context)?.limits.agreement = Some(std::sync::Arc::new(agreement.clone()));
-            self
-        }
-
-        /// Rejects operations that would release or redeploy more in-use machines than `limit`, a number or a
-        /// percentage. Overrides `max_lost` in the document.
-        #[must_use]
-        pub fn max_lost(mut self, limit: lifecycle_core::Pct) -> Self {
-            self$(.$context)?.limits.max_lost = Some(limit);
-            self
-        }
-    };
-}
-
-pub(crate) use limit_setters;
