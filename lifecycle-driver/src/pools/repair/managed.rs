@@ -85,12 +85,9 @@ pub(super) async fn mark_released_broken(
         if let Some(pool) = resource_pool_of(&machine).strip_prefix(ASIDE) {
             move_to_resource_pool(ctx, &machine, pool.to_owned()).await?;
             // Others may stand in it.
-            let aside = ctx
-                .maas
-                .resource_pools()
-                .get(resource_pool_of(&machine))
-                .await?;
-            drop(ctx.maas.resource_pools().delete(aside.id).await);
+            let pools = ctx.maas.resource_pools();
+            let aside = pools.get(resource_pool_of(&machine)).await?;
+            drop(pools.delete(aside.id).await);
         }
         repairs.to_be_marked.remove(&system_id);
     }

@@ -29,6 +29,7 @@ use super::preflight::check_region;
 use super::readiness::unready_reason_for;
 use super::reconciler::PoolsReconciler;
 use super::service::preflight::{skip_reason, skipped_warning};
+use super::service::resume_hint;
 use super::snapshot::Snapshot;
 use super::state::ReconcileState;
 use super::store::annotations::{JOINED, WORKER};
@@ -51,7 +52,7 @@ pub(super) async fn run_repair(
     let Some(file) = file.filter(|_| options.watch) else {
         return Box::pin(repair_once(ctx, desired, options, report)).await;
     };
-    report.set_resume_hint(left_out_of_service(desired));
+    report.set_resume_hint(resume_hint(desired));
     run_continuously(ctx, &file.clone().into(), Repairs::of(options), report).await?;
     Ok(repair_result(desired, &Repairs::default(), report))
 }
@@ -78,7 +79,7 @@ async fn repair_once(
     let mut repairs = Repairs::of(options);
     // Labels may ask for something where all answer.
     if !to_do.is_empty() || desired.kubernetes.is_some() {
-        report.set_resume_hint(left_out_of_service(desired));
+        report.set_resume_hint(resume_hint(desired));
         repairs = match desired.document {
             Some(_) => {
                 let mut state = ReconcileState::with_repairs(repairs);
@@ -87,10 +88,8 @@ async fn repair_once(
                 Box::pin(rollout.repair(report)).await?
             }
             None => {
-                Box::pin(repair_managed_workers(
-                    ctx, desired, repairs, options, report,
-                ))
-                .await?
+                let repairing = repair_managed_workers(ctx, desired, repairs, options, report);
+                Box::pin(repairing).await?
             }
         };
     }
@@ -156,10 +155,8 @@ pub(super) async fn preview_repairs(
         let why = unready_reason_for(ctx, desired, snapshot, machine, owner).await;
         let pool = owner.pool.clone().unwrap_or_default();
         if why.is_some() {
-            silent
-                .entry(pool.clone())
-                .or_default()
-                .push(&machine.hostname);
+            let names = silent.entry(pool.clone()).or_default();
+            names.push(&machine.hostname);
         }
         let why = why.or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
         let Some(why) = why else { continue };
@@ -170,14 +167,8 @@ pub(super) async fn preview_repairs(
         let care = cares.iter().find(|it| it.pool == pool);
         let care = care.filter(|it| is_named || !it.only_named);
         let since_ms = note.since_ms.unwrap_or(snapshot.at_ms);
-        let next = care.and_then(|it| {
-            it.next(
-                since_ms,
-                is_named.then_some(snapshot.at_ms),
-                &note,
-                snapshot.at_ms,
-            )
-        });
+        let named_ms = is_named.then_some(snapshot.at_ms);
+        let next = care.and_then(|it| it.next(since_ms, named_ms, &note, snapshot.at_ms));
         machines.push(SilentServer {
             name: machine.hostname.clone(),
             pool,
@@ -188,9 +179,8 @@ pub(super) async fn preview_repairs(
         });
     }
     for care in &cares {
-        let of_pool = snapshot
-            .members()
-            .filter(|(_, owner)| owner.pool.as_ref() == Some(&care.pool));
+        let members = snapshot.members();
+        let of_pool = members.filter(|(_, owner)| owner.pool.as_ref() == Some(&care.pool));
         let silent = silent.remove(&care.pool).unwrap_or_default();
         warnings.extend(care.too_many(&silent, count(of_pool)));
     }
@@ -210,12 +200,6 @@ pub(super) async fn preview_repairs(
         machines,
         warnings,
     })
-}
-
-/// What a repair leaves that is stopped.
-fn left_out_of_service(desired: &DesiredState) -> String {
-    let name = &desired.spec.id;
-    format!("a server of {name} may be out of service: the same call goes on")
 }
 
 /// Refuses a worker of a Kubernetes cluster whose kubeconfig nobody has named: its pods could not leave first.
@@ -258,7 +242,7 @@ async fn repair_managed_workers(
     report: &Reporter,
 ) -> Result<Repairs, Error> {
     let mut reconciler = RepairReconciler {
-        ctx: ctx,
+        ctx,
         desired,
         repairs,
         reported: ReportOnce::default(),
@@ -277,9 +261,8 @@ impl Reconciler for RepairReconciler<'_> {
     type Step = Infallible;
 
     async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        Box::pin(read_snapshot_with_nodes(self.ctx, self.desired))
-            .await
-            .map(Box::new)
+        let snapshot = Box::pin(read_snapshot_with_nodes(self.ctx, self.desired)).await?;
+        Ok(Box::new(snapshot))
     }
 
     /// Repairs run here, because their errors are retried until the timeout and do not count as failed steps.
@@ -311,9 +294,8 @@ impl Reconciler for RepairReconciler<'_> {
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
-        self.repairs
-            .run_during(clock.sleep(options.poll_interval()))
-            .await;
+        let interval = clock.sleep(options.poll_interval());
+        self.repairs.run_during(interval).await;
     }
 
     fn timeout_error(&self) -> Error {

@@ -86,9 +86,8 @@ impl fmt::Display for RepairPreview {
             machines => {
                 let servers = format_count(machines.len(), "server");
                 write_line!(f, "{servers} of {} to look after", self.name)?;
-                machines
-                    .iter()
-                    .try_for_each(|it| write_line!(f, "  {it}"))?;
+                let mut machines = machines.iter();
+                machines.try_for_each(|machine| write_line!(f, "  {machine}"))?;
             }
         }
         write_notices(f, '!', self.warnings.iter().map(Notice::from))

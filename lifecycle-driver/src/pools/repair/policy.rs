@@ -109,13 +109,9 @@ impl RepairPolicy {
             let step = RepairOptions::for_named().next(0, &tried, now_ms);
             return step.map(as_step);
         }
-        let last = self.replace_after_s;
-        let last = last.map(|after_s| {
-            (
-                RepairAction::Replace,
-                since_ms.saturating_add(ms_of(after_s)),
-            )
-        });
+        let replace_at = |after_s| since_ms.saturating_add(ms_of(after_s));
+        let replace_ms = self.replace_after_s.map(replace_at);
+        let last = replace_ms.map(|at_ms| (RepairAction::Replace, at_ms));
         let step = self.repair.next(since_ms, &note.tried, now_ms);
         match (step.map(as_step), last) {
             (Some(_), Some((_, at_ms))) if at_ms <= now_ms => last,
@@ -169,12 +165,8 @@ impl RepairNote {
 
 /// What the comment of a release keeps: what was tried, and that the machine is installed anew for it.
 pub(crate) fn remembered(machine: &Machine, now_ms: Millis) -> Option<(&'static str, String)> {
-    let note = RepairNote::of(machine);
-    note.since_ms?;
-    let note = RepairNote {
-        since_ms: None,
-        installed_ms: Some(now_ms),
-        ..note
-    };
+    let mut note = RepairNote::of(machine);
+    note.since_ms.take()?;
+    note.installed_ms = Some(now_ms);
     Some(note.written())
 }

@@ -66,9 +66,8 @@ impl<'a> Remediator<'a> {
             find_quarantined(self.tick.ctx, self.repairs).await?;
         }
         self.end_repairs().await?;
-        self.repairs
-            .began_ms
-            .get_or_insert(self.tick.snapshot.at_ms);
+        let now_ms = self.tick.snapshot.at_ms;
+        self.repairs.began_ms.get_or_insert(now_ms);
         let Repairs { allowed, named, .. } = &self.repairs;
         for care in RepairPolicy::of_pools(self.tick.desired, allowed.as_ref(), named) {
             Box::pin(self.look_after(&care)).await?;
@@ -116,14 +115,8 @@ impl<'a> Remediator<'a> {
     /// Takes the next step with a silent server if it is due. Whether one has begun.
     async fn mend(&mut self, care: &RepairPolicy, server: Silent<'_>) -> Result<bool, Error> {
         let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
-        let Silent {
-            machine,
-            mut why,
-            since_ms,
-            is_named,
-            is_silent,
-            mut note,
-        } = server;
+        let (machine, is_named) = (server.machine, server.is_named);
+        let (mut why, mut note) = (server.why, server.note);
         let hostname = &machine.hostname;
         let has_failed = machine.status == NodeStatus::FailedTesting;
         let named_ms = self.repairs.began_ms.filter(|_| is_named);
@@ -134,7 +127,7 @@ impl<'a> Remediator<'a> {
             let last = care.replace_after_s;
             last.map(|_| (RepairAction::Replace, snapshot.at_ms, Vec::new()))
         } else {
-            let next = care.next(since_ms, named_ms, &note, snapshot.at_ms);
+            let next = care.next(server.since_ms, named_ms, &note, snapshot.at_ms);
             next.map(|(next, at_ms)| (next, at_ms, care.tests_of(next)))
         };
         let (step, tests) = match next {
@@ -179,15 +172,15 @@ impl<'a> Remediator<'a> {
         report.step(format!("{hostname} of {}: {why}", care.pool));
         note.tried.insert(step, snapshot.at_ms);
         save_repair_annotation(self.tick, machine, &note).await?;
-        let server = ToRepair {
+        let target = ToRepair {
             system_id: machine.system_id.clone(),
             hostname: hostname.clone(),
             step,
             tests,
-            is_silent,
+            is_silent: server.is_silent,
             may_cut_power: true,
         };
-        self.start_step(server, None);
+        self.start_step(target, None);
         Ok(true)
     }
 
@@ -200,14 +193,11 @@ impl<'a> Remediator<'a> {
     /// Has another machine take the place of this one, which is marked as broken once it has left.
     pub(crate) async fn set_aside(&mut self, machine: &Machine, why: &str) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        self.tick
-            .report
-            .announce(format!("replacing {}: {why}", machine.hostname))
-            .await;
+        let message = format!("replacing {}: {why}", machine.hostname);
+        self.tick.report.announce(message).await;
         self.repairs.replaced.insert(machine.hostname.clone());
         if let Some(manager) = &self.tick.desired.manager {
-            let taking = replace_managed_worker(ctx, &**manager, &snapshot.name, machine);
-            taking.await?;
+            replace_managed_worker(ctx, &**manager, &snapshot.name, machine).await?;
             let broken = (machine.system_id.clone(), why.to_owned());
             self.repairs.to_be_marked.extend([broken]);
             return Ok(());
@@ -226,6 +216,7 @@ impl<'a> Remediator<'a> {
 
     /// Tells what has become of steps that are over.
     pub(super) async fn end_repairs(&mut self) -> Result<(), Error> {
+        let report = self.tick.report;
         self.repairs.next_ms = None;
         self.repairs.just_ended.clear();
         for ended in std::mem::take(&mut self.repairs.ended) {
@@ -239,9 +230,7 @@ impl<'a> Remediator<'a> {
                     None
                 }
                 Repaired::ByOther => {
-                    self.tick
-                        .report
-                        .step(format!("another program looks after {hostname}"));
+                    report.step(format!("another program looks after {hostname}"));
                     continue;
                 }
                 Repaired::Not(error) => Some(error),
@@ -251,9 +240,7 @@ impl<'a> Remediator<'a> {
             }
             if let Some(error) = failure {
                 // What it advises is for those who service a server themselves.
-                self.tick
-                    .report
-                    .warn(Problem::from_error(&error).into_warning().hint(""));
+                report.warn(Problem::from_error(&error).into_warning().hint(""));
             }
         }
         mark_released_broken(self.tick.ctx, self.repairs).await
@@ -270,7 +257,7 @@ impl<'a> Remediator<'a> {
             return Ok(());
         };
         for (machine, owner) in snapshot.members() {
-            let id = &machine.system_id;
+            let (id, hostname) = (&machine.system_id, &machine.hostname);
             if owner.pool.as_ref() != Some(&care.pool) || self.repairs.is_at(id) {
                 continue;
             }
@@ -292,9 +279,7 @@ impl<'a> Remediator<'a> {
                         self.set_aside(machine, &why).await?;
                         found.leaves(id);
                     }
-                    Some(why) => {
-                        self.refuse(machine, "NotReplaced", &why).await?;
-                    }
+                    Some(why) => self.refuse(machine, "NotReplaced", &why).await?,
                 }
                 continue;
             }
@@ -324,22 +309,19 @@ impl<'a> Remediator<'a> {
                 self.refuse(machine, "NotRestarted", &why).await?;
                 continue;
             }
-            report.step(format!(
-                "the label {key} asks for a restart of {}",
-                machine.hostname
-            ));
+            report.step(format!("the label {key} asks for a restart of {hostname}"));
             note.asked = Some((snapshot.at_ms, boot_id));
             save_repair_annotation(self.tick, machine, &note).await?;
-            let server = ToRepair {
+            let target = ToRepair {
                 system_id: id.clone(),
-                hostname: machine.hostname.clone(),
+                hostname: hostname.clone(),
                 step: RepairStep::Restart,
                 tests: Vec::new(),
                 is_silent: workers.not_ready_reason(id).is_some(),
                 may_cut_power: care.repair.power_cycle_after_s.is_some(),
             };
             found.leaves(id);
-            self.start_step(server, Some(key));
+            self.start_step(target, Some(key));
         }
         Ok(())
     }
@@ -358,11 +340,9 @@ impl<'a> Remediator<'a> {
         } else if self.tick.snapshot.is_in_maintenance(machine) {
             Some("somebody works on it".to_owned())
         } else if others >= care.max_parallel {
-            let most = care.max_parallel;
-            Some(format!(
-                "{others} others of {} are away, and {most} may be",
-                care.pool
-            ))
+            let (pool, limit) = (&care.pool, care.max_parallel);
+            let why = format!("{others} others of {pool} are away, and {limit} may be");
+            Some(why)
         } else if is_replaced {
             self.tick.snapshot.cluster.tests_unsupported_reason.clone()
         } else {
@@ -372,16 +352,13 @@ impl<'a> Remediator<'a> {
 
     /// Says on the node, and here, why nothing is done. The label stays.
     async fn refuse(&mut self, machine: &Machine, reason: &str, why: &str) -> Result<(), Error> {
-        let words = format!(
-            "{} is asked for by a label and stays as it is: {why}",
-            machine.hostname
-        );
+        let (snapshot, hostname, id) = (self.tick.snapshot, &machine.hostname, &machine.system_id);
+        let words = format!("{hostname} is asked for by a label and stays as it is: {why}");
         if self.reported.step(words, self.tick.report)
-            && let Some(workers) = &self.tick.snapshot.workers
+            && let Some(workers) = &snapshot.workers
         {
-            workers
-                .create_event(&machine.system_id, reason, why, self.tick.snapshot.at_ms)
-                .await?;
+            let event = workers.create_event(id, reason, why, snapshot.at_ms);
+            event.await?;
         }
         Ok(())
     }
@@ -393,23 +370,19 @@ impl<'a> Remediator<'a> {
         system_id: &str,
         failure: Option<&Error>,
     ) -> Result<(), Error> {
-        let (Some(workers), Some(machine)) = (
-            &self.tick.snapshot.workers,
-            self.tick.snapshot.machine(system_id),
-        ) else {
+        let snapshot = self.tick.snapshot;
+        let (Some(workers), Some(machine)) = (&snapshot.workers, snapshot.machine(system_id))
+        else {
             return Ok(());
         };
         if let Some(error) = failure {
-            let why = error.message();
-            return workers
-                .create_event(system_id, "NotRestarted", why, self.tick.snapshot.at_ms)
-                .await;
+            let (why, now_ms) = (error.message(), snapshot.at_ms);
+            let event = workers.create_event(system_id, "NotRestarted", why, now_ms);
+            return event.await;
         }
         workers.remove_label(system_id, label).await?;
-        let note = RepairNote {
-            asked: None,
-            ..RepairNote::of(machine)
-        };
+        let mut note = RepairNote::of(machine);
+        note.asked = None;
         save_repair_annotation(self.tick, machine, &note).await
     }
 }

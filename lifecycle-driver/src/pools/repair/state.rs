@@ -105,10 +105,8 @@ impl Repairs {
     pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
         let cares = RepairPolicy::of_pools(desired, self.allowed.as_ref(), &BTreeSet::new());
         let pools = cares.into_iter().filter(|_| self.is_on).map(|care| {
-            let starts = care
-                .repair
-                .restart_after_s
-                .or(care.repair.power_cycle_after_s);
+            let repair = &care.repair;
+            let starts = repair.restart_after_s.or(repair.power_cycle_after_s);
             (care.pool, starts.is_some())
         });
         self.pools = pools.collect();
@@ -135,14 +133,10 @@ impl Repairs {
         for spec in &mut world.desired.clusters {
             spec.workers.retain(|pool| self.is_about(Some(&pool.id)));
         }
-        let observed = &mut world.observed;
-        observed
-            .nodes
-            .retain(|node| self.is_about(Some(&node.pool)));
+        let (nodes, machines) = (&mut world.observed.nodes, &mut world.observed.machines);
+        nodes.retain(|node| self.is_about(Some(&node.pool)));
         let is_shown = |owner: &Owner| self.is_about(owner.pool.as_ref());
-        observed
-            .machines
-            .retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
+        machines.retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
     }
 
     /// Whether what the last poll has shown of a machine is outdated by something that was done since.

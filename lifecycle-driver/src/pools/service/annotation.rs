@@ -182,19 +182,13 @@ mod tests {
     #[test]
     fn masked_parameters_identify_the_call_without_its_secrets() {
         let script = json!({"name": "fw", "parameters": {"login": {"type": "password"}}});
-        let masked = mask_parameters(
-            &parameters("2.19"),
-            &[serde_json::from_value(script).unwrap()],
-        );
+        let scripts = [serde_json::from_value(script).unwrap()];
+        let masked = mask_parameters(&parameters("2.19"), &scripts);
         assert!(!format!("{masked:?}").contains("hunter"), "{masked:?}");
         assert_eq!(masked["fw"]["image"], "https://files.test/fw.bin");
-        assert!(
-            parameters_match(&masked, &parameters("2.19"))
-                && parameters_match(&parameters("2.19"), &masked)
-        );
-        assert!(
-            !parameters_match(&masked, &parameters("2.20"))
-                && !parameters_match(&masked, &Parameters::new())
-        );
+        assert!(parameters_match(&masked, &parameters("2.19")));
+        assert!(parameters_match(&parameters("2.19"), &masked));
+        assert!(!parameters_match(&masked, &parameters("2.20")));
+        assert!(!parameters_match(&masked, &Parameters::new()));
     }
 }

@@ -32,6 +32,12 @@ use crate::reconcile::options::is_transient;
 const BLIND_S: u32 = 600;
 /// A request that was sent has an effect within this time, or none.
 const SENT_WITHIN_MS: Millis = 120_000;
+/// A system that is not off after this time is left as it is.
+const SHUT_DOWN_S: u32 = 1800;
+/// Maximum time for the test system to power off. A machine that is still on after that has booted its installed system.
+const TEST_SYSTEM_OFF_S: u32 = 300;
+/// A note that another program has begun to write meanwhile can be read after this time.
+const CLAIMED_WITHIN: Duration = Duration::from_secs(15);
 
 pub(super) struct ServiceJob<'a> {
     pub(super) service: &'a ServiceRun<'a>,
@@ -79,9 +85,8 @@ impl<'a> ServiceJob<'a> {
         let working = match begun.filter(|note| note.phase == Phase::Working) {
             Some(note) => note,
             None => {
-                self.report
-                    .announce(format!("taking {name} out of service"))
-                    .await;
+                let message = format!("taking {name} out of service");
+                self.report.announce(message).await;
                 self.call(Hook::BeforeService).await?;
                 self.service.note_out(name, true);
                 self.note(Phase::Draining, None).await?;
@@ -115,14 +120,14 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
-    pub(super) async fn current_machine(&self) -> Result<Machine, Error> {
+    async fn current_machine(&self) -> Result<Machine, Error> {
         let machine = self.machine();
         machine.query_power_state().await?;
         machine.get().await
     }
 
     /// Calls what a program asked for, with the server as it is now, unless it belongs to somebody else by now.
-    pub(super) async fn call(&self, hook: Hook) -> Result<(), Error> {
+    async fn call(&self, hook: Hook) -> Result<(), Error> {
         let (snapshot, hooks) = (self.service.read_snapshot().await?, &self.ctx.hooks);
         match snapshot.member(&self.system_id) {
             Some((machine, owner)) if self.ctx.identity.owns(machine).await? => {
@@ -138,10 +143,10 @@ impl<'a> ServiceJob<'a> {
         let Some(manager) = &self.service.desired.manager else {
             return Ok(());
         };
-        let run = is_held.then_some(&*self.service.program);
-        manager
-            .set_remediation_hold(&self.service.desired.spec.id, &self.system_id, run)
-            .await
+        let cluster = &self.service.desired.spec.id;
+        let holder = is_held.then_some(&*self.service.program);
+        let held = manager.set_remediation_hold(cluster, &self.system_id, holder);
+        held.await
     }
 
     /// Another program may be at it, or have ended without a word.
@@ -186,9 +191,8 @@ impl<'a> ServiceJob<'a> {
             renewed_ms: now_ms,
             boot_id,
         };
-        self.ctx
-            .annotate(&self.system_id, vec![note.written()])
-            .await?;
+        let marks = vec![note.written()];
+        self.ctx.annotate(&self.system_id, marks).await?;
         *noted = Some(note.clone());
         Ok(note)
     }
@@ -223,9 +227,8 @@ impl<'a> ServiceJob<'a> {
             };
         }
         if self.service.options.tests.is_empty() {
-            self.report
-                .announce(format!("restarting {}", self.hostname))
-                .await;
+            let message = format!("restarting {}", self.hostname);
+            self.report.announce(message).await;
             return self.ask_to_shut_down().await;
         }
         self.shut_down().await?;
@@ -235,10 +238,8 @@ impl<'a> ServiceJob<'a> {
     /// Has MAAS begin the tests. It cuts the power of a system that runs.
     async fn test(&self) -> Result<(), Error> {
         let job = &self.service.job;
-        let (name, tests) = (&self.hostname, job.tests.join(", "));
-        self.report
-            .announce(format!("testing {name}: {tests}"))
-            .await;
+        let message = format!("testing {}: {}", self.hostname, job.tests.join(", "));
+        self.report.announce(message).await;
         let mut options = TestOptions::new().testing_scripts(job.tests.clone());
         for (script, values) in self.service.options.parameters.clone() {
             for (name, value) in values {
@@ -269,9 +270,7 @@ impl<'a> ServiceJob<'a> {
                 if note.by != self.service.program {
                     self.work().await?;
                 }
-                machine
-                    .wait_power(PowerState::Off, &within(self.service.off_within_s()))
-                    .await?;
+                self.wait_until_off(self.service.off_within_s()).await?;
             }
             return Ok(());
         }
@@ -316,10 +315,8 @@ impl<'a> ServiceJob<'a> {
             if report.now_ms().saturating_sub(since_ms) < ms_of(within_s) {
                 return Ok(());
             }
-            let message = format!(
-                "{name} is not back after {}: {why}",
-                duration_text(within_s)
-            );
+            let time = duration_text(within_s);
+            let message = format!("{name} is not back after {time}: {why}");
             Err(Error::new(ErrorKind::FailedState, message)
                 .with_hint("it stays out of service; the same call goes on once it is ready"))
         };
@@ -337,9 +334,8 @@ impl<'a> ServiceJob<'a> {
             let snapshot = self.service.read_snapshot().await?;
             if !has_ready_signal(ctx, desired, &snapshot, &self.system_id) {
                 let time = duration_text(BLIND_S);
-                report.step(format!(
-                    "giving {name} {time} to start: nothing says when it has"
-                ));
+                let message = format!("giving {name} {time} to start: nothing says when it has");
+                report.step(message);
                 ctx.clock.sleep(Duration::from_secs(BLIND_S.into())).await;
             }
             // If the BMC does not respond, the stored power state is all there is.
@@ -382,12 +378,9 @@ impl<'a> ServiceJob<'a> {
         let Some(workers) = self.service.read_snapshot().await?.workers else {
             return Ok(());
         };
-        workers
-            .set_scale_down_disabled(&self.system_id, is_out)
-            .await?;
-        workers
-            .set_service_cordon(&self.system_id, SERVICE, is_out)
-            .await
+        let id = &self.system_id;
+        workers.set_scale_down_disabled(id, is_out).await?;
+        workers.set_service_cordon(id, SERVICE, is_out).await
     }
 
     /// Has all pods leave that can. A budget that does not allow it in time puts the server back into service.
@@ -422,7 +415,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Has the system go down before its server is restarted or tested: by whoever was named where MAAS would cut its power, else by MAAS.
-    pub(super) async fn ask_to_shut_down(&self) -> Result<(), Error> {
+    async fn ask_to_shut_down(&self) -> Result<(), Error> {
         let machine = self.current_machine().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
@@ -446,12 +439,11 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Has the system go down, and waits until it has.
-    pub(super) async fn shut_down(&self) -> Result<(), Error> {
+    async fn shut_down(&self) -> Result<(), Error> {
         self.ask_to_shut_down().await?;
         let name = &self.hostname;
-        let waiting = within(SHUT_DOWN_S);
-        let off = self.machine().wait_power(PowerState::Off, &waiting).await;
-        off.map(drop).map_err(|error| match error.kind() {
+        let off = self.wait_until_off(SHUT_DOWN_S).await;
+        off.map_err(|error| match error.kind() {
             ErrorKind::Timeout => {
                 let time = duration_text(SHUT_DOWN_S);
                 let message = format!("{name} has not shut down within {time}");
@@ -464,14 +456,13 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Waits until the test system has powered off, so that it is not mistaken for the installed system.
-    pub(super) async fn wait_for_test_system(&self) -> Result<(), Error> {
-        let waiting = within(TEST_SYSTEM_OFF_S);
-        let off = self.machine().wait_power(PowerState::Off, &waiting).await;
+    async fn wait_for_test_system(&self) -> Result<(), Error> {
+        let off = self.wait_until_off(TEST_SYSTEM_OFF_S).await;
         tolerate(&[ErrorKind::Timeout], off).map(drop)
     }
 
     /// Keeps MAAS from giving the automatic addresses of a machine that has failed its tests to another machine.
-    pub(super) async fn keep_addresses(&self) -> Result<(), Error> {
+    async fn keep_addresses(&self) -> Result<(), Error> {
         let machine = self.machine().get().await?;
         if machine.status != NodeStatus::FailedTesting || !addresses::are_tracked(&machine) {
             return Ok(());
@@ -487,13 +478,11 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Ends the call, with what the cluster allows.
-    pub(super) async fn replaced(&self) -> Error {
+    async fn replaced(&self) -> Error {
         let (name, service) = (&self.hostname, self.service);
         service.note_out(name, false);
         let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await;
-        let limit = snapshot
-            .ok()
-            .and_then(|snapshot| snapshot.cluster.remediation_warning);
+        let limit = snapshot.ok().and_then(|it| it.cluster.remediation_warning);
         let limit = limit.map_or_else(String::new, |limit| format!(". {limit}"));
         let cluster = &service.desired.spec.id;
         let message = format!(
@@ -503,7 +492,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Withdraws where another program has written after this one that it has the server.
-    pub(super) async fn check_claim(&self) -> Result<(), Error> {
+    async fn check_claim(&self) -> Result<(), Error> {
         if self.service.job.repair.is_none() {
             return Ok(());
         }
@@ -518,29 +507,24 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Cuts the power, and waits until it is off.
-    pub(super) async fn cut_power(&self) -> Result<(), Error> {
-        let name = &self.hostname;
+    async fn cut_power(&self) -> Result<(), Error> {
         let machine = self.current_machine().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
-        self.report
-            .announce(format!("cutting the power of {name}"))
-            .await;
+        let message = format!("cutting the power of {}", self.hostname);
+        self.report.announce(message).await;
         let guard = Guard::new(self.ctx);
         guard.power_off(&machine, &PowerOffOptions::new()).await?;
-        let waiting = within(OFF_WITHIN_S);
-        let off = self.machine().wait_power(PowerState::Off, &waiting).await;
+        self.wait_until_off(OFF_WITHIN_S).await
+    }
+
+    async fn wait_until_off(&self, timeout_s: u32) -> Result<(), Error> {
+        let options = WaitOptions::new().timeout(Duration::from_secs(timeout_s.into()));
+        let off = self.machine().wait_power(PowerState::Off, &options).await;
         off.map(drop)
     }
 }
-
-fn within(seconds: u32) -> WaitOptions {
-    WaitOptions::new().timeout(Duration::from_secs(seconds.into()))
-}
-
-/// A system that is not off after this time is left as it is.
-const SHUT_DOWN_S: u32 = 1800;
 
 /// Whether MAAS may still be at it: it answers once the server is off, or after some minutes with an error.
 fn may_be_in_progress(error: &Error) -> bool {
@@ -553,8 +537,3 @@ fn may_be_in_progress(error: &Error) -> bool {
             | ErrorKind::Unavailable
     )
 }
-
-/// Maximum time for the test system to power off. A machine that is still on after that has booted its installed system.
-const TEST_SYSTEM_OFF_S: u32 = 300;
-/// A note that another program has begun to write meanwhile can be read after this time.
-const CLAIMED_WITHIN: Duration = Duration::from_secs(15);

@@ -72,11 +72,7 @@ impl ServiceRun<'_> {
 
     /// Whether nobody asks the system first.
     fn cuts_power(&self) -> bool {
-        self.is_silent
-            && self
-                .job
-                .repair
-                .is_some_and(|step| step > RepairStep::Restart)
+        self.is_silent && self.job.repair > Some(RepairStep::Restart)
     }
 
     fn off_within_s(&self) -> u32 {
@@ -86,6 +82,12 @@ impl ServiceRun<'_> {
     fn back_within_s(&self) -> u32 {
         self.job.repair.map_or(START_S, |_| BACK_WITHIN_S)
     }
+}
+
+/// Tells the user how to continue after an interrupted service or repair operation.
+pub(super) fn resume_hint(desired: &DesiredState) -> String {
+    let name = &desired.spec.id;
+    format!("a server of {name} may be out of service: the same call goes on")
 }
 
 /// A server that does not come back within this time after a restart has failed.

@@ -41,11 +41,8 @@ impl ServiceOptions {
     }
 
     pub(super) fn concerns(&self, owner: &Owner) -> bool {
-        self.pools.is_empty()
-            || owner
-                .pool
-                .as_ref()
-                .is_some_and(|it| self.pools.contains(it))
+        let pool = owner.pool.as_ref();
+        self.pools.is_empty() || pool.is_some_and(|pool| self.pools.contains(pool))
     }
 }
 
@@ -84,27 +81,19 @@ impl fmt::Display for ServicePreview {
             (false, _) => write_line!(f, "{name} cannot be serviced like this")?,
             (true, []) => write_line!(f, "{name} has nothing to be serviced")?,
             (true, _) => {
-                let (servers, time) = (
-                    format_count(machines.len(), "server"),
-                    format_rounded_duration(self.most_s),
-                );
+                let servers = format_count(machines.len(), "server");
+                let time = format_rounded_duration(self.most_s);
                 write_line!(
                     f,
                     "{servers} of {name} will be out of service in turns; it takes {time} at most"
                 )?;
-                write_line!(
-                    f,
-                    "  In this order: {}",
-                    format_names(machines, f.alternate())
-                )?;
+                let names = format_names(machines, f.alternate());
+                write_line!(f, "  In this order: {names}")?;
             }
         }
         if !self.done.is_empty() {
-            write_line!(
-                f,
-                "  Done already: {}",
-                format_names(&self.done, f.alternate())
-            )?;
+            let names = format_names(&self.done, f.alternate());
+            write_line!(f, "  Done already: {names}")?;
         }
         write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
         write_notices(f, '!', self.warnings.iter().map(Notice::from))

@@ -94,11 +94,9 @@ pub(super) async fn plan_service(
     let mut cut = Vec::new();
     for (machine, owner) in servers {
         let why_away = unavailable_reason(&snapshot, machine, owner, options);
-        away.extend(
-            why_away
-                .as_ref()
-                .map(|why| describe_unavailable(machine, why)),
-        );
+        if let Some(why) = &why_away {
+            away.push(describe_unavailable(machine, why));
+        }
         if !options.concerns(owner) {
             continue;
         }
@@ -113,7 +111,8 @@ pub(super) async fn plan_service(
             job: job.clone(),
             ..note
         });
-        if own.as_ref().is_some_and(|note| note.phase == Phase::Done) {
+        let phase = own.as_ref().map(|note| note.phase);
+        if phase == Some(Phase::Done) {
             done.push(machine.hostname.clone());
             continue;
         }
@@ -123,10 +122,7 @@ pub(super) async fn plan_service(
         if let Some(why) = why_not(machine, own.is_some(), &hosts) {
             blockers.push(cannot(machine, &why));
         }
-        let has_begun = own
-            .as_ref()
-            .is_some_and(|note| note.phase == Phase::Working);
-        if is_cut(machine) && !has_begun && !ctx.hooks.has(Hook::ShutDown) {
+        if is_cut(machine) && phase != Some(Phase::Working) && !ctx.hooks.has(Hook::ShutDown) {
             cut.push(&*machine.hostname);
         }
         turns.push(Waiting {
@@ -179,12 +175,8 @@ pub(super) async fn plan_service(
         parameters: job.parameters.clone(),
         ..options.clone()
     };
-    let agreement = Agreement::new(
-        Purpose::Service,
-        name,
-        ctx.endpoints(),
-        fingerprint(&masked),
-    );
+    let digest = fingerprint(&masked);
+    let agreement = Agreement::new(Purpose::Service, name, ctx.endpoints(), digest);
     let agreement = with_affected_machines(agreement, &snapshot, is_next);
     let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
     Ok(ServiceWork {
@@ -301,17 +293,13 @@ fn refusal(message: String, hint: impl Into<String>) -> Problem {
 
 fn unknown_pools(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {
     let known: Vec<&str> = desired.spec.pools().map(|pool| &*pool.id).collect();
-    let unknown = options
-        .pools
-        .iter()
-        .filter(|name| !known.contains(&&***name));
+    let requested = options.pools.iter();
+    let unknown = requested.filter(|name| !known.contains(&name.as_str()));
     let problems = unknown.map(|name| {
         if desired.manager.is_some() && *name == "control-plane" {
             let message = format!("the control plane of {} is not serviced", desired.spec.id);
-            return refusal(
-                message,
-                "etcd could lose its majority with each server of it",
-            );
+            let hint = "etcd could lose its majority with each server of it";
+            return refusal(message, hint);
         }
         let message = format!("{} has no pool {name}", desired.spec.id);
         refusal(message, format!("it has {}", known.join(", ")))
@@ -367,10 +355,8 @@ fn why_kept(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str>
 
 fn cannot(machine: &Machine, why: &str) -> Problem {
     let message = format!("{} cannot be serviced: {why}", machine.hostname);
-    refusal(
-        message,
-        "`palette-maas pools maintenance` has it left out; it counts as away then",
-    )
+    let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
+    refusal(message, hint)
 }
 
 /// Why no server may leave, if so many are away already.
@@ -436,16 +422,13 @@ pub(super) fn unavailable_reason(
 ) -> Option<String> {
     let notes = &machine.workload_annotations;
     let note = Note::read(notes);
+    let is_same_job = |note: &Note| note.job.is_same_as(&JobSpec::of(options));
     if machine.locked {
         Some("it is locked".to_owned())
     } else if !is_under_way(notes) {
         let is_set_aside = snapshot.is_in_maintenance(machine);
         is_set_aside.then(|| "it is in maintenance".to_owned())
-    } else if options.concerns(owner)
-        && note
-            .as_ref()
-            .is_some_and(|note| note.job.is_same_as(&JobSpec::of(options)))
-    {
+    } else if options.concerns(owner) && note.as_ref().is_some_and(is_same_job) {
         None
     } else {
         let tests = note.map(|note| note.job.tests.join(", "));
@@ -497,10 +480,8 @@ mod tests {
         let set =
             json!({"started": "Wed, 02 Dec 2026 10:00:00 +0000", "results": [{"name": "bmc"}]});
         let sets: [ScriptSet; 1] = [serde_json::from_value(set).unwrap()];
-        let (old, new) = (
-            script("Tue, 01 Dec 2026 10:00:00 +0000"),
-            script("Thu, 03 Dec 2026 10:00:00 +0000"),
-        );
+        let old = script("Tue, 01 Dec 2026 10:00:00 +0000");
+        let new = script("Thu, 03 Dec 2026 10:00:00 +0000");
         let by = |test: &str| JobSpec {
             tests: vec![test.to_owned()],
             ..JobSpec::default()

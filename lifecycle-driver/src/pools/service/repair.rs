@@ -59,7 +59,7 @@ pub(crate) async fn run_repair_step(
         ..JobSpec::of(&options)
     };
     let service = ServiceRun {
-        ctx: ctx,
+        ctx,
         desired,
         options: &options,
         job,
@@ -68,8 +68,12 @@ pub(crate) async fn run_repair_step(
         program: own.id.to_string(),
         out: Mutex::default(),
     };
-    let turn = ServiceJob::new(&service, server.system_id, server.hostname);
-    run_repair_job(&turn).await
+    run_repair_job(&ServiceJob::new(
+        &service,
+        server.system_id,
+        server.hostname,
+    ))
+    .await
 }
 
 async fn run_repair_job(job: &ServiceJob<'_>) -> Repaired {
@@ -79,8 +83,7 @@ async fn run_repair_job(job: &ServiceJob<'_>) -> Repaired {
     };
     let begun = Note::read(&machine.workload_annotations);
     let begun = begun.filter(|note| note.job == job.service.job);
-    let outcome = Box::pin(job.run(begun)).await;
-    match outcome {
+    match Box::pin(job.run(begun)).await {
         Err(error) if error.code() == OTHER_PROGRAM => Repaired::ByOther,
         Err(error) => {
             // Whatever is still noted on it is found by the next program, which goes on.

@@ -12,11 +12,11 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, ms_of};
 use sdk_transport::{Error, ErrorKind};
 
-use super::ServiceRun;
 use super::annotation::{Note, SERVICE, is_under_way};
 use super::job::ServiceJob;
 use super::options::{ServiceOptions, ServicedPools};
 use super::preflight::{Waiting, describe_unavailable, plan_service, unavailable_reason};
+use super::{ServiceRun, resume_hint};
 use crate::WatchOptions;
 use crate::plan::agreement::plan_changed_error;
 use crate::pools::codes::NOT_SERVICED;
@@ -59,13 +59,11 @@ pub(super) async fn run_service(
             manager.set_remediation_hold(&name, system_id, None).await?;
         }
     }
-    report.set_resume_hint(format!(
-        "a server of {name} may be out of service: the same call goes on"
-    ));
+    report.set_resume_hint(resume_hint(desired));
     let mut machines = [&*work.preview.done, &*work.preview.machines].concat();
     let own = ActiveController::register(began);
     let service = ServiceRun {
-        ctx: ctx,
+        ctx,
         desired,
         options,
         job: work.job,
@@ -78,11 +76,8 @@ pub(super) async fn run_service(
     let left_out = run_jobs(&service, work.turns, done, most_s).await?;
     machines.retain(|hostname| !left_out.contains(hostname));
     if !more.is_empty() {
-        return Err(plan_changed_error(
-            &name,
-            &more,
-            "no other server was touched",
-        ));
+        let outcome = "no other server was touched";
+        return Err(plan_changed_error(&name, &more, outcome));
     }
     clear_finished(&service, &machines).await?;
     Ok(ServicedPools {
@@ -121,9 +116,8 @@ async fn wait_for_timeout(service: &ServiceRun<'_>, most_s: u32) {
         let planned_ms = u64::from(most_s) * 1000;
         watch.timeout_ms = watch.timeout_ms.max(planned_ms * 2);
     }
-    let pause = watch
-        .poll_interval()
-        .min(Duration::from_millis(watch.timeout_ms));
+    let timeout = Duration::from_millis(watch.timeout_ms);
+    let pause = watch.poll_interval().min(timeout);
     while !service.report.is_timed_out(&watch) {
         service.ctx.clock.sleep(pause).await;
     }
@@ -205,10 +199,8 @@ async fn wait_for_slot(
     if next.begun.is_some() {
         return Ok(None);
     }
-    let pause_ms = paused_until_ms
-        .saturating_sub(service.report.now_ms())
-        .max(0);
-    let pause = Duration::from_millis(pause_ms.unsigned_abs());
+    let pause_ms = paused_until_ms.saturating_sub(service.report.now_ms());
+    let pause = Duration::from_millis(pause_ms.max(0).unsigned_abs());
     service.ctx.clock.sleep(pause).await;
     wait_for_others(service, next, under_way).await
 }

@@ -52,17 +52,8 @@ enum TargetKind {
 
 impl ServiceTargets {
     pub(crate) fn of_pools(ctx: &Context, file: &PoolsFile) -> Self {
-        Self {
-            ctx: ctx.clone(),
-            whose: TargetKind::Pools(Box::new(file.clone())),
-        }
-    }
-
-    fn undescribed(ctx: &Context, name: String) -> Self {
-        Self {
-            ctx: ctx.clone(),
-            whose: TargetKind::Undescribed(name),
-        }
+        let (ctx, whose) = (ctx.clone(), TargetKind::Pools(Box::new(file.clone())));
+        Self { ctx, whose }
     }
 
     pub(crate) fn of_cluster(
@@ -75,10 +66,8 @@ impl ServiceTargets {
         let mut ctx = Context::new(maas.clone());
         ctx.watch = watch.clone();
         ctx.limits = limits.clone();
-        Self {
-            ctx,
-            whose: TargetKind::Cluster(cluster.to_owned(), manager),
-        }
+        let whose = TargetKind::Cluster(cluster.to_owned(), manager);
+        Self { ctx, whose }
     }
 
     /// The same, whose hooks of these names ask questions.
@@ -139,8 +128,7 @@ impl ServiceTargets {
         let (servers, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
             let desired = servers.desired_state().await?;
-            let ctx = &servers.ctx;
-            run_service(ctx, &desired, &options, &report).await
+            run_service(&servers.ctx, &desired, &options, &report).await
         })
     }
 
@@ -163,11 +151,9 @@ impl ServiceTargets {
             pool.drain_deadline_s = drain_deadline_s;
             spec.workers.push(pool);
         }
+        let api_server = ApiServer::from_kubeconfig_text(cluster, kubeconfig.expose())?;
         Ok(DesiredState {
-            kubernetes: Some(ApiServer::from_kubeconfig_text(
-                cluster,
-                kubeconfig.expose(),
-            )?),
+            kubernetes: Some(api_server),
             manager: Some(manager.clone()),
             ..DesiredState::without_document(spec)
         })
@@ -183,10 +169,8 @@ impl ServiceTargets {
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move {
             let desired = self.desired_state().await?;
-            let snapshot = read_snapshot_with_nodes(&self.ctx, &desired)
-                .await?
-                .or_foreign();
-            preview_repairs(&self.ctx, &desired, &snapshot, options).await
+            let snapshot = read_snapshot_with_nodes(&self.ctx, &desired).await?;
+            preview_repairs(&self.ctx, &desired, &snapshot.or_foreign(), options).await
         })
     }
 
@@ -219,5 +203,6 @@ pub(crate) async fn targets_for_machine(
         let message = format!("{hostname} belongs to no machine pools");
         return Err(Error::new(ErrorKind::NotFound, message));
     };
-    Ok(ServiceTargets::undescribed(ctx, owner.cluster))
+    let (ctx, whose) = (ctx.clone(), TargetKind::Undescribed(owner.cluster));
+    Ok(ServiceTargets { ctx, whose })
 }
