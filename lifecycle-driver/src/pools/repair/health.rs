@@ -1,4 +1,4 @@
-//! Which servers of a pool do not answer, and which are away.
+//! Detection of unhealthy and unavailable machines in a pool.
 
 use lifecycle_core::Millis;
 use maas_client::{Machine, NodeStatus};
@@ -17,47 +17,45 @@ use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_own_event};
 use crate::problem::tolerate;
 use crate::status::count;
 
-/// A server that does not answer.
+/// A machine that fails its ready checks, was requested by hostname, or has an interrupted repair.
 #[derive(Clone)]
 pub(super) struct Silent<'s> {
     pub(super) machine: &'s Machine,
     pub(super) why: String,
     pub(super) since_ms: Millis,
-    /// Somebody wants it repaired, whatever it answers.
+    /// Whether the user requested its repair, which applies even if the machine is healthy.
     pub(super) is_named: bool,
     pub(super) is_silent: bool,
     pub(super) note: RepairNote,
 }
 
-/// The servers of a pool that cannot be counted on.
 #[derive(Default)]
 pub(super) struct Unhealthy<'s> {
     pub(super) silent: Vec<Silent<'s>>,
-    /// Those that were installed anew and are not ready after that either, with the reason.
+    /// Machines that are still not ready after a redeployment, with the reason.
     pub(super) in_vain: Vec<(&'s Machine, String)>,
-    /// How many leave, are serviced or repaired.
+    /// Number of machines that are being removed, serviced or repaired.
     pub(super) moving: u32,
-    /// How many are locked or in maintenance.
+    /// Number of machines that are locked or in maintenance.
     resting: u32,
-    /// How many the pool has.
+    /// Number of in-use machines.
     total: u32,
 }
 
 impl Unhealthy<'_> {
-    /// Counts a server as away that is about to leave.
+    /// Counts a machine as in progress instead of unhealthy.
     pub(super) fn leaves(&mut self, system_id: &str) {
         self.silent.retain(|it| it.machine.system_id != system_id);
         self.moving += 1;
     }
 
-    /// How many others are away or silent.
     pub(super) fn others(&self, system_id: &str) -> u32 {
         let silent = self.silent.iter().filter(|it| it.is_silent);
         let silent = silent.filter(|it| it.machine.system_id != system_id);
         self.moving + self.resting + count(silent)
     }
 
-    /// Why none of them is touched.
+    /// Returns a warning if more machines are unreachable than `max_unhealthy` allows.
     pub(super) fn too_many(&self, care: &RepairPolicy) -> Option<Problem> {
         let silent = self.silent.iter().filter(|it| it.is_silent);
         let names: Vec<&str> = silent.map(|it| &*it.machine.hostname).collect();
@@ -65,7 +63,7 @@ impl Unhealthy<'_> {
     }
 }
 
-/// Looks for the servers of a pool that do not answer, and notes since when.
+/// Checks the machines of a pool, and annotates each unhealthy machine with the time of first detection.
 pub(super) async fn find_unhealthy<'s>(
     tick: Tick<'s>,
     repairs: &mut Repairs,
@@ -125,7 +123,7 @@ pub(super) async fn find_unhealthy<'s>(
             repairs.given_up.remove(&machine.hostname);
             if note.since_ms.take().is_some() {
                 report.step(format!("{} answers again", machine.hostname));
-                // A step has helped after all, later than it was waited for.
+                // A step of this operation worked, although only after its timeout.
                 if note.tried.values().max() >= repairs.began_ms.as_ref() {
                     repairs.back.insert(machine.hostname.clone());
                 }
@@ -155,7 +153,7 @@ pub(super) async fn find_unhealthy<'s>(
     Ok(found)
 }
 
-/// Why a server is of no use that was installed anew because it was silent.
+/// Returns the reason why a machine that a repair redeployed is still unusable.
 async fn failed_redeployment_reason(
     tick: Tick<'_>,
     care: &RepairPolicy,
@@ -177,7 +175,7 @@ async fn failed_redeployment_reason(
     Ok(tried.and_then(|note| note.installed_ms).map(|_| why))
 }
 
-/// What was tried with a machine before it was given back last.
+/// Reads the repair history from the comment of the machine's last release, unless the machine has the annotation.
 async fn previous_attempts(tick: Tick<'_>, machine: &Machine) -> Result<Option<RepairNote>, Error> {
     if machine.workload_annotations.contains_key(REPAIR) {
         return Ok(None);
@@ -188,7 +186,7 @@ async fn previous_attempts(tick: Tick<'_>, machine: &Machine) -> Result<Option<R
     Ok(note.map(|note| note.fresh(tick.snapshot.at_ms)))
 }
 
-/// Writes on a server what was tried with it. A cluster's has no notes that say whose it is.
+/// Writes the repair history. Workers of managed clusters have no owner annotation, so their ownership is not checked.
 pub(super) async fn save_repair_annotation(
     tick: Tick<'_>,
     machine: &Machine,
@@ -199,6 +197,6 @@ pub(super) async fn save_repair_annotation(
         return annotate_if_owned(tick.ctx, tick.snapshot, machine, marks).await;
     }
     let marked = tick.ctx.annotate(&machine.system_id, marks).await;
-    // Its cluster may have given it back since.
+    // The cluster may have released the machine in the meantime.
     tolerate(&[ErrorKind::StateConflict], marked).map(drop)
 }

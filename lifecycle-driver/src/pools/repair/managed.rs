@@ -1,5 +1,7 @@
-//! Servers that a cluster lets go because they are to be repaired. Cluster API's provider gives a broken one back, which makes it Ready again: such a server
-//! stands in a resource pool of its own until it is free, and is marked as broken then.
+//! Replacement of unhealthy workers in managed clusters.
+//!
+//! The Cluster API provider releases a broken machine, which makes it Ready again. To prevent its reallocation, the
+//! machine is quarantined in a separate MAAS resource pool until it is released and marked broken.
 
 use maas_client::{
     CreateResourcePool, Machine, MachineFilter, MachineUpdate, NodeStatus, PowerState,
@@ -12,14 +14,14 @@ use crate::pools::admin::mark_free_machine_broken;
 use crate::pools::context::Context;
 use crate::problem::{if_found, tolerate};
 
-/// How the names of these resource pools begin; that of the pool to which the server comes back follows.
+/// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
 const ASIDE: &str = "palette-maas-repairs_";
 
 fn resource_pool_of(machine: &Machine) -> &str {
     machine.pool.as_ref().map_or("default", |pool| &pool.name)
 }
 
-/// Has the cluster take another server in place of this one.
+/// Quarantines a worker and asks its cluster to replace it.
 pub(super) async fn replace_managed_worker(
     ctx: &Context,
     manager: &dyn ClusterManager,
@@ -47,7 +49,7 @@ async fn move_to_resource_pool(
     handle.update(&update).await.map(drop)
 }
 
-/// Finds the servers that an earlier program has taken from clusters.
+/// Finds machines that an earlier process quarantined, and queues them to be marked broken.
 pub(super) async fn find_quarantined(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
     let pools = ctx.maas.resource_pools().list().await?.complete()?;
     let pools = pools.into_iter().map(|pool| pool.name);
@@ -65,7 +67,7 @@ pub(super) async fn find_quarantined(ctx: &Context, repairs: &mut Repairs) -> Re
     Ok(())
 }
 
-/// Marks servers as broken that are free by now.
+/// Marks queued machines broken once they are released, and moves them out of quarantine.
 pub(super) async fn mark_released_broken(
     ctx: &Context,
     repairs: &mut Repairs,
@@ -84,7 +86,7 @@ pub(super) async fn mark_released_broken(
         }
         if let Some(pool) = resource_pool_of(&machine).strip_prefix(ASIDE) {
             move_to_resource_pool(ctx, &machine, pool.to_owned()).await?;
-            // Others may stand in it.
+            // Other machines may still be in the resource pool, so a failure is ignored.
             let pools = ctx.maas.resource_pools();
             let aside = pools.get(resource_pool_of(&machine)).await?;
             drop(pools.delete(aside.id).await);

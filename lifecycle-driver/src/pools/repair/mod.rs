@@ -77,7 +77,7 @@ async fn repair_once(
     let (to_do, others): (Vec<_>, Vec<_>) = preview.machines.into_iter().partition(allows);
     others.iter().for_each(|it| report.step(it.to_string()));
     let mut repairs = Repairs::of(options);
-    // Labels may ask for something where all answer.
+    // Node labels can request a repair even if all machines are healthy.
     if !to_do.is_empty() || desired.kubernetes.is_some() {
         report.set_resume_hint(resume_hint(desired));
         repairs = match desired.document {
@@ -113,7 +113,7 @@ async fn repair_once(
     }
 }
 
-/// The servers that do not answer, or that somebody has named, and what comes next for each.
+/// Lists the unhealthy and the requested machines, with the next step for each.
 pub(super) async fn preview_repairs(
     ctx: &Context,
     desired: &DesiredState,
@@ -184,7 +184,7 @@ pub(super) async fn preview_repairs(
         let silent = silent.remove(&care.pool).unwrap_or_default();
         warnings.extend(care.too_many(&silent, count(of_pool)));
     }
-    // It looks after the servers until then, too.
+    // The cluster's own health check stays active, and may replace a machine before the first repair step.
     let first_s = cares.iter().filter_map(|care| care.repair.first_s()).min();
     if let (Some(given_up_s), Some(first_s)) = (snapshot.cluster.remediation_timeout_s, first_s)
         && given_up_s <= first_s
@@ -202,7 +202,7 @@ pub(super) async fn preview_repairs(
     })
 }
 
-/// Refuses a worker of a Kubernetes cluster whose kubeconfig nobody has named: its pods could not leave first.
+/// Rejects a Kubernetes worker. Call this when no kubeconfig is available, because the node cannot be drained then.
 fn check_no_worker(machine: &Machine) -> Result<(), Error> {
     if !machine.workload_annotations.contains_key(WORKER) {
         return Ok(());
@@ -288,7 +288,7 @@ impl Reconciler for RepairReconciler<'_> {
         match step {}
     }
 
-    /// Whoever looks after servers at night goes on after every failure.
+    /// Continuous repair runs unattended, so it retries after any error.
     fn is_transient(&self, error: &Error) -> bool {
         self.is_endless || is_transient(error)
     }

@@ -1,4 +1,4 @@
-//! What is to be repaired, and what has become of it.
+//! Options, preview and result of a repair.
 
 use std::fmt;
 
@@ -11,22 +11,23 @@ use serde::{Deserialize, Serialize};
 use crate::Problem;
 use crate::plan::render::{Notice, format_count, write_notices};
 
-/// What is to be repaired.
+/// Options for repairing unhealthy machines.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct RepairOptions {
-    /// Host names of servers that are repaired now, whatever they answer: they are restarted, and have their power cut if that does not help.
+    /// Hostnames of machines to repair now, even if they are healthy. Each machine is restarted, and then power-cycled
+    /// if the restart does not help.
     pub machines: Vec<String>,
-    /// What may be done with silent servers where no document says it: those of clusters.
+    /// The repair policy for pools that have none in their document, such as the worker pools of a cluster.
     pub allowed: Option<Repair>,
-    /// Whether it goes on until it is stopped.
+    /// Whether to keep repairing until the operation is stopped.
     pub watch: bool,
 }
 
 impl RepairOptions {
-    /// What is done with a server that somebody has named.
+    /// The policy for machines that the user requests by hostname.
     pub(super) fn for_named() -> Repair {
         Repair::new()
             .restart_after_s(1)
@@ -37,31 +38,31 @@ impl RepairOptions {
     }
 }
 
-/// A server that does not answer, or that somebody has named.
+/// A machine that is unhealthy, or whose repair was requested by hostname.
 #[plain]
 pub struct SilentServer {
-    /// Its host name.
+    /// The machine's hostname.
     pub name: String,
-    /// Its pool.
+    /// The name of the machine's pool.
     pub pool: String,
-    /// What it lacks.
+    /// The reason why the machine needs repair.
     pub why: String,
-    /// Since when, as far as that is noted; milliseconds since 1970.
+    /// The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch.
     pub since_ms: Option<Millis>,
-    /// What comes next: `restart`, `power_cycle`, `test`, `replace`; absent if nothing is allowed.
+    /// The next step: `restart`, `power_cycle`, `test` or `replace`. Absent if the policy allows no further step.
     pub next: Option<String>,
-    /// When, milliseconds since 1970.
+    /// The time at which the next step is due, in milliseconds since the Unix epoch.
     pub next_ms: Option<Millis>,
 }
 
-/// What [`ServiceTargets::repair`](crate::pools::Servers::repair) would do.
+/// The planned steps of [`ServiceTargets::repair`](crate::pools::ServiceTargets::repair).
 #[plain]
 pub struct RepairPreview {
-    /// Whose the servers are.
+    /// The name of the cluster or machine pools document.
     pub name: String,
-    /// Those that do not answer.
+    /// The unhealthy machines, and the machines that were requested by hostname.
     pub machines: Vec<SilentServer>,
-    /// Why none of them is touched.
+    /// Warnings, such as skipped machines or a pool with too many unhealthy machines to repair.
     pub warnings: Vec<Problem>,
 }
 
@@ -94,18 +95,18 @@ impl fmt::Display for RepairPreview {
     }
 }
 
-/// Servers that answer.
+/// The result of a repair.
 #[plain]
 pub struct RepairedServers {
-    /// Whose they are.
+    /// The name of the cluster or machine pools document.
     pub name: String,
-    /// The host names of those that were brought back.
+    /// Hostnames of the machines that recovered.
     pub machines: Vec<String>,
-    /// Those of servers that could not be, and whose place others have taken.
+    /// Hostnames of the machines that did not recover and were replaced.
     pub replaced: Vec<String>,
-    /// Those of servers that did not answer, and with which nothing may be done.
+    /// Hostnames of the unhealthy machines for which the policy allowed no step.
     pub silent: Vec<String>,
-    /// How long it took, seconds on the driver's clock.
+    /// The duration of the repair in seconds, measured by the driver's clock.
     pub duration_s: u32,
 }
 

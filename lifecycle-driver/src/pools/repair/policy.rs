@@ -1,4 +1,4 @@
-//! What may be done with the servers of one pool.
+//! The repair policy of a pool and the repair history of a machine, which together determine the next step.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -14,28 +14,26 @@ use crate::pools::codes::LEFT_ALONE;
 use crate::pools::desired::DesiredState;
 use crate::pools::store::annotations::REPAIR;
 
-/// What may be done with the servers of one pool.
 pub(crate) struct RepairPolicy {
     pub(crate) pool: String,
     pub(crate) repair: Repair,
-    /// So many servers may be away at a time.
+    /// Maximum number of unavailable machines.
     pub(crate) max_parallel: u32,
-    /// Seconds of silence after which another one takes its place.
+    /// Seconds after which an unreachable machine is replaced.
     pub(crate) replace_after_s: Option<u32>,
-    /// Whether the server itself is installed anew first.
+    /// Whether the pool keeps its machines, so that a machine is redeployed before it is replaced.
     pub(crate) stays_same: bool,
-    /// Nothing is allowed but what somebody wants done with servers that he has named.
+    /// Whether the pool has no policy of its own, so that only machines requested by hostname are repaired.
     pub(crate) only_named: bool,
 }
 
-/// What comes next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RepairAction {
     Step(RepairStep),
     Replace,
 }
 
-/// As options and events call it.
+/// Uses the names that appear in options and events.
 impl fmt::Display for RepairAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -48,7 +46,7 @@ impl fmt::Display for RepairAction {
 }
 
 impl RepairPolicy {
-    /// For each pool of which anything is allowed. The document counts before what is allowed for all of them.
+    /// Returns a policy for each pool that allows repairs. A policy in the document overrides `allowed`.
     pub(super) fn of_pools(
         desired: &DesiredState,
         allowed: Option<&Repair>,
@@ -75,7 +73,7 @@ impl RepairPolicy {
         pools.collect()
     }
 
-    /// Why none of these silent servers is touched, in a pool of so many.
+    /// Returns a warning if the unreachable machines exceed `max_unhealthy` in a pool of `total` machines.
     pub(super) fn too_many(&self, silent: &[&str], total: u32) -> Option<Problem> {
         let most = self.repair.max_unhealthy.down(total).max(1);
         let (pool, count, names) = (&self.pool, silent.len(), silent.join(", "));
@@ -93,8 +91,10 @@ impl RepairPolicy {
         }
     }
 
-    /// What comes next for a server that is silent since then, and when. The last step comes in its time, whatever was tried before. One that somebody has named
-    /// since that moment is restarted and has its power cut, whatever was tried earlier, and nobody replaces it for that.
+    /// Returns the next action and its due time for a machine that has been unhealthy since `since_ms`.
+    ///
+    /// A due replacement overrides any remaining steps. A machine that the user requested at `requested_ms` is
+    /// restarted and then power-cycled, regardless of earlier attempts, and is never replaced.
     pub(super) fn next(
         &self,
         since_ms: Millis,
@@ -123,29 +123,29 @@ impl RepairPolicy {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct RepairNote {
-    /// Since when it is silent.
+    /// When the machine was first found unhealthy.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) since_ms: Option<Millis>,
-    /// When each step was taken last.
+    /// When each step was last attempted.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) tried: BTreeMap<RepairStep, Millis>,
-    /// When it was installed anew for that.
+    /// When a repair last redeployed the machine.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) installed_ms: Option<Millis>,
-    /// The start of the node that somebody wanted to be its last but one, and when that was tried.
+    /// The time of the last restart that a node label requested, and the node's boot ID before that restart.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) asked: Option<(Millis, String)>,
 }
 
 impl RepairNote {
-    /// What stands on a machine; nothing if it is not understood.
+    /// Returns an empty history if the annotation is missing or unreadable.
     pub(super) fn of(machine: &Machine) -> Self {
         let note = machine.workload_annotations.get(REPAIR);
         let note = note.and_then(|text| serde_json::from_str(text).ok());
         note.unwrap_or_default()
     }
 
-    /// As it is written: without anything to say it goes.
+    /// An empty history has an empty value, which removes the annotation.
     pub(super) fn written(&self) -> (&'static str, String) {
         let text = match *self == Self::default() {
             true => String::new(),
@@ -154,7 +154,7 @@ impl RepairNote {
         (REPAIR, text)
     }
 
-    /// Without what was tried so long ago that it may be tried again.
+    /// Drops attempts that are old enough to be repeated.
     pub(super) fn fresh(mut self, now_ms: Millis) -> Self {
         let is_fresh = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
         self.tried.retain(|_, at_ms| is_fresh(at_ms));
@@ -163,7 +163,7 @@ impl RepairNote {
     }
 }
 
-/// What the comment of a release keeps: what was tried, and that the machine is installed anew for it.
+/// Returns the history to store in the release comment of an unhealthy machine, with the redeployment recorded.
 pub(crate) fn remembered(machine: &Machine, now_ms: Millis) -> Option<(&'static str, String)> {
     let mut note = RepairNote::of(machine);
     note.since_ms.take()?;

@@ -1,4 +1,4 @@
-//! The next step with each server that does not answer.
+//! Execution of due repair steps, and of restarts and replacements that node labels request.
 
 use lifecycle_core::spec::{RepairStep, label_of};
 use lifecycle_core::{Erase, Millis};
@@ -57,7 +57,7 @@ impl<'a> Remediator<'a> {
         });
     }
 
-    /// Looks after the servers of pools that allow it.
+    /// Processes finished steps, then starts the due steps in every pool that allows repairs.
     pub(crate) async fn repair_unhealthy(&mut self) -> Result<(), Error> {
         if !self.repairs.is_on {
             return Ok(());
@@ -76,7 +76,6 @@ impl<'a> Remediator<'a> {
         Ok(())
     }
 
-    /// Takes the steps that are due in one pool.
     async fn look_after(&mut self, care: &RepairPolicy) -> Result<(), Error> {
         let mut found = find_unhealthy(self.tick, self.repairs, care).await?;
         self.answer_requests(care, &mut found).await?;
@@ -90,7 +89,7 @@ impl<'a> Remediator<'a> {
         }
         for server in found.silent.clone() {
             let hostname = &server.machine.hostname;
-            // One that is silent is missing already, whatever is done with it.
+            // An unreachable machine is already unavailable, so only work in progress can delay its repair.
             let others = match server.is_silent {
                 true => found.moving,
                 false => found.others(&server.machine.system_id),
@@ -101,7 +100,7 @@ impl<'a> Remediator<'a> {
                     let words = format!("{hostname} waits: {others} others of {pool} are away");
                     self.reported.step(words, self.tick.report);
                 }
-                // The next poll looks again.
+                // Retry on the next tick.
                 self.repairs.is_due_at(self.tick.snapshot.at_ms);
                 continue;
             }
@@ -112,7 +111,7 @@ impl<'a> Remediator<'a> {
         Ok(())
     }
 
-    /// Takes the next step with a silent server if it is due. Whether one has begun.
+    /// Starts the next action for a machine if it is due. Returns whether an action started.
     async fn mend(&mut self, care: &RepairPolicy, server: Silent<'_>) -> Result<bool, Error> {
         let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
         let (machine, is_named) = (server.machine, server.is_named);
@@ -184,13 +183,12 @@ impl<'a> Remediator<'a> {
         Ok(true)
     }
 
-    /// Says once why nothing is done with a server.
     fn leave_alone(&mut self, machine: &Machine, why: &str) {
         let words = format!("{} is left alone: {why}", machine.hostname);
         self.reported.step(words, self.tick.report);
     }
 
-    /// Has another machine take the place of this one, which is marked as broken once it has left.
+    /// Requests the replacement of a machine, which is marked broken once it has left its pool.
     pub(crate) async fn set_aside(&mut self, machine: &Machine, why: &str) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let message = format!("replacing {}: {why}", machine.hostname);
@@ -208,13 +206,13 @@ impl<'a> Remediator<'a> {
         ];
         annotate_if_owned(ctx, snapshot, machine, marks).await?;
         if machine.status == NodeStatus::FailedTesting {
-            // The engine leaves a server alone that is tested.
+            // The engine skips machines in a testing status.
             Guard::new(ctx).override_failed_testing(machine).await?;
         }
         remove_from_pool_tag(ctx, &snapshot.name, machine).await
     }
 
-    /// Tells what has become of steps that are over.
+    /// Records and reports the outcomes of finished steps.
     pub(super) async fn end_repairs(&mut self) -> Result<(), Error> {
         let report = self.tick.report;
         self.repairs.next_ms = None;
@@ -239,14 +237,14 @@ impl<'a> Remediator<'a> {
                 self.answer(&label, &system_id, failure.as_ref()).await?;
             }
             if let Some(error) = failure {
-                // What it advises is for those who service a server themselves.
+                // The error's hint applies only to the `service` command.
                 report.warn(Problem::from_error(&error).into_warning().hint(""));
             }
         }
         mark_released_broken(self.tick.ctx, self.repairs).await
     }
 
-    /// Does what is asked for by labels on the nodes of a pool, if there is room for it.
+    /// Starts the restarts and replacements that node labels request, within the pool's `max_parallel`.
     pub(super) async fn answer_requests(
         &mut self,
         care: &RepairPolicy,
@@ -286,13 +284,13 @@ impl<'a> Remediator<'a> {
             let Some(key) = asks(&care.repair.restart_label) else {
                 continue;
             };
-            // Whoever asks decides what comes after that.
+            // The requester decides what follows the restart, so the machine gets no automatic steps.
             found.silent.retain(|it| it.machine.system_id != *id);
             let mut note = RepairNote::of(machine);
             let boot_id = workers.boot_id(id).unwrap_or_default();
             if let Some((at_ms, before)) = &note.asked {
                 if *before != boot_id && workers.not_ready_reason(id).is_none() {
-                    // It has started since, and a program has ended before it could say so.
+                    // The node has rebooted, but the previous process exited before it removed the label.
                     self.answer(&key, id, None).await?;
                     continue;
                 }
@@ -326,7 +324,7 @@ impl<'a> Remediator<'a> {
         Ok(())
     }
 
-    /// Why nothing is done now that was asked for.
+    /// Returns the reason why a label request cannot be carried out now.
     fn why_refused(
         &self,
         care: &RepairPolicy,
@@ -350,7 +348,7 @@ impl<'a> Remediator<'a> {
         }
     }
 
-    /// Says on the node, and here, why nothing is done. The label stays.
+    /// Reports a rejected label request once, in the output and as an event on the node. The label stays.
     async fn refuse(&mut self, machine: &Machine, reason: &str, why: &str) -> Result<(), Error> {
         let (snapshot, hostname, id) = (self.tick.snapshot, &machine.hostname, &machine.system_id);
         let words = format!("{hostname} is asked for by a label and stays as it is: {why}");
@@ -363,7 +361,7 @@ impl<'a> Remediator<'a> {
         Ok(())
     }
 
-    /// Takes the label away after a restart, or says on the node why there was none.
+    /// Removes the label after a successful restart, or records the failure as an event on the node.
     pub(super) async fn answer(
         &mut self,
         label: &str,
@@ -387,7 +385,8 @@ impl<'a> Remediator<'a> {
     }
 }
 
-/// Marks a machine as broken that its pool lets go because of it, if nothing has to be erased before. Whether it has.
+/// Marks a machine broken if a repair replaces it. Returns whether it did: if the disks must be erased first, the
+/// machine is only queued for marking.
 pub(crate) async fn mark_broken_if_replaced(
     tick: Tick<'_>,
     repairs: &mut Repairs,
@@ -404,13 +403,13 @@ pub(crate) async fn mark_broken_if_replaced(
         return Ok(false);
     }
     Guard::new(tick.ctx).mark_broken(machine, why).await?;
-    // MAAS may have taken it from its owner already, and the notes with it.
+    // MAAS may already have cleared the owner, and the annotations with it.
     let removed = remove_annotations(tick.ctx, machine).await;
     tolerate(&[ErrorKind::StateConflict], removed)?;
     Ok(true)
 }
 
-/// Whether MAAS shows a deployed machine as off although its BMC reports that it is on. The query corrects the stored state.
+/// Whether MAAS shows a deployed machine as off although its BMC reports on. The query corrects the stored state.
 async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
     let handle = maas.machine(&machine.system_id);
     machine.status == NodeStatus::Deployed
@@ -418,7 +417,7 @@ async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
         && matches!(handle.query_power_state().await, Ok(PowerState::On))
 }
 
-/// A reason has to fit into what MAAS keeps of it.
+/// The reason must fit into the text that MAAS stores.
 const MOST_CHARACTERS: usize = 200;
-/// A restart that was asked for and not possible is tried again after this time.
+/// Delay before a failed restart request is retried.
 const AGAIN_AFTER_MS: Millis = 3_600_000;

@@ -1,4 +1,4 @@
-//! Steps that are under way, each beside the polls of the operation.
+//! Repair state that persists between ticks, including the steps that run in the background.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
@@ -13,58 +13,52 @@ use super::options::RepairOptions;
 use super::policy::RepairPolicy;
 use crate::pools::desired::DesiredState;
 
-/// What has become of it.
 pub(crate) enum Repaired {
     IsBack,
-    /// Another program is at it.
     ByOther,
-    /// It does not answer yet, has not left its pods, or its tests say why it does not answer.
+    /// The machine is still unreachable, could not be drained, or failed its tests.
     Not(Error),
 }
 
-/// A step that is over.
 pub(super) struct Ended {
     pub(super) system_id: String,
     pub(super) hostname: String,
-    /// The key of the label that has asked for it.
+    /// The key of the node label that requested the step.
     pub(super) label: Option<String>,
     pub(super) outcome: Repaired,
 }
 
-/// What an operation does with servers that do not answer.
+/// The repair state of one operation.
 #[derive(Default)]
 pub(crate) struct Repairs {
-    /// Whether it does anything at all.
     pub(super) is_on: bool,
-    /// Whether the operation does nothing else.
     is_alone: bool,
-    /// When it looked first.
+    /// The time of the first tick.
     pub(super) began_ms: Option<Millis>,
-    /// Whether it has looked for something to do.
+    /// Whether all pools have been checked at least once.
     pub(super) has_looked: bool,
-    /// What may be done where no document says it.
+    /// The policy for pools that have none in their document.
     pub(super) allowed: Option<Repair>,
-    /// Host names of servers that somebody wants repaired.
+    /// Hostnames of the machines whose requested repair is still pending.
     pub(super) named: BTreeSet<String>,
     running: FuturesUnordered<BoxFuture<'static, Ended>>,
     pub(super) ended: Vec<Ended>,
-    /// Their system ids.
+    /// System IDs of the machines with a running step.
     pub(super) at: BTreeSet<String>,
-    /// Those whose step has ended since the last look: what was seen of them is of before.
+    /// System IDs of the machines that a repair changed after the current snapshot was read.
     pub(super) just_ended: BTreeSet<String>,
-    /// When the next step is due.
     pub(super) next_ms: Option<Millis>,
-    /// Servers that the engine installs anew, by system id.
+    /// System IDs of the machines that the engine must redeploy.
     pub(super) installed_anew: BTreeSet<String>,
-    /// Servers that are marked as broken once their disks are erased, by system id, with the reason.
+    /// Machines to mark broken once they are released: the reason, by system ID.
     pub(super) to_be_marked: BTreeMap<String, String>,
-    /// Those with which nothing more can be done, by host name, with the reason.
+    /// Machines with no step left: the reason, by hostname.
     pub(super) given_up: BTreeMap<String, String>,
-    /// The host names of those that were brought back.
+    /// Hostnames of the machines that recovered.
     pub(super) back: BTreeSet<String>,
-    /// The same of those whose place others take.
+    /// Hostnames of the machines that are being replaced.
     pub(super) replaced: BTreeSet<String>,
-    /// The pools that allow something, each with whether one of its steps switches a server on.
+    /// The pools that allow repairs, each with whether one of its steps powers a machine on.
     pools: BTreeMap<String, bool>,
 }
 
@@ -76,14 +70,14 @@ impl Repairs {
         }
     }
 
-    /// Nothing is done with a server that somebody has named, for this reason.
+    /// Abandons the repair of a machine if the user requested it by hostname.
     pub(super) fn give_up(&mut self, hostname: &str, why: &str) {
         if self.named.remove(hostname) {
             self.given_up.insert(hostname.to_owned(), why.to_owned());
         }
     }
 
-    /// For other pools.
+    /// Returns an empty state with the same settings, for use with another document.
     pub(crate) fn anew(&self) -> Self {
         Self {
             is_alone: self.is_alone,
@@ -101,7 +95,7 @@ impl Repairs {
         }
     }
 
-    /// Notes which pools allow something by now.
+    /// Updates the set of pools that allow repairs.
     pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
         let cares = RepairPolicy::of_pools(desired, self.allowed.as_ref(), &BTreeSet::new());
         let pools = cares.into_iter().filter(|_| self.is_on).map(|care| {
@@ -112,23 +106,23 @@ impl Repairs {
         self.pools = pools.collect();
     }
 
-    /// Whether these repairs say when silent servers of a pool are replaced.
+    /// Whether repairs decide when the unreachable machines of a pool are replaced.
     pub(crate) fn looks_after(&self, pool: &str) -> bool {
         self.pools.contains_key(pool)
     }
 
-    /// Whether they also decide about those that are off, which the engine would switch on and replace.
+    /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
     pub(crate) fn decides_about_power(&self, pool: &str) -> bool {
         let starts = self.pools.get(pool);
         starts.is_some_and(|starts| *starts || self.is_alone)
     }
 
-    /// Whether the operation has to do with this pool: one that only repairs leaves those alone that allow nothing.
+    /// Whether the operation covers a pool. A repair-only operation skips pools that allow no repairs.
     pub(crate) fn is_about(&self, pool: Option<&String>) -> bool {
         !self.is_alone || pool.is_some_and(|pool| self.looks_after(pool))
     }
 
-    /// Hides all other pools from the engine.
+    /// Hides the pools that the operation does not cover from the engine.
     pub(crate) fn confine(&self, world: &mut World) {
         for spec in &mut world.desired.clusters {
             spec.workers.retain(|pool| self.is_about(Some(&pool.id)));
@@ -139,12 +133,11 @@ impl Repairs {
         machines.retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
     }
 
-    /// Whether what the last poll has shown of a machine is outdated by something that was done since.
+    /// Whether a repair changed this machine after the current snapshot was read.
     pub(crate) fn has_changed(&self, system_id: &str) -> bool {
         self.just_ended.contains(system_id)
     }
 
-    /// Whether there is nothing to do, and nothing under way.
     pub(crate) fn is_done(&self) -> bool {
         !self.is_on || self.has_looked && !self.is_waiting()
     }
@@ -161,7 +154,6 @@ impl Repairs {
         !self.at.is_empty()
     }
 
-    /// Whether something is under way.
     pub(crate) fn is_at_work(&self) -> bool {
         let is_idle = self.at.is_empty()
             && self.just_ended.is_empty()
@@ -170,12 +162,12 @@ impl Repairs {
         !is_idle
     }
 
-    /// Whether something is under way or will be.
+    /// Whether work is in progress or scheduled.
     pub(crate) fn is_waiting(&self) -> bool {
         self.is_at_work() || self.next_ms.is_some()
     }
 
-    /// Rests until the time is over or a step has ended. Steps go on meanwhile.
+    /// Drives the running steps until `sleep` completes or a step finishes.
     pub(crate) async fn run_during(&mut self, time: impl Future<Output = ()>) {
         if self.running.is_empty() {
             return time.await;
@@ -195,7 +187,6 @@ impl Repairs {
         self.running.push(Box::pin(step));
     }
 
-    /// Whether the operation does nothing but repairs.
     pub(crate) const fn is_repair_only(&self) -> bool {
         self.is_alone
     }

@@ -1,7 +1,7 @@
-//! Parameters of testing scripts, without their secrets.
+//! The service annotation, which records the job and the progress of a machine.
 //!
-//! Annotations and saved plans identify a `service` call by its parameters. Secret values are replaced with a mask
-//! and not with a hash, because a hash of a password can be guessed offline.
+//! Annotations and saved plans identify a `service` call by its parameters. Secret values are replaced with a mask and
+//! not with a hash, because a hash of a password can be guessed offline.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -15,17 +15,17 @@ use url::Url;
 
 use super::options::ServiceOptions;
 
-/// The key of the note.
+/// The annotation key.
 pub(super) const SERVICE: &str = "palette-maas.service";
 
-/// What is done with each server of one call.
+/// The work that one call performs on each machine. Without tests, the machine is restarted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct JobSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) parameters: Parameters,
-    /// What is to bring a server back that did not answer, or that was asked for.
+    /// The repair step, if the job is part of a repair.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) repair: Option<RepairStep>,
 }
@@ -48,15 +48,13 @@ impl JobSpec {
     }
 }
 
-/// How far a server is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Phase {
-    /// What runs on it leaves.
     Draining,
-    /// It is restarted or tested.
+    /// The machine is being restarted or tested.
     Working,
-    /// It is in use again.
+    /// The machine is back in service.
     Done,
 }
 
@@ -67,16 +65,16 @@ pub(super) struct Note {
     pub(super) phase: Phase,
     /// When the phase began.
     pub(super) since_ms: Millis,
-    /// Which program does it, and when it last said so.
+    /// The ID of the controller that holds the lease on this job.
     pub(super) by: String,
     pub(super) renewed_ms: Millis,
-    /// What Kubernetes knew its last start by.
+    /// The node's boot ID before the restart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) boot_id: Option<String>,
 }
 
 impl Note {
-    /// What stands on a machine; nothing if it is not understood.
+    /// Returns `None` if the annotation is missing or unreadable.
     pub(super) fn read(notes: &BTreeMap<String, String>) -> Option<Self> {
         serde_json::from_str(notes.get(SERVICE)?).ok()
     }
@@ -86,7 +84,7 @@ impl Note {
     }
 }
 
-/// Whether somebody services this machine: it is left alone meanwhile, also if a later version has written what is done with it.
+/// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.
 pub(crate) fn is_under_way(notes: &BTreeMap<String, String>) -> bool {
     notes.contains_key(SERVICE) && Note::read(notes).is_none_or(|note| note.phase != Phase::Done)
 }
@@ -144,7 +142,7 @@ fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
     one.keys().eq(other.keys()) && one.values().zip(other.values()).all(values_agree)
 }
 
-/// Looks at all scripts, so that a password stays secret if its script name is misspelled.
+/// Checks all scripts, so that a password stays secret if its script name is misspelled.
 fn is_secret(name: &str, scripts: &[Script]) -> bool {
     let mut declarations = scripts
         .iter()

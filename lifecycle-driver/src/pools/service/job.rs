@@ -1,4 +1,4 @@
-//! One server's turn: out of service, restarted or tested, and back.
+//! The service job of one machine: drain it, restart or test it, and return it to service.
 
 use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -28,25 +28,25 @@ use crate::problem::tolerate;
 use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::is_transient;
 
-/// So long a server gets to start where neither Kubernetes nor a port nor a function says that it has. MAAS calls it Deployed before that.
+/// Boot time to allow if no node, port or hook signals readiness. MAAS reports Deployed before the machine has booted.
 const BLIND_S: u32 = 600;
-/// A request that was sent has an effect within this time, or none.
+/// Maximum time for a request that was already sent to take effect.
 const SENT_WITHIN_MS: Millis = 120_000;
-/// A system that is not off after this time is left as it is.
+/// Maximum time for a graceful shutdown. A machine that is still on after that keeps running.
 const SHUT_DOWN_S: u32 = 1800;
-/// Maximum time for the test system to power off. A machine that is still on after that has booted its installed system.
+/// Maximum time for the test system to power off. A machine that is still on after that has booted its installed
+/// system.
 const TEST_SYSTEM_OFF_S: u32 = 300;
-/// A note that another program has begun to write meanwhile can be read after this time.
+/// Time after which a concurrent annotation write by another controller is visible.
 const CLAIMED_WITHIN: Duration = Duration::from_secs(15);
 
 pub(super) struct ServiceJob<'a> {
     pub(super) service: &'a ServiceRun<'a>,
-    /// Those of the service.
     pub(super) ctx: &'a Context,
     pub(super) report: &'a Reporter,
     pub(super) system_id: String,
     pub(super) hostname: String,
-    /// What stands on the server; locked while that changes.
+    /// The current value of the annotation. The lock is held during writes.
     noted: Mutex<Option<Note>>,
 }
 
@@ -62,11 +62,10 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Takes the server out of service, does what is to be done, and waits until it is back. `begun` is what an earlier call has left.
+    /// Runs the job while renewing its lease. `previous` is the record of an interrupted run to resume.
     pub(super) async fn run(&self, begun: Option<Note>) -> Result<(), Error> {
         let mut work = std::pin::pin!(self.serve(begun));
         loop {
-            // Others see that somebody is at it.
             let pause = Duration::from_millis(RENEW_INTERVAL_MS.unsigned_abs());
             let pause = self.ctx.clock.sleep(pause);
             match select(work.as_mut(), std::pin::pin!(pause)).await {
@@ -126,7 +125,7 @@ impl<'a> ServiceJob<'a> {
         machine.get().await
     }
 
-    /// Calls what a program asked for, with the server as it is now, unless it belongs to somebody else by now.
+    /// Calls a hook with the machine's current status, unless the machine now has another owner.
     async fn call(&self, hook: Hook) -> Result<(), Error> {
         let (snapshot, hooks) = (self.service.read_snapshot().await?, &self.ctx.hooks);
         match snapshot.member(&self.system_id) {
@@ -138,7 +137,7 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Keeps others from replacing the server while it is away, or lets them look after it again.
+    /// Suspends or resumes the cluster's own remediation of the machine.
     pub(super) async fn hold(&self, is_held: bool) -> Result<(), Error> {
         let Some(manager) = &self.service.desired.manager else {
             return Ok(());
@@ -149,7 +148,7 @@ impl<'a> ServiceJob<'a> {
         held.await
     }
 
-    /// Another program may be at it, or have ended without a word.
+    /// Waits until the previous controller has exited or its lease has expired. Fails if it keeps renewing the lease.
     async fn wait_for_other(&self, note: &Note) -> Result<(), Error> {
         let other = ControllerId::parse(&note.by);
         let Some(other) = other.filter(|_| note.by != self.service.program) else {
@@ -198,7 +197,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     async fn renew(&self) -> Result<(), Error> {
-        // What is being written says the same.
+        // A write in progress renews the lease anyway.
         let Ok(mut noted) = self.noted.try_lock() else {
             return Ok(());
         };
@@ -209,7 +208,7 @@ impl<'a> ServiceJob<'a> {
         note.renewed_ms = self.report.now_ms();
         let marks = vec![note.written()];
         match self.ctx.annotate(&self.system_id, marks).await {
-            // Another time will do. One that belongs to nobody any more is noticed where it is waited for.
+            // The next renewal retries. A released machine is detected by the step that waits for it.
             Err(error) if is_transient(&error) || error.kind() == ErrorKind::StateConflict => {
                 Ok(())
             }
@@ -217,7 +216,7 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Begins the tests, or switches the server off and on.
+    /// Powers the machine off, then starts the tests if there are any.
     async fn work(&self) -> Result<(), Error> {
         if self.service.cuts_power() {
             self.cut_power().await?;
@@ -235,7 +234,7 @@ impl<'a> ServiceJob<'a> {
         self.test().await
     }
 
-    /// Has MAAS begin the tests. It cuts the power of a system that runs.
+    /// Starts the tests. MAAS cuts the power if the system is still running.
     async fn test(&self) -> Result<(), Error> {
         let job = &self.service.job;
         let message = format!("testing {}: {}", self.hostname, job.tests.join(", "));
@@ -252,11 +251,12 @@ impl<'a> ServiceJob<'a> {
         guard.test(&machine, &options).await.map(drop)
     }
 
-    /// Waits until the server is off, or its tests are over. What an earlier call began and nobody finished is begun anew.
+    /// Waits until the machine is off or its tests have finished. Starts again any work that an earlier call left
+    /// unfinished.
     async fn finish(&self, note: &Note) -> Result<(), Error> {
         let machine = self.machine();
         if note.by != self.service.program {
-            // What the other program sent with its last breath may still arrive.
+            // The previous controller's last request may still take effect.
             let passed_ms = self.report.now_ms().saturating_sub(note.since_ms);
             let left_ms = SENT_WITHIN_MS.saturating_sub(passed_ms).max(0);
             let left = Duration::from_millis(left_ms.unsigned_abs());
@@ -264,7 +264,7 @@ impl<'a> ServiceJob<'a> {
         }
         if note.job.tests.is_empty() {
             let now = self.current_machine().await?;
-            // One that has started since needs nothing more.
+            // A machine that has rebooted in the meantime needs no further restart.
             let has_started = note.boot_id.is_some() && self.boot_id().await? != note.boot_id;
             if now.power_state != PowerState::Off && !has_started {
                 if note.by != self.service.program {
@@ -306,7 +306,7 @@ impl<'a> ServiceJob<'a> {
         })
     }
 
-    /// Waits until the machine runs, and Kubernetes knows that it has rebooted. Returns whether its cluster keeps it.
+    /// Waits until the machine is ready and its node has rebooted. Returns false if its cluster has replaced it.
     async fn come_back(&self, note: &Note) -> Result<bool, Error> {
         let (ctx, desired, report) = (self.ctx, self.service.desired, self.report);
         let (name, since_ms) = (&self.hostname, report.now_ms());
@@ -347,7 +347,8 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Whether the server is back, and its cluster keeps it; or what it lacks.
+    /// Powers the machine on if needed. Breaks with true if it is ready, or with false if its cluster has replaced it.
+    /// Otherwise continues with the reason.
     async fn is_back(&self, note: &Note) -> Result<ControlFlow<bool, String>, Error> {
         let (ctx, desired) = (self.ctx, self.service.desired);
         let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
@@ -373,7 +374,7 @@ impl<'a> ServiceJob<'a> {
         Ok(workers.and_then(|workers| workers.boot_id(&self.system_id)))
     }
 
-    /// Has the scheduler and the autoscaler leave the node out, or count on it again.
+    /// Cordons the node and disables its scale-down by the autoscaler, or reverts both.
     pub(super) async fn cordon(&self, is_out: bool) -> Result<(), Error> {
         let Some(workers) = self.service.read_snapshot().await?.workers else {
             return Ok(());
@@ -383,7 +384,7 @@ impl<'a> ServiceJob<'a> {
         workers.set_service_cordon(id, SERVICE, is_out).await
     }
 
-    /// Has all pods leave that can. A budget that does not allow it in time puts the server back into service.
+    /// Drains the node. If the drain deadline passes, returns the machine to service and fails.
     async fn drain(&self) -> Result<(), Error> {
         self.cordon(true).await?;
         let (name, since_ms) = (&self.hostname, self.report.now_ms());
@@ -414,7 +415,7 @@ impl<'a> ServiceJob<'a> {
         ))
     }
 
-    /// Has the system go down before its server is restarted or tested: by whoever was named where MAAS would cut its power, else by MAAS.
+    /// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power.
     async fn ask_to_shut_down(&self) -> Result<(), Error> {
         let machine = self.current_machine().await?;
         if machine.power_state == PowerState::Off {
@@ -430,7 +431,7 @@ impl<'a> ServiceJob<'a> {
         if is_cut && ctx.hooks.has(Hook::ShutDown) {
             return self.call(Hook::ShutDown).await;
         }
-        // Only the power state tells what has become of that.
+        // The response is unreliable: only the power state shows whether the shutdown worked.
         let soft = PowerOffOptions::new().stop_mode("soft");
         match Guard::new(ctx).power_off(&machine, &soft).await {
             Err(error) if may_be_in_progress(&error) => Ok(()),
@@ -438,7 +439,6 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Has the system go down, and waits until it has.
     async fn shut_down(&self) -> Result<(), Error> {
         self.ask_to_shut_down().await?;
         let name = &self.hostname;
@@ -461,13 +461,14 @@ impl<'a> ServiceJob<'a> {
         tolerate(&[ErrorKind::Timeout], off).map(drop)
     }
 
-    /// Keeps MAAS from giving the automatic addresses of a machine that has failed its tests to another machine.
+    /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.
     async fn keep_addresses(&self) -> Result<(), Error> {
         let machine = self.machine().get().await?;
         if machine.status != NodeStatus::FailedTesting || !addresses::are_tracked(&machine) {
             return Ok(());
         }
-        // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose its next step.
+        // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose
+        // its next step.
         if self.service.job.repair.is_none() {
             // If this fails, the addresses are reserved below.
             drop(Guard::new(self.ctx).override_failed_testing(&machine).await);
@@ -477,7 +478,7 @@ impl<'a> ServiceJob<'a> {
         addresses::reserve_released(self.ctx, &machine, self.report).await
     }
 
-    /// Ends the call, with what the cluster allows.
+    /// Builds the error for a machine that its cluster replaced, including the cluster's remediation limit.
     async fn replaced(&self) -> Error {
         let (name, service) = (&self.hostname, self.service);
         service.note_out(name, false);
@@ -491,7 +492,7 @@ impl<'a> ServiceJob<'a> {
         Error::refused(NOT_SERVICED, message).with_hint("the same call goes on with the others")
     }
 
-    /// Withdraws where another program has written after this one that it has the server.
+    /// Fails a repair job if another controller has overwritten its annotation.
     async fn check_claim(&self) -> Result<(), Error> {
         if self.service.job.repair.is_none() {
             return Ok(());
@@ -506,7 +507,6 @@ impl<'a> ServiceJob<'a> {
         Err(Error::refused(OTHER_PROGRAM, message))
     }
 
-    /// Cuts the power, and waits until it is off.
     async fn cut_power(&self) -> Result<(), Error> {
         let machine = self.current_machine().await?;
         if machine.power_state == PowerState::Off {
@@ -526,7 +526,7 @@ impl<'a> ServiceJob<'a> {
     }
 }
 
-/// Whether MAAS may still be at it: it answers once the server is off, or after some minutes with an error.
+/// Whether a power-off may still be in progress. MAAS responds once the machine is off, or fails after some minutes.
 fn may_be_in_progress(error: &Error) -> bool {
     matches!(
         error.kind(),

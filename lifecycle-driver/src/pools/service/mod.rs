@@ -27,23 +27,23 @@ use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 
-/// One call, and the servers that it has out of service.
+/// The state that the jobs of one call share.
 struct ServiceRun<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
     options: &'a ServiceOptions,
     job: JobSpec,
-    /// Nothing can leave a server that does not answer.
+    /// Whether the machine is unreachable, and therefore cannot be drained.
     is_silent: bool,
     report: &'a Reporter,
-    /// Who does it, as others read it.
+    /// The controller ID that this run writes into annotations.
     program: String,
-    /// The host names of servers that this call or an earlier one of its kind has taken out of service.
+    /// Hostnames of the machines that this call, or an earlier identical call, has taken out of service.
     out: Mutex<BTreeSet<String>>,
 }
 
 impl ServiceRun<'_> {
-    /// Waits for something that concerns these servers. The time of the whole call ends that, too.
+    /// Polls until `poll` breaks. Only the timeout of the whole call limits the wait.
     async fn until<T: Send, F>(&self, look: impl FnMut() -> F + Send) -> Result<T, Error>
     where
         F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
@@ -52,7 +52,7 @@ impl ServiceRun<'_> {
         poll_until(&self.ctx.clock, &options, self.report, look).await
     }
 
-    /// All servers as they are now. Those that do not answer for a while are waited for.
+    /// Reads a snapshot, retrying after transient errors.
     async fn read_snapshot(&self) -> Result<Snapshot, Error> {
         let look = async || {
             let snapshot = read_snapshot_with_nodes(self.ctx, self.desired).await?;
@@ -70,7 +70,7 @@ impl ServiceRun<'_> {
         }
     }
 
-    /// Whether nobody asks the system first.
+    /// Whether the job cuts the power without attempting a graceful shutdown.
     fn cuts_power(&self) -> bool {
         self.is_silent && self.job.repair > Some(RepairStep::Restart)
     }
@@ -90,9 +90,9 @@ pub(super) fn resume_hint(desired: &DesiredState) -> String {
     format!("a server of {name} may be out of service: the same call goes on")
 }
 
-/// A server that does not come back within this time after a restart has failed.
+/// Maximum time for a machine to power off, and again to become ready, in a rolling restart.
 const START_S: u32 = 3600;
-/// So long a system that may hang gets to shut down.
+/// Maximum time for a possibly hung system to power off during a repair.
 const OFF_WITHIN_S: u32 = 600;
-/// So long a server that was silent gets to start and to be ready: firmware takes ten minutes where there is much memory.
+/// Maximum time for a repaired machine to become ready. Firmware alone takes ten minutes on machines with much memory.
 const BACK_WITHIN_S: u32 = 1800;

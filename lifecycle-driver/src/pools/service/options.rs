@@ -1,4 +1,4 @@
-//! What is done with servers, and what has become of it.
+//! Options, preview and result of a rolling restart or rolling hardware tests.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,25 +13,27 @@ use crate::plan::render::{
 };
 use crate::{Agreement, Problem};
 
-/// What is done with the servers of pools.
+/// Options for a rolling restart or rolling hardware tests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ServiceOptions {
-    /// Names or tags of MAAS's testing scripts. Without any, servers are restarted.
+    /// Names or tags of MAAS testing scripts to run. If empty, the machines are restarted.
     pub tests: Vec<String>,
-    /// What the scripts take, by their names: `{"firmware-r740": {"version": "2.19"}}`.
+    /// Script parameters, by script name: `{"firmware-r740": {"version": "2.19"}}`.
     pub parameters: BTreeMap<String, BTreeMap<String, String>>,
-    /// The pools, by name; all without any.
+    /// Names of the pools to service. Default: all pools.
     pub pools: Vec<String>,
-    /// So many servers may be away at the same time, with those that are locked, in maintenance, or out of service for another call. Default: 1.
+    /// Maximum number of unavailable machines, including machines that are locked, in maintenance, or out of service
+    /// for another call. Default: 1.
     pub max_parallel: Option<u32>,
-    /// The pause after each server, seconds.
+    /// Seconds to wait after each machine.
     pub between_s: u32,
-    /// Only servers that have not passed all of the tests for this time, seconds.
+    /// Skip machines that have passed all of the tests within this many seconds.
     pub older_than_s: Option<u32>,
-    /// Whether servers may lose their power while their systems run, if neither MAAS nor `shut_down` can have these shut down. Without it they are refused.
+    /// Whether to cut the power of a running machine that neither MAAS nor the `shut_down` hook can shut down
+    /// gracefully. If false, such a machine blocks the operation.
     pub allow_power_cut: bool,
 }
 
@@ -46,34 +48,34 @@ impl ServiceOptions {
     }
 }
 
-/// What [`ServiceTargets::service`](crate::pools::Servers::service) would do.
+/// The plan of [`ServiceTargets::service`](crate::pools::ServiceTargets::service).
 #[plain]
 pub struct ServicePreview {
-    /// Whose the servers are.
+    /// The name of the cluster or machine pools document.
     pub name: String,
-    /// The host names of those that are serviced, in their order.
+    /// Hostnames of the machines to service, in order.
     pub machines: Vec<String>,
-    /// Those that an earlier call of this kind has finished.
+    /// Hostnames of the machines that an earlier identical call has finished.
     pub done: Vec<String>,
-    /// Why nothing can begin.
+    /// Problems that prevent the operation from starting.
     pub blockers: Vec<Problem>,
-    /// Servers that are left alone, because they are locked or in maintenance.
+    /// Warnings, such as machines that are skipped because they are locked or in maintenance.
     pub warnings: Vec<Problem>,
-    /// How long it takes at most, if each script takes the time that it has; seconds.
+    /// Maximum duration in seconds, assuming that every script runs until its timeout.
     pub most_s: u32,
-    /// Which servers may be switched off, to agree to; absent if it cannot be carried out.
+    /// The plan to approve, which lists the machines that may be powered off. Absent if there are blockers.
     pub agreement: Option<Agreement>,
 }
 
 impl ServicePreview {
-    /// Whether it can be carried out.
+    /// Returns whether the operation can start, that is, whether there are no blockers.
     #[must_use]
     pub fn feasible(&self) -> bool {
         self.blockers.is_empty()
     }
 }
 
-/// First how many servers have their turns, and how long it takes. All names are there if they are few, or with `{:#}`.
+/// Shows the number of machines and the duration first. Long lists of names are shortened, except with `{:#}`.
 impl fmt::Display for ServicePreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, machines, .. } = self;
@@ -100,14 +102,14 @@ impl fmt::Display for ServicePreview {
     }
 }
 
-/// Servers that were serviced.
+/// The result of a rolling restart or rolling hardware tests.
 #[plain]
 pub struct ServicedPools {
-    /// Whose they are.
+    /// The name of the cluster or machine pools document.
     pub name: String,
-    /// The host names, also of those that an earlier call had finished.
+    /// Hostnames of the serviced machines, including machines that an earlier call finished.
     pub machines: Vec<String>,
-    /// How long it took, seconds on the driver's clock.
+    /// The duration of the operation in seconds, measured by the driver's clock.
     pub duration_s: u32,
 }
 

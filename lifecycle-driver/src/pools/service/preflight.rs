@@ -1,4 +1,4 @@
-//! Which servers are to be serviced, and why that may be impossible. Whatever MAAS would do to them is known before the first one is touched.
+//! Selection of the machines to service, and the checks that run before the first machine is changed.
 
 use std::collections::BTreeSet;
 
@@ -23,31 +23,28 @@ use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
 use crate::{Agreement, Problem, Purpose};
 
-/// So long a server takes to leave its pods, to start again and to get ready, at most.
+/// Estimated maximum time for a machine to drain, restart and become ready.
 const RESTART_S: u32 = 1800;
-/// The time of a script that has no limit in MAAS: most of them end within it.
+/// Assumed duration of a script that has no timeout in MAAS. Most scripts finish sooner.
 const UNLIMITED_S: u32 = 3600;
 
-/// What is to be done, as a call finds it.
 pub(super) struct ServiceWork {
     /// The job as annotations record it, with secrets masked.
     pub(super) job: JobSpec,
     pub(super) preview: ServicePreview,
-    /// Those that are left.
     pub(super) turns: Vec<Waiting>,
-    /// Servers that an earlier run has held, and their cluster gives back.
+    /// System IDs of machines that their cluster is releasing, but that still have a remediation hold of an earlier
+    /// run.
     pub(super) stranded: Vec<String>,
 }
 
-/// A server that is to have its turn.
 pub(super) struct Waiting {
     pub(super) system_id: String,
     pub(super) hostname: String,
-    /// What an earlier call has begun with it.
+    /// The record of an interrupted run to resume.
     pub(super) begun: Option<Note>,
 }
 
-/// What this call has to do.
 pub(super) async fn plan_service(
     ctx: &Context,
     desired: &DesiredState,
@@ -83,7 +80,7 @@ pub(super) async fn plan_service(
         let mut pools = desired.spec.pools();
         pools.position(|it| Some(&it.id) == pool.as_ref())
     };
-    // Those that were begun first: they are out of service.
+    // Interrupted machines go first, because they are already out of service.
     servers.sort_by_key(|(machine, owner)| {
         let is_begun = Note::read(&machine.workload_annotations)
             .is_some_and(|note| note.job.is_same_as(&job) && note.phase != Phase::Done);
@@ -156,7 +153,7 @@ pub(super) async fn plan_service(
     let leaving: Vec<String> = turns.iter().map(|it| it.hostname.clone()).collect();
     warnings.extend(unmanaged_pods_warning(&snapshot, &leaving).await?);
     warnings.extend(drain_permission_warnings(&snapshot, &leaving).await?);
-    // Those that this call has out of service come back first.
+    // Resuming an interrupted machine needs no free slot.
     if turns.first().is_some_and(|next| next.begun.is_none()) {
         blockers.extend(no_room(&away, options.at_once()));
     }
@@ -195,10 +192,10 @@ pub(super) async fn plan_service(
     })
 }
 
-/// Whether silent servers can be tested as pools want it.
+/// Checks the test scripts in the repair policies of a document.
 ///
 /// # Errors
-/// [`Refused`](ErrorKind::Refused) for scripts that there are not, and for those that would cost a server its disks or its addresses.
+/// [`Refused`](ErrorKind::Refused) if a script does not exist, or could destroy a machine's data or addresses.
 pub(crate) async fn check_repair_tests(
     ctx: &Context,
     document: &PoolsDocument,
@@ -216,7 +213,7 @@ pub(crate) async fn check_repair_tests(
     Ok(())
 }
 
-/// Why a server in use cannot be restarted or tested.
+/// Returns the reason why an in-use machine cannot be restarted or tested.
 pub(crate) async fn repair_blocker(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -228,7 +225,7 @@ pub(crate) async fn repair_blocker(
     Ok(why_not(machine, true, &list_vm_host_ids(ctx).await?))
 }
 
-/// Why nobody gives a server back that does not answer.
+/// Returns the reason why an unreachable machine must not be released.
 pub(crate) async fn replacement_blocker(
     ctx: &Context,
     machine: &Machine,
@@ -237,10 +234,10 @@ pub(crate) async fn replacement_blocker(
     Ok(why.map(str::to_owned))
 }
 
-/// The system ids of machines that are VM hosts.
+/// Returns the system IDs of the machines that are VM hosts.
 async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
     let hosts = match ctx.maas.vm_hosts().list().await {
-        // Later versions of MAAS have none.
+        // Newer MAAS versions have removed VM hosts.
         Err(error) if error.kind() == ErrorKind::Gone => return Ok(BTreeSet::new()),
         hosts => hosts?.complete()?,
     };
@@ -248,7 +245,7 @@ async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
     Ok(ids.collect())
 }
 
-/// Whether a server has passed all scripts of its tests within the time that was named.
+/// Whether a machine has passed all applicable scripts within `older_than_s`.
 async fn has_passed_lately(
     ctx: &Context,
     machine: &Machine,
@@ -263,7 +260,7 @@ async fn has_passed_lately(
     let sets = test_results(ctx, &machine.system_id).await?;
     let passed = |script: &Script| {
         sets.iter().any(|set| {
-            // One for each disk that it tests.
+            // A storage script has one result for each disk.
             let mut results = set.results.iter().filter(|it| it.name == script.name);
             let is_passed = |result: &ScriptResult| {
                 let ended = result.ended.map(Timestamp::as_millisecond);
@@ -277,7 +274,7 @@ async fn has_passed_lately(
     Ok(!passed.is_empty() && others.all(|it| is_for_others(it, job, &sets)))
 }
 
-/// Whether MAAS has left a script out on a machine when it ran others of its tag there: it is for other hardware.
+/// Whether a script targets other hardware: MAAS skipped it on this machine when it ran the other scripts of its tag.
 fn is_for_others(script: &Script, job: &JobSpec, sets: &[ScriptSet]) -> bool {
     let came = script.history.iter().filter_map(|it| it.created).min();
     let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
@@ -307,7 +304,7 @@ fn unknown_pools(desired: &DesiredState, options: &ServiceOptions) -> Vec<Proble
     problems.collect()
 }
 
-/// Scripts that there are not, and those that would cost a server in use its disks or its addresses.
+/// Reports scripts that do not exist, or that could destroy the data or addresses of an in-use machine.
 fn unfit(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
     let missing = unknown_tests(&job.tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
@@ -326,7 +323,7 @@ fn unfit(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
     missing.chain(unfit).collect()
 }
 
-/// Why a server would be lost, or never come back.
+/// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
 fn why_not(machine: &Machine, is_begun: bool, hosts: &BTreeSet<String>) -> Option<String> {
     let is_in_order = machine.status == NodeStatus::Deployed
         || is_begun && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
@@ -342,7 +339,7 @@ fn why_not(machine: &Machine, is_begun: bool, hosts: &BTreeSet<String>) -> Optio
     })
 }
 
-/// What would be lost beyond the server itself.
+/// Returns the reason why powering the machine off would destroy its system or stop its VMs.
 fn why_kept(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
     if machine.ephemeral_deploy {
         Some("it runs from memory, and nothing of it is there after a restart")
@@ -359,7 +356,7 @@ fn cannot(machine: &Machine, why: &str) -> Problem {
     refusal(message, hint)
 }
 
-/// Why no server may leave, if so many are away already.
+/// Returns a blocker if the unavailable machines already use up `max_parallel`.
 fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
     if away.len() < at_once {
         return None;
@@ -371,7 +368,6 @@ fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
     Some(refusal(message, hint))
 }
 
-/// Why a server has no turn.
 pub(crate) fn skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
     let worker = snapshot.cluster.worker(&machine.system_id);
     if let Some(why) = worker.and_then(|it| it.skip_reason.as_ref()) {
@@ -391,7 +387,7 @@ fn warning(message: String) -> Problem {
     Problem::warning(LEFT_ALONE, message)
 }
 
-/// `0:30:00`, or `2 days, 0:00:00`.
+/// Parses the script's timeout, which MAAS formats as `0:30:00` or `2 days, 0:00:00`.
 fn limit_s(script: &Script) -> u32 {
     let (days, time) = match script.timeout.split_once(" day") {
         Some((days, rest)) => (days.parse().unwrap_or(0), rest.rsplit(' ').next()),
@@ -408,12 +404,11 @@ fn limit_s(script: &Script) -> u32 {
     }
 }
 
-/// A server that is away, with the reason.
 pub(super) fn describe_unavailable(machine: &Machine, why: &str) -> String {
     format!("{} ({why})", machine.hostname)
 }
 
-/// Why a server is away that a call with these options would not bring back.
+/// Returns the reason why a machine is unavailable, unless a call with these options would resume it.
 pub(super) fn unavailable_reason(
     snapshot: &Snapshot,
     machine: &Machine,
@@ -440,16 +435,15 @@ pub(super) fn unavailable_reason(
     }
 }
 
-/// The only power type that MAAS 3.7.3 has asked to shut down (`models/node.py`, `_power_control_node`). It cuts the power of the others.
+/// The only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
 const ASKED: &str = "ipmi";
 const ASKED_ONLY: &str = "it can ask only servers with the power type ipmi to shut down";
 
-/// Whether a running system goes down with its power, however MAAS is asked.
+/// Whether the machine is running and MAAS can only stop it by cutting its power.
 pub(super) fn is_cut(machine: &Machine) -> bool {
     is_running(machine) && machine.power_type != ASKED
 }
 
-/// Why these servers cannot be serviced.
 pub(super) fn power_cut_error(names: &str) -> Error {
     let message = format!("MAAS would cut the power of {names}: {ASKED_ONLY}");
     Error::refused(NOT_SERVICED, message).with_hint(
@@ -457,7 +451,6 @@ pub(super) fn power_cut_error(names: &str) -> Error {
     )
 }
 
-/// What happens to them if that is allowed.
 fn power_cut_warning(names: &str) -> Problem {
     let message = format!("MAAS cuts the power of {names}: {ASKED_ONLY}");
     Problem::warning(POWER_CUT, message)

@@ -1,4 +1,4 @@
-//! One step that is to bring a server back: it has a turn like those that are serviced, and is given up sooner.
+//! A single repair step, run as a service job with shorter timeouts.
 
 use std::sync::Mutex;
 
@@ -20,7 +20,6 @@ use crate::pools::repair::state::Repaired;
 use crate::pools::store::lease::{ActiveController, ControllerId, LEASE_MS};
 use crate::reconcile::operation::Reporter;
 
-/// A server, and what is to be done with it.
 pub(crate) struct ToRepair {
     pub(crate) system_id: String,
     pub(crate) hostname: String,
@@ -30,18 +29,18 @@ pub(crate) struct ToRepair {
     pub(crate) may_cut_power: bool,
 }
 
-/// The step that a program was at with a server when it ended.
+/// Returns the step and the tests of a repair whose controller exited or lost its lease.
 pub(crate) fn repair_left(machine: &Machine, now_ms: Millis) -> Option<(RepairStep, Vec<String>)> {
     let note = Note::read(&machine.workload_annotations)?;
     let other = ControllerId::parse(&note.by);
-    // Of other processes only time tells.
+    // For a controller in another process, only the lease shows whether it is still running.
     let is_silent = now_ms.saturating_sub(note.renewed_ms) >= LEASE_MS;
     let has_ended = is_silent || other.is_none_or(|other| other.has_ended());
     let step = note.job.repair.filter(|_| has_ended)?;
     Some((step, note.job.tests))
 }
 
-/// Takes one step with a server. Whatever comes of it, the server is in service afterwards, or has failed its tests.
+/// Runs one repair step. Whatever the outcome, the machine returns to service unless it has failed its tests.
 pub(crate) async fn run_repair_step(
     ctx: &Context,
     desired: &DesiredState,
@@ -86,7 +85,7 @@ async fn run_repair_job(job: &ServiceJob<'_>) -> Repaired {
     match Box::pin(job.run(begun)).await {
         Err(error) if error.code() == OTHER_PROGRAM => Repaired::ByOther,
         Err(error) => {
-            // Whatever is still noted on it is found by the next program, which goes on.
+            // If the cleanup fails, the annotation stays and the next controller resumes the step.
             drop(abandon_job(job).await);
             Repaired::Not(error)
         }
@@ -97,7 +96,7 @@ async fn run_repair_job(job: &ServiceJob<'_>) -> Repaired {
     }
 }
 
-/// After a step that has not helped: the server goes on as it is, unless it has failed its tests.
+/// Returns the machine to service after a failed step, unless it has failed its tests.
 async fn abandon_job(job: &ServiceJob<'_>) -> Result<(), Error> {
     let machine = job.machine().get().await?;
     if machine.status == NodeStatus::FailedTesting {
@@ -106,7 +105,7 @@ async fn abandon_job(job: &ServiceJob<'_>) -> Result<(), Error> {
     if machine.status == NodeStatus::Deployed {
         addresses::reserve_released(job.ctx, &machine, job.report).await?;
         let started = Guard::new(job.ctx).power_on_if_off(&machine).await;
-        // Its power controller may be what has failed.
+        // The BMC may be the broken part, so other errors are ignored.
         if let Err(error) = started
             && error.kind() == ErrorKind::Unauthorized
         {

@@ -1,4 +1,4 @@
-//! All turns of one call, one server after the other or several at a time, until the call's time is over.
+//! Scheduling of the service jobs of one call, within `max_parallel` and the call's timeout.
 
 use std::future::pending;
 use std::ops::ControlFlow;
@@ -48,7 +48,7 @@ pub(super) async fn run_service(
     let agreed = ctx.limits.agreement.as_ref();
     let more = agreed.map_or_else(Vec::new, |agreed| agreed.describe_excess(&needed));
     if !more.is_empty() {
-        // Those that were begun come back into service.
+        // The plan exceeds the approved plan, so only finish the machines that are already out of service.
         work.turns.retain(|server| server.begun.is_some());
     }
     for problem in &work.preview.warnings {
@@ -87,11 +87,11 @@ pub(super) async fn run_service(
     })
 }
 
-/// Gives all servers their turns, which is planned to take `most_s` seconds at most; `done` others had theirs before. Answers the
-/// host names of those that somebody else has taken meanwhile.
+/// Runs all pending jobs, and returns the hostnames of the machines that were skipped because they became unavailable.
+/// `done` counts the machines that earlier calls finished, and `max_duration_s` is the plan's estimate.
 ///
 /// # Errors
-/// The first one of a turn, once the others that were begun are over; [`Timeout`](ErrorKind::Timeout) with the servers that are out of service.
+/// Returns the first job error once the running jobs have finished, or [`Timeout`](ErrorKind::Timeout).
 async fn run_jobs(
     service: &ServiceRun<'_>,
     waiting: Vec<Waiting>,
@@ -109,7 +109,7 @@ async fn run_jobs(
     }
 }
 
-/// By default a call that is planned to take long may do so.
+/// Completes when the call times out. The default timeout is extended to at least twice the planned duration.
 async fn wait_for_timeout(service: &ServiceRun<'_>, most_s: u32) {
     let mut watch = service.ctx.watch.clone();
     if watch.timeout_ms == WatchOptions::default().timeout_ms {
@@ -185,7 +185,7 @@ async fn schedule_jobs(
     }
 }
 
-/// Waits until the next server may leave, for ever without one. Says why it has no turn, if somebody else has taken it since.
+/// Waits until `next` may start, or forever if it is `None`. Returns a reason if the machine must be skipped.
 async fn wait_for_slot(
     service: &ServiceRun<'_>,
     next: Option<&Waiting>,
@@ -195,7 +195,7 @@ async fn wait_for_slot(
     let Some(next) = next else {
         return pending().await;
     };
-    // One that is out of service already makes nothing worse.
+    // The machine is already out of service, so resuming it costs no availability.
     if next.begun.is_some() {
         return Ok(None);
     }
@@ -205,12 +205,12 @@ async fn wait_for_slot(
     wait_for_others(service, next, under_way).await
 }
 
-/// Removes the notes of servers that are done, so that the next call of this kind begins anew.
+/// Removes the annotations of finished machines, so that the next identical call starts from the beginning.
 async fn clear_finished(service: &ServiceRun<'_>, hostnames: &[String]) -> Result<(), Error> {
     let snapshot = service.read_snapshot().await?;
     for (machine, _) in snapshot.members() {
         let note = Note::read(&machine.workload_annotations);
-        // Another program may have begun something else with it by now.
+        // Another controller may have started a different job on the machine.
         if hostnames.contains(&machine.hostname)
             && note.is_some_and(|note| note.job.is_same_as(&service.job))
         {
@@ -221,7 +221,7 @@ async fn clear_finished(service: &ServiceRun<'_>, hostnames: &[String]) -> Resul
     Ok(())
 }
 
-/// Why a server has no turn after all: somebody else has taken it since the call began.
+/// Returns the reason to skip a machine that has left its pool or become unavailable since the call started.
 fn claimed_reason(service: &ServiceRun<'_>, snapshot: &Snapshot, next: &Waiting) -> Option<String> {
     let Some((machine, owner)) = snapshot.member(&next.system_id) else {
         return Some(format!("it does not belong to {} any more", snapshot.name));
@@ -231,7 +231,7 @@ fn claimed_reason(service: &ServiceRun<'_>, snapshot: &Snapshot, next: &Waiting)
     why_away.or_else(|| is_taken.then(|| "the same call of another program has it".to_owned()))
 }
 
-/// Waits until one more server may be away: all others are ready. Says why the next one has no turn, if somebody has taken it since.
+/// Waits until a slot is free and the other machines are ready. Returns a reason if `next` must be skipped.
 async fn wait_for_others(
     service: &ServiceRun<'_>,
     next: &Waiting,
@@ -246,7 +246,7 @@ async fn wait_for_others(
         let now_ms = service.report.now_ms();
         let (pool, why) = match find_obstacle(service, &snapshot, next, under_way).await {
             Missing::Nothing => return Ok(ControlFlow::Break(None)),
-            // Room comes with the end of a turn, however long that takes.
+            // A slot frees up when a job finishes, however long that takes, so the deadline restarts.
             Missing::Room => {
                 since_ms.store(now_ms, Ordering::Relaxed);
                 return Ok(ControlFlow::Continue(String::new()));
@@ -266,7 +266,6 @@ async fn wait_for_others(
     service.until(look).await
 }
 
-/// What keeps the next server from leaving.
 async fn find_obstacle(
     service: &ServiceRun<'_>,
     snapshot: &Snapshot,
@@ -306,11 +305,11 @@ async fn find_obstacle(
     }
 }
 
-/// What a server waits for before it leaves.
+/// The condition that prevents the next machine from being taken out of service.
 enum Missing {
     Nothing,
-    /// As many are away as may be, and come back.
+    /// All slots are in use, at least one of them by a running job of this call.
     Room,
-    /// Another server is not there, with its pool and the reason.
+    /// Another machine or the cluster is not ready: the pool (empty if none applies) and the reason.
     Server(String, String),
 }

@@ -1,4 +1,4 @@
-//! Whose servers are serviced. Workers of a cluster that others keep are handled like machines of pools, while its manager is held off.
+//! The entry point for servicing and repairing machine pools and the workers of managed clusters.
 
 use std::sync::Arc;
 
@@ -46,7 +46,7 @@ pub struct ServiceTargets {
 enum TargetKind {
     Pools(Box<PoolsFile>),
     Cluster(String, Arc<dyn ClusterManager>),
-    /// Pools whose document nobody has named.
+    /// Machine pools that are known only by name, without their document.
     Undescribed(String),
 }
 
@@ -70,7 +70,7 @@ impl ServiceTargets {
         Self { ctx, whose }
     }
 
-    /// The same, whose hooks of these names ask questions.
+    /// Forwards calls of the named hooks to a channel.
     pub(crate) fn asking(
         mut self,
         hooks: &[String],
@@ -79,7 +79,7 @@ impl ServiceTargets {
         Ok((self, questions, answers))
     }
 
-    /// The same servers, of which only those are switched off that were agreed to: [`ServicePreview::agreement`] has them.
+    /// Restricts [`ServiceTargets::service`] to the machines in an approved plan, from [`ServicePreview::agreement`].
     #[must_use]
     pub fn agreed(mut self, agreement: &Agreement) -> Self {
         self.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
@@ -90,21 +90,21 @@ impl ServiceTargets {
         &mut self.ctx.hooks
     }
     hook_setters! {
-        /// Calls this before a server is taken out of service: see [`PoolDriver::before_service`].
+        /// Sets the hook that runs before a machine is taken out of service. See [`PoolDriver::before_service`].
         before_service: BeforeService;
 
-        /// Calls this once a server is in service again: see [`PoolDriver::after_service`].
+        /// Sets the hook that runs after a machine is back in service. See [`PoolDriver::after_service`].
         after_service: AfterService;
 
-        /// Calls this to have a system shut down that MAAS cannot ask: see [`PoolDriver::shut_down`].
+        /// Sets the hook that shuts down a machine if MAAS cannot do so gracefully. See [`PoolDriver::shut_down`].
         shut_down: ShutDown;
     }
 
-    /// What [`ServiceTargets::service`] would do. Changes nothing.
+    /// Returns the plan of [`ServiceTargets::service`] without changing anything.
     ///
     /// # Errors
-    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if there is no such cluster; those of the clients. What stands in the way is in
-    /// [`ServicePreview::blockers`].
+    /// Returns [`NotFound`](ErrorKind::NotFound) if the cluster does not exist, or the error of a failed request.
+    /// Problems that would prevent the operation are listed in [`ServicePreview::blockers`].
     pub fn preview_service<'a>(
         &'a self,
         options: &'a ServiceOptions,
@@ -115,15 +115,18 @@ impl ServiceTargets {
         })
     }
 
-    /// Services the servers in turns: each one is drained if it is a worker of a Kubernetes cluster, is restarted or tested by MAAS, and is waited for
-    /// before the next one goes. Cluster API does not replace a server meanwhile; Palette does after a time, and no further one leaves then. The first
-    /// failure stops the rest: that server stays out of service. The same call goes on after an interruption, or once a failed server was mended, with
-    /// those that are left.
+    /// Runs a rolling restart, or rolling MAAS hardware tests if `options` lists tests.
+    ///
+    /// Each machine is drained if it is a Kubernetes worker, is restarted or tested, and must be ready before the next
+    /// machine starts. Cluster API remediation is suspended meanwhile. Palette replaces a machine that stays
+    /// unavailable for too long, which stops the operation. The first failure also stops it, and leaves that machine
+    /// out of service. Repeat the call to resume after an interruption, or after you have fixed the failed machine.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot begin, pods cannot leave a server, or a cluster has replaced one meanwhile;
-    /// [`FailedState`](sdk_transport::ErrorKind::FailedState) for a server that fails its tests, with their last lines; [`Timeout`](sdk_transport::ErrorKind::Timeout) when the driver's time is over, with the
-    /// servers that are out of service; those of the clients.
+    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, a drain timed out, or the cluster replaced a machine.
+    /// - [`FailedState`](ErrorKind::FailedState): a machine failed its tests. The error includes their last output.
+    /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
+    /// - The error of a failed request.
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
         let (servers, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
@@ -159,10 +162,11 @@ impl ServiceTargets {
         })
     }
 
-    /// What [`ServiceTargets::repair`] would do. Changes nothing.
+    /// Returns the planned steps of [`ServiceTargets::repair`] without changing anything.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) if there is no such cluster, or it has no such server; those of the clients.
+    /// Returns [`NotFound`](ErrorKind::NotFound) if the cluster or a requested machine does not exist, or the error of
+    /// a failed request.
     pub fn preview_repair<'a>(
         &'a self,
         options: &'a RepairOptions,
@@ -174,12 +178,16 @@ impl ServiceTargets {
         })
     }
 
-    /// Brings servers back that do not answer any more: step by step, as their document or `options` allow it, until all are ready or nothing more may be done.
-    /// A machine of pools that cannot be brought back is marked as broken, and another one is taken. Where nothing is allowed nothing is done.
+    /// Repairs unhealthy machines step by step, until all are ready or no step is left.
+    ///
+    /// Only steps that the document or `options` allow are run. In machine pools, a machine that does not recover is
+    /// marked broken and replaced.
     ///
     /// # Errors
-    /// [`Refused`](ErrorKind::Refused) for a step that is not possible, before anything begins; that or [`FailedState`](ErrorKind::FailedState) if servers stay
-    /// silent after all that is allowed; [`NotFound`](ErrorKind::NotFound) for one that there is not; those of the clients.
+    /// - [`Refused`](ErrorKind::Refused): a step is impossible. This is checked before anything changes.
+    /// - `Refused` or [`FailedState`](ErrorKind::FailedState): a machine is still unhealthy after all allowed steps.
+    /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
+    /// - The error of a failed request.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {
         let (servers, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
