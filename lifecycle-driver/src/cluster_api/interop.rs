@@ -13,6 +13,6 @@ impl ClusterApiDriver {
     pub fn workers(&self, cluster: &str) -> Servers {
         let context = &self.context;
         let (maas, manager) = (&context.maas, Arc::new(context.clone()));
-        Servers::of_cluster(cluster, manager, maas, &context.watch, &context.limits)
+        Servers::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 }

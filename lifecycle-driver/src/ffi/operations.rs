@@ -86,7 +86,7 @@ pub(super) fn start_operation(
     let (operation, hook_requests, hook_replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
             let (servers, hook_requests, hook_replies) =
-                service_targets(driver, &target)?.asking(hooks)?;
+                service_targets(driver, &target)?.forward_hooks(hooks)?;
             (
                 servers.service(&options).into_json(),
                 Some(hook_requests),
@@ -95,7 +95,7 @@ pub(super) fn start_operation(
         }
         (_, OperationRequest::Repair(target, options)) => {
             let (servers, hook_requests, hook_replies) =
-                service_targets(driver, &target)?.asking(hooks)?;
+                service_targets(driver, &target)?.forward_hooks(hooks)?;
             (
                 servers.repair(&options).into_json(),
                 Some(hook_requests),

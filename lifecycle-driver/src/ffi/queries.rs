@@ -125,7 +125,7 @@ pub(super) async fn run_query(
         Query::PreviewService(target, options, hooks) => {
             // No hook is called, but the preview depends on which hooks exist.
             let (servers, _hook_requests, _hook_replies) =
-                service_targets(driver, &target)?.asking(&hooks)?;
+                service_targets(driver, &target)?.forward_hooks(&hooks)?;
             to_json(&servers.preview_service(&options).await?)
         }
         Query::PreviewRepair(target, options) => to_json(

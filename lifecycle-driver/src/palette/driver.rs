@@ -408,7 +408,7 @@ impl Driver {
     pub fn workers(&self, cluster: &str) -> Servers {
         let context = &self.context;
         let manager = Arc::new(context.clone());
-        Servers::of_cluster(
+        Servers::for_cluster(
             cluster,
             manager,
             &context.maas,

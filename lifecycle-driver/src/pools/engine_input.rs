@@ -133,7 +133,7 @@ fn build_node(
     let not_started = || "its deployment has not begun".to_owned();
     let is_allocated = observed.status.is_allocated();
     let is_off = machine.status == NodeStatus::Deployed && !is_running(machine);
-    let is_repaired = is_off && !is_new && state.repairs.decides_about_power(&node.pool);
+    let is_repaired = is_off && !is_new && state.repairs.manages_power(&node.pool);
     node.unready = unready
         .map(|it| it.reason.clone())
         .or_else(|| is_allocated.then(not_started))

@@ -221,7 +221,7 @@ impl PoolDriver {
     pub fn keep(&self, source: impl Into<PoolsSource>) -> Operation<()> {
         let (ctx, source) = (self.context.clone(), source.into());
         Operation::start(ctx.clock.clone(), |report| async move {
-            run_continuously(&ctx, &source, Repairs::on(), &report).await
+            run_continuously(&ctx, &source, Repairs::enabled(), &report).await
         })
     }
 
@@ -456,7 +456,7 @@ impl PoolDriver {
     }
 
     pub(crate) fn targets(&self, file: &PoolsFile) -> ServiceTargets {
-        ServiceTargets::of_pools(&self.context, file)
+        ServiceTargets::for_pools(&self.context, file)
     }
 
     /// Forwards the named hooks to a channel, for the language bindings.

@@ -65,7 +65,7 @@ impl Readiness {
                 let ready = &template.ready;
                 let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
                 // If the pool has a repair policy, that policy decides when the machine is replaced.
-                let is_repaired = repairs.looks_after(&machine.pool);
+                let is_repaired = repairs.manages_pool(&machine.pool);
                 let is_redeploying = repairs.is_redeploying(&machine.uid);
                 let within_s = match is_redeploying {
                     true => 0,

@@ -143,7 +143,8 @@ pub(super) async fn sync_tick(
     state.memory.load_provisioned_time(snapshot);
     if let Some(document) = &desired.document {
         let (mut spec, repairs) = (desired.spec.clone(), &state.repairs);
-        spec.workers.retain(|pool| repairs.is_about(Some(&pool.id)));
+        spec.workers
+            .retain(|pool| repairs.covers_pool(Some(&pool.id)));
         Box::pin(state.candidates.refresh(ctx, document, &spec, snapshot)).await?;
     }
     Ok(())
@@ -190,7 +191,7 @@ pub(super) fn plan_tick(
         false => desired.spec.clone(),
     };
     let mut world = build_world(&snapshot, ctx, spec, state);
-    state.repairs.confine(&mut world);
+    state.repairs.hide_uncovered_pools(&mut world);
     if let Some(document) = document {
         reserve_members(document, &mut world, true);
         state.candidates.restrict(document, &snapshot, &mut world);
@@ -236,7 +237,7 @@ pub(super) fn plan_tick(
 /// Whether all members are ready, and no hook, repair or Node deletion is outstanding.
 fn is_settled(snapshot: &Snapshot, state: &ReconcileState) -> bool {
     let is_ready = snapshot.members().all(|(machine, owner)| {
-        !state.repairs.is_about(owner.pool.as_ref())
+        !state.repairs.covers_pool(owner.pool.as_ref())
             || snapshot.is_in_maintenance(machine)
             || snapshot.to_node_status(machine, owner).ready
     });

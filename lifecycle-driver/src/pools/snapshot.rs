@@ -11,7 +11,7 @@ use super::addresses;
 use super::codes::UNCLEAR_MACHINE;
 use super::context::Context;
 use super::nodes::workers::Workers;
-use super::service::annotation::is_under_way;
+use super::service::annotation::is_being_serviced;
 use super::store::annotations::{
     CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
     parse_timestamp,
@@ -170,7 +170,7 @@ impl Snapshot {
     }
 
     pub(super) fn add_machine(&mut self, mut machine: Machine, owner: Option<Owner>) {
-        if is_under_way(&machine.workload_annotations) {
+        if is_being_serviced(&machine.workload_annotations) {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
         // A machine whose status changes between two requests can be in both responses.
@@ -370,7 +370,7 @@ impl Snapshot {
     /// Fails if a member is in maintenance. Runs before a deletion.
     pub(super) fn check_maintenance(&self) -> Result<(), Error> {
         // `add_machine` gives machines that are being serviced the maintenance tag, but they do not block a deletion.
-        let is_serviced = |it: &&Machine| is_under_way(&it.workload_annotations);
+        let is_serviced = |it: &&Machine| is_being_serviced(&it.workload_annotations);
         let members = self.member_machines().filter(|it| !is_serviced(it));
         let in_maintenance = members.filter(|it| self.is_in_maintenance(it));
         let hostnames = in_maintenance.map(|it| &*it.hostname).collect();

@@ -47,8 +47,8 @@ impl ReconcileState {
             || self.lease.awaits_annotations(now)
             || self.hooks.is_waiting(now)
             || self.releases.has_pending_retry(now)
-            || self.repairs.is_at_work()
-            || !ctx.is_continuous() && self.repairs.is_waiting()
+            || self.repairs.is_busy()
+            || !ctx.is_continuous() && self.repairs.has_pending_work()
     }
 
     /// Lists the reasons why the operation makes no progress.

@@ -216,7 +216,7 @@ impl ContinuousReconciler<'_> {
                 report.step(format!("{} is described anew", now.0.document.name));
                 // The state belongs to the pools with the previous name.
                 if now.0.document.name != self.loaded.0.document.name {
-                    self.state = ReconcileState::with_repairs(self.state.repairs.anew());
+                    self.state = ReconcileState::with_repairs(self.state.repairs.reset());
                     self.within_limit = None;
                 }
                 self.state.lease.restart();

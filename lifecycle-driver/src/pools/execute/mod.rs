@@ -109,8 +109,7 @@ impl<'a> Executor<'a> {
         let mut acted = false;
         for action in &decision.actions {
             let target = snapshot.target_of(action);
-            let has_changed =
-                target.is_some_and(|it| self.state.repairs.has_changed(&it.system_id));
+            let has_changed = target.is_some_and(|it| self.state.repairs.is_stale(&it.system_id));
             if has_changed || guard_holds(world, action).is_err() {
                 continue;
             }

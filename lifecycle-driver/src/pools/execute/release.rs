@@ -15,7 +15,7 @@ use crate::pools::guard::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
 use crate::pools::observe::{Tick, read_snapshot};
 use crate::pools::preflight::{erases_preserved_disks_error, region_erases_disks};
-use crate::pools::repair::policy::remembered;
+use crate::pools::repair::policy::history_for_release;
 use crate::pools::repair::remediation::mark_broken_if_replaced;
 use crate::pools::repair::state::Repairs;
 use crate::pools::sticky::disks::parse_records;
@@ -282,7 +282,7 @@ pub(super) async fn release_machine(
     };
     // A release removes the annotations, but its comment stays in the event log.
     let mut comment = lease.annotations(report).to_vec();
-    comment.extend(remembered(machine, report.now_ms()));
+    comment.extend(history_for_release(machine, report.now_ms()));
     let options = options.comment(format_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
     if must_preserve && released.status == NodeStatus::DiskErasing {

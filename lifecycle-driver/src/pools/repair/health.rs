@@ -4,13 +4,13 @@ use lifecycle_core::Millis;
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
-use super::policy::{RepairNote, RepairPolicy};
+use super::policy::{RepairHistory, RepairPolicy};
 use super::state::Repairs;
 use crate::Problem;
 use crate::pools::observe::Tick;
 use crate::pools::readiness::unready_reason_for;
-use crate::pools::service::annotation::is_under_way;
-use crate::pools::service::repair::repair_left;
+use crate::pools::service::annotation::is_being_serviced;
+use crate::pools::service::repair::interrupted_repair;
 use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_comment};
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_own_event};
@@ -19,47 +19,48 @@ use crate::status::count;
 
 /// A machine that fails its ready checks, was requested by hostname, or has an interrupted repair.
 #[derive(Clone)]
-pub(super) struct Silent<'s> {
+pub(super) struct UnhealthyMachine<'s> {
     pub(super) machine: &'s Machine,
-    pub(super) why: String,
+    pub(super) reason: String,
     pub(super) since_ms: Millis,
     /// Whether the user requested its repair, which applies even if the machine is healthy.
-    pub(super) is_named: bool,
-    pub(super) is_silent: bool,
-    pub(super) note: RepairNote,
+    pub(super) is_requested: bool,
+    pub(super) is_unreachable: bool,
+    pub(super) history: RepairHistory,
 }
 
 #[derive(Default)]
-pub(super) struct Unhealthy<'s> {
-    pub(super) silent: Vec<Silent<'s>>,
+pub(super) struct PoolHealth<'s> {
+    pub(super) unhealthy: Vec<UnhealthyMachine<'s>>,
     /// Machines that are still not ready after a redeployment, with the reason.
-    pub(super) in_vain: Vec<(&'s Machine, String)>,
+    pub(super) failed_redeploys: Vec<(&'s Machine, String)>,
     /// Number of machines that are being removed, serviced or repaired.
-    pub(super) moving: u32,
+    pub(super) in_progress: u32,
     /// Number of machines that are locked or in maintenance.
-    resting: u32,
+    in_maintenance: u32,
     /// Number of in-use machines.
     total: u32,
 }
 
-impl Unhealthy<'_> {
+impl PoolHealth<'_> {
     /// Counts a machine as in progress instead of unhealthy.
-    pub(super) fn leaves(&mut self, system_id: &str) {
-        self.silent.retain(|it| it.machine.system_id != system_id);
-        self.moving += 1;
+    pub(super) fn mark_in_progress(&mut self, system_id: &str) {
+        self.unhealthy
+            .retain(|it| it.machine.system_id != system_id);
+        self.in_progress += 1;
     }
 
-    pub(super) fn others(&self, system_id: &str) -> u32 {
-        let silent = self.silent.iter().filter(|it| it.is_silent);
-        let silent = silent.filter(|it| it.machine.system_id != system_id);
-        self.moving + self.resting + count(silent)
+    pub(super) fn unavailable_except(&self, system_id: &str) -> u32 {
+        let down = self.unhealthy.iter().filter(|it| it.is_unreachable);
+        let down = down.filter(|it| it.machine.system_id != system_id);
+        self.in_progress + self.in_maintenance + count(down)
     }
 
     /// Returns a warning if more machines are unreachable than `max_unhealthy` allows.
-    pub(super) fn too_many(&self, care: &RepairPolicy) -> Option<Problem> {
-        let silent = self.silent.iter().filter(|it| it.is_silent);
-        let names: Vec<&str> = silent.map(|it| &*it.machine.hostname).collect();
-        care.too_many(&names, self.total)
+    pub(super) fn max_unhealthy_warning(&self, policy: &RepairPolicy) -> Option<Problem> {
+        let down = self.unhealthy.iter().filter(|it| it.is_unreachable);
+        let names: Vec<&str> = down.map(|it| &*it.machine.hostname).collect();
+        policy.max_unhealthy_warning(&names, self.total)
     }
 }
 
@@ -67,136 +68,143 @@ impl Unhealthy<'_> {
 pub(super) async fn find_unhealthy<'s>(
     tick: Tick<'s>,
     repairs: &mut Repairs,
-    care: &RepairPolicy,
-) -> Result<Unhealthy<'s>, Error> {
+    policy: &RepairPolicy,
+) -> Result<PoolHealth<'s>, Error> {
     let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
-    let mut found = Unhealthy::default();
+    let mut health = PoolHealth::default();
     for (machine, owner) in snapshot.members() {
-        let (id, notes) = (&machine.system_id, &machine.workload_annotations);
-        let is_in_use = notes.contains_key(JOINED) && !RELEASE_STATUSES.contains(&machine.status);
-        if owner.pool.as_ref() != Some(&care.pool) {
+        let (id, annotations) = (&machine.system_id, &machine.workload_annotations);
+        let is_in_use =
+            annotations.contains_key(JOINED) && !RELEASE_STATUSES.contains(&machine.status);
+        if owner.pool.as_ref() != Some(&policy.pool) {
             continue;
         }
         if !is_in_use {
-            let why = format!("it is {}", machine.status_name);
-            repairs.give_up(&machine.hostname, &why);
-            repairs.installed_anew.remove(id);
-            if let Some(why) = failed_redeployment_reason(tick, care, machine).await? {
-                found.in_vain.push((machine, why));
+            let reason = format!("it is {}", machine.status_name);
+            repairs.give_up(&machine.hostname, &reason);
+            repairs.redeploying.remove(id);
+            if let Some(reason) = failed_redeployment_reason(tick, policy, machine).await? {
+                health.failed_redeploys.push((machine, reason));
             }
             continue;
         }
-        found.total += 1;
-        let is_left = !repairs.is_at(id) && repair_left(machine, snapshot.at_ms).is_some();
-        let is_moving = notes.contains_key(LEAVING)
-            || notes.contains_key(REMOVED)
-            || repairs.is_at(id)
-            || repairs.to_be_marked.contains_key(id)
-            || is_under_way(notes);
-        if is_moving && !is_left {
-            found.moving += 1;
+        health.total += 1;
+        let is_interrupted =
+            !repairs.has_step_for(id) && interrupted_repair(machine, snapshot.at_ms).is_some();
+        let is_in_progress = annotations.contains_key(LEAVING)
+            || annotations.contains_key(REMOVED)
+            || repairs.has_step_for(id)
+            || repairs.to_mark_broken.contains_key(id)
+            || is_being_serviced(annotations);
+        if is_in_progress && !is_interrupted {
+            health.in_progress += 1;
             continue;
         }
-        if machine.locked || !is_left && snapshot.is_in_maintenance(machine) {
-            found.resting += 1;
-            let why = "it is locked, or somebody works on it";
-            repairs.give_up(&machine.hostname, why);
+        if machine.locked || !is_interrupted && snapshot.is_in_maintenance(machine) {
+            health.in_maintenance += 1;
+            let reason = "it is locked, or somebody works on it";
+            repairs.give_up(&machine.hostname, reason);
             continue;
         }
-        let why = match snapshot.unready.get(id) {
+        let reason = match snapshot.unready.get(id) {
             Some(unready) => Some(unready.reason.clone()),
             None if !is_running(machine) || desired.document.is_none() => {
                 unready_reason_for(tick.ctx, desired, snapshot, machine, owner).await
             }
             None => None,
         };
-        let is_named = repairs.named.contains(&machine.hostname);
-        if care.only_named && !is_named {
+        let is_requested = repairs.requested.contains(&machine.hostname);
+        if policy.only_requested && !is_requested {
             continue;
         }
-        let mut note = RepairNote::of(machine).fresh(snapshot.at_ms);
-        let is_silent = why.is_some();
-        let why = why
-            .or_else(|| is_left.then(|| "it was being repaired".to_owned()))
-            .or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
-        let Some(why) = why else {
+        let mut history = RepairHistory::from_machine(machine).without_expired(snapshot.at_ms);
+        let is_unreachable = reason.is_some();
+        let reason = reason
+            .or_else(|| is_interrupted.then(|| "it was being repaired".to_owned()))
+            .or_else(|| is_requested.then(|| "somebody wants it repaired".to_owned()));
+        let Some(reason) = reason else {
             repairs.given_up.remove(&machine.hostname);
-            if note.since_ms.take().is_some() {
+            if history.since_ms.take().is_some() {
                 report.step(format!("{} answers again", machine.hostname));
                 // A step of this operation worked, although only after its timeout.
-                if note.tried.values().max() >= repairs.began_ms.as_ref() {
-                    repairs.back.insert(machine.hostname.clone());
+                if history.tried.values().max() >= repairs.started_ms.as_ref() {
+                    repairs.recovered.insert(machine.hostname.clone());
                 }
-                save_repair_annotation(tick, machine, &note).await?;
+                save_repair_annotation(tick, machine, &history).await?;
             }
             continue;
         };
-        let since_ms = match note.since_ms {
+        let since_ms = match history.since_ms {
             Some(since_ms) => since_ms,
             None => {
-                note = previous_attempts(tick, machine).await?.unwrap_or(note);
-                note.since_ms = Some(snapshot.at_ms);
-                save_repair_annotation(tick, machine, &note).await?;
+                history = previous_attempts(tick, machine).await?.unwrap_or(history);
+                history.since_ms = Some(snapshot.at_ms);
+                save_repair_annotation(tick, machine, &history).await?;
                 snapshot.at_ms
             }
         };
-        found.silent.push(Silent {
+        health.unhealthy.push(UnhealthyMachine {
             machine,
-            why,
+            reason,
             since_ms,
-            is_named,
-            is_silent,
-            note,
+            is_requested,
+            is_unreachable,
+            history,
         });
     }
-    found.silent.sort_by_key(|it| it.since_ms);
-    Ok(found)
+    health.unhealthy.sort_by_key(|it| it.since_ms);
+    Ok(health)
 }
 
 /// Returns the reason why a machine that a repair redeployed is still unusable.
 async fn failed_redeployment_reason(
     tick: Tick<'_>,
-    care: &RepairPolicy,
+    policy: &RepairPolicy,
     machine: &Machine,
 ) -> Result<Option<String>, Error> {
     let unready = tick.snapshot.unready.get(&machine.system_id);
-    let why = match unready.filter(|it| it.is_overdue(tick.snapshot.at_ms)) {
+    let reason = match unready.filter(|it| it.is_overdue(tick.snapshot.at_ms)) {
         Some(unready) => unready.reason.clone(),
         None if machine.status == NodeStatus::FailedDeployment => {
             "its installation has failed".to_owned()
         }
         None => return Ok(None),
     };
-    let is_set_aside = machine.workload_annotations.contains_key(REMOVED);
-    if !care.stays_same || care.replace_after_s.is_none() || is_set_aside {
+    let is_removed = machine.workload_annotations.contains_key(REMOVED);
+    if !policy.is_sticky || policy.replace_after_s.is_none() || is_removed {
         return Ok(None);
     }
     let tried = previous_attempts(tick, machine).await?;
-    Ok(tried.and_then(|note| note.installed_ms).map(|_| why))
+    Ok(tried
+        .and_then(|history| history.installed_ms)
+        .map(|_| reason))
 }
 
 /// Reads the repair history from the comment of the machine's last release, unless the machine has the annotation.
-async fn previous_attempts(tick: Tick<'_>, machine: &Machine) -> Result<Option<RepairNote>, Error> {
+async fn previous_attempts(
+    tick: Tick<'_>,
+    machine: &Machine,
+) -> Result<Option<RepairHistory>, Error> {
     if machine.workload_annotations.contains_key(REPAIR) {
         return Ok(None);
     }
     let event = last_own_event(tick.ctx, &machine.system_id, RELEASE_EVENT).await?;
     let text = event.and_then(|event| parse_comment(&event.description, REPAIR));
-    let note: Option<RepairNote> = text.and_then(|text| serde_json::from_str(&text).ok());
-    Ok(note.map(|note| note.fresh(tick.snapshot.at_ms)))
+    let history: Option<RepairHistory> = text.and_then(|text| serde_json::from_str(&text).ok());
+    Ok(history.map(|history| history.without_expired(tick.snapshot.at_ms)))
 }
 
 /// Writes the repair history. Workers of managed clusters have no owner annotation, so their ownership is not checked.
 pub(super) async fn save_repair_annotation(
     tick: Tick<'_>,
     machine: &Machine,
-    note: &RepairNote,
+    history: &RepairHistory,
 ) -> Result<(), Error> {
-    let marks = vec![note.written()];
+    let annotations = vec![history.to_annotation()];
     if tick.desired.manager.is_none() {
-        return annotate_if_owned(tick.ctx, tick.snapshot, machine, marks).await;
+        return annotate_if_owned(tick.ctx, tick.snapshot, machine, annotations).await;
     }
-    let marked = tick.ctx.annotate(&machine.system_id, marks).await;
+    let marked = tick.ctx.annotate(&machine.system_id, annotations).await;
     // The cluster may have released the machine in the meantime.
     tolerate(&[ErrorKind::StateConflict], marked).map(drop)
 }

@@ -15,7 +15,7 @@ use crate::pools::context::Context;
 use crate::problem::{if_found, tolerate};
 
 /// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
-const ASIDE: &str = "palette-maas-repairs_";
+const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
 
 fn resource_pool_of(machine: &Machine) -> &str {
     machine.pool.as_ref().map_or("default", |pool| &pool.name)
@@ -28,12 +28,12 @@ pub(super) async fn replace_managed_worker(
     cluster: &str,
     machine: &Machine,
 ) -> Result<(), Error> {
-    if !resource_pool_of(machine).starts_with(ASIDE) {
-        let aside = format!("{ASIDE}{}", resource_pool_of(machine));
+    if !resource_pool_of(machine).starts_with(QUARANTINE_PREFIX) {
+        let quarantine = format!("{QUARANTINE_PREFIX}{}", resource_pool_of(machine));
         let pools = ctx.maas.resource_pools();
-        let made = pools.create(&aside, &CreateResourcePool::new()).await;
-        tolerate(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], made)?;
-        move_to_resource_pool(ctx, machine, aside).await?;
+        let created = pools.create(&quarantine, &CreateResourcePool::new()).await;
+        tolerate(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], created)?;
+        move_to_resource_pool(ctx, machine, quarantine).await?;
     }
     manager.replace_machine(cluster, &machine.system_id).await
 }
@@ -53,16 +53,18 @@ async fn move_to_resource_pool(
 pub(super) async fn find_quarantined(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
     let pools = ctx.maas.resource_pools().list().await?.complete()?;
     let pools = pools.into_iter().map(|pool| pool.name);
-    let pools: Vec<String> = pools.filter(|name| name.starts_with(ASIDE)).collect();
+    let pools: Vec<String> = pools
+        .filter(|name| name.starts_with(QUARANTINE_PREFIX))
+        .collect();
     if pools.is_empty() {
         return Ok(());
     }
     let filter = MachineFilter::new().pool(pools);
     let machines = ctx.list_machines(&filter).await?;
     for machine in machines {
-        let why = "it was taken from its cluster to be repaired".to_owned();
-        let known = &mut repairs.to_be_marked;
-        known.entry(machine.system_id).or_insert(why);
+        let reason = "it was taken from its cluster to be repaired".to_owned();
+        let queue = &mut repairs.to_mark_broken;
+        queue.entry(machine.system_id).or_insert(reason);
     }
     Ok(())
 }
@@ -72,9 +74,9 @@ pub(super) async fn mark_released_broken(
     ctx: &Context,
     repairs: &mut Repairs,
 ) -> Result<(), Error> {
-    for (system_id, why) in repairs.to_be_marked.clone() {
+    for (system_id, reason) in repairs.to_mark_broken.clone() {
         let Some(machine) = if_found(ctx.maas.machine(&system_id).get().await)? else {
-            repairs.to_be_marked.remove(&system_id);
+            repairs.to_mark_broken.remove(&system_id);
             continue;
         };
         let is_free = machine.status == NodeStatus::Ready;
@@ -82,16 +84,16 @@ pub(super) async fn mark_released_broken(
             continue;
         }
         if is_free {
-            mark_free_machine_broken(ctx, &machine, &why).await?;
+            mark_free_machine_broken(ctx, &machine, &reason).await?;
         }
-        if let Some(pool) = resource_pool_of(&machine).strip_prefix(ASIDE) {
+        if let Some(pool) = resource_pool_of(&machine).strip_prefix(QUARANTINE_PREFIX) {
             move_to_resource_pool(ctx, &machine, pool.to_owned()).await?;
             // Other machines may still be in the resource pool, so a failure is ignored.
             let pools = ctx.maas.resource_pools();
-            let aside = pools.get(resource_pool_of(&machine)).await?;
-            drop(pools.delete(aside.id).await);
+            let quarantine = pools.get(resource_pool_of(&machine)).await?;
+            drop(pools.delete(quarantine.id).await);
         }
-        repairs.to_be_marked.remove(&system_id);
+        repairs.to_mark_broken.remove(&system_id);
     }
     Ok(())
 }

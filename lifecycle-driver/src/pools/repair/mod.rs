@@ -18,7 +18,7 @@ use maas_client::Machine;
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use self::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
-use self::policy::{RepairNote, RepairPolicy};
+use self::policy::{RepairHistory, RepairPolicy};
 use self::remediation::Remediator;
 use self::state::Repairs;
 use super::codes::REPLACED;
@@ -53,7 +53,13 @@ pub(super) async fn run_repair(
         return Box::pin(repair_once(ctx, desired, options, report)).await;
     };
     report.set_resume_hint(resume_hint(desired));
-    run_continuously(ctx, &file.clone().into(), Repairs::of(options), report).await?;
+    run_continuously(
+        ctx,
+        &file.clone().into(),
+        Repairs::from_options(options),
+        report,
+    )
+    .await?;
     Ok(repair_result(desired, &Repairs::default(), report))
 }
 
@@ -73,19 +79,22 @@ async fn repair_once(
         reported.is_new(warning.message.clone());
         report.warn(warning);
     }
-    let allows = |it: &SilentServer| it.next.is_some();
-    let (to_do, others): (Vec<_>, Vec<_>) = preview.machines.into_iter().partition(allows);
-    others.iter().for_each(|it| report.step(it.to_string()));
-    let mut repairs = Repairs::of(options);
+    let has_next = |it: &SilentServer| it.next.is_some();
+    let (repairable, unrepairable): (Vec<_>, Vec<_>) =
+        preview.machines.into_iter().partition(has_next);
+    unrepairable
+        .iter()
+        .for_each(|it| report.step(it.to_string()));
+    let mut repairs = Repairs::from_options(options);
     // Node labels can request a repair even if all machines are healthy.
-    if !to_do.is_empty() || desired.kubernetes.is_some() {
+    if !repairable.is_empty() || desired.kubernetes.is_some() {
         report.set_resume_hint(resume_hint(desired));
         repairs = match desired.document {
             Some(_) => {
                 let mut state = ReconcileState::with_repairs(repairs);
                 state.reported = reported;
-                let rollout = PoolsReconciler::new(ctx, desired, state);
-                Box::pin(rollout.repair(report)).await?
+                let reconciler = PoolsReconciler::new(ctx, desired, state);
+                Box::pin(reconciler.repair(report)).await?
             }
             None => {
                 let repairing = repair_managed_workers(ctx, desired, repairs, options, report);
@@ -94,8 +103,8 @@ async fn repair_once(
         };
     }
     match repairs.given_up.first_key_value() {
-        Some((hostname, why)) => {
-            let message = format!("{hostname} could not be brought back: {why}");
+        Some((hostname, reason)) => {
+            let message = format!("{hostname} could not be brought back: {reason}");
             let hint = match desired.manager {
                 Some(_) => {
                     "look at its console; its cluster replaces it once its `Machine` is deleted"
@@ -107,7 +116,10 @@ async fn repair_once(
             Err(Error::new(ErrorKind::FailedState, message).with_hint(hint))
         }
         None => Ok(RepairedServers {
-            silent: others.into_iter().map(|server| server.name).collect(),
+            silent: unrepairable
+                .into_iter()
+                .map(|machine| machine.name)
+                .collect(),
             ..repair_result(desired, &repairs, report)
         }),
     }
@@ -132,64 +144,69 @@ pub(super) async fn preview_repairs(
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint(format!("it has {}", known.join(", "))));
     }
-    let named = options.machines.iter().cloned().collect();
-    let cares = RepairPolicy::of_pools(desired, options.allowed.as_ref(), &named);
+    let requested = options.machines.iter().cloned().collect();
+    let policies = RepairPolicy::for_pools(desired, options.allowed.as_ref(), &requested);
     let (mut machines, mut warnings) = (Vec::new(), snapshot.foreign_warnings());
     warnings.extend(snapshot.owner_blocker());
-    let mut silent: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut unreachable: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for (machine, owner) in snapshot.members() {
-        let is_meant = |care: &&RepairPolicy| {
-            owner.pool.as_ref() == Some(&care.pool)
-                && (!care.only_named || named.contains(&machine.hostname))
+        let applies = |policy: &&RepairPolicy| {
+            owner.pool.as_ref() == Some(&policy.pool)
+                && (!policy.only_requested || requested.contains(&machine.hostname))
         };
-        if cares.iter().any(|care| is_meant(&care))
-            && let Some(why) = skip_reason(snapshot, machine)
+        if policies.iter().any(|policy| applies(&policy))
+            && let Some(reason) = skip_reason(snapshot, machine)
         {
-            warnings.push(skipped_warning(machine, &why));
+            warnings.push(skipped_warning(machine, &reason));
         }
-        let is_named = named.contains(&machine.hostname);
+        let is_requested = requested.contains(&machine.hostname);
         let is_in_use = machine.workload_annotations.contains_key(JOINED);
         if !is_in_use || RELEASE_STATUSES.contains(&machine.status) {
             continue;
         }
-        let why = unready_reason_for(ctx, desired, snapshot, machine, owner).await;
+        let reason = unready_reason_for(ctx, desired, snapshot, machine, owner).await;
         let pool = owner.pool.clone().unwrap_or_default();
-        if why.is_some() {
-            let names = silent.entry(pool.clone()).or_default();
+        if reason.is_some() {
+            let names = unreachable.entry(pool.clone()).or_default();
             names.push(&machine.hostname);
         }
-        let why = why.or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
-        let Some(why) = why else { continue };
-        if is_named && desired.kubernetes.is_none() {
-            check_no_worker(machine)?;
+        let reason =
+            reason.or_else(|| is_requested.then(|| "somebody wants it repaired".to_owned()));
+        let Some(reason) = reason else { continue };
+        if is_requested && desired.kubernetes.is_none() {
+            reject_kubernetes_worker(machine)?;
         }
-        let note = RepairNote::of(machine).fresh(snapshot.at_ms);
-        let care = cares.iter().find(|it| it.pool == pool);
-        let care = care.filter(|it| is_named || !it.only_named);
-        let since_ms = note.since_ms.unwrap_or(snapshot.at_ms);
-        let named_ms = is_named.then_some(snapshot.at_ms);
-        let next = care.and_then(|it| it.next(since_ms, named_ms, &note, snapshot.at_ms));
+        let history = RepairHistory::from_machine(machine).without_expired(snapshot.at_ms);
+        let policy = policies.iter().find(|it| it.pool == pool);
+        let policy = policy.filter(|it| is_requested || !it.only_requested);
+        let since_ms = history.since_ms.unwrap_or(snapshot.at_ms);
+        let requested_ms = is_requested.then_some(snapshot.at_ms);
+        let next =
+            policy.and_then(|it| it.next_action(since_ms, requested_ms, &history, snapshot.at_ms));
         machines.push(SilentServer {
             name: machine.hostname.clone(),
             pool,
-            why,
-            since_ms: note.since_ms,
+            why: reason,
+            since_ms: history.since_ms,
             next: next.map(|(next, _)| next.to_string()),
             next_ms: next.map(|(_, at_ms)| at_ms.max(snapshot.at_ms)),
         });
     }
-    for care in &cares {
+    for policy in &policies {
         let members = snapshot.members();
-        let of_pool = members.filter(|(_, owner)| owner.pool.as_ref() == Some(&care.pool));
-        let silent = silent.remove(&care.pool).unwrap_or_default();
-        warnings.extend(care.too_many(&silent, count(of_pool)));
+        let of_pool = members.filter(|(_, owner)| owner.pool.as_ref() == Some(&policy.pool));
+        let names = unreachable.remove(&policy.pool).unwrap_or_default();
+        warnings.extend(policy.max_unhealthy_warning(&names, count(of_pool)));
     }
     // The cluster's own health check stays active, and may replace a machine before the first repair step.
-    let first_s = cares.iter().filter_map(|care| care.repair.first_s()).min();
-    if let (Some(given_up_s), Some(first_s)) = (snapshot.cluster.remediation_timeout_s, first_s)
-        && given_up_s <= first_s
+    let first_s = policies
+        .iter()
+        .filter_map(|policy| policy.repair.first_s())
+        .min();
+    if let (Some(timeout_s), Some(first_s)) = (snapshot.cluster.remediation_timeout_s, first_s)
+        && timeout_s <= first_s
     {
-        let (given_up, first) = (duration_text(given_up_s), duration_text(first_s));
+        let (given_up, first) = (duration_text(timeout_s), duration_text(first_s));
         let message = format!(
             "the health check of {name} replaces a silent server after {given_up}, before anything is tried with it after {first}"
         );
@@ -203,7 +220,7 @@ pub(super) async fn preview_repairs(
 }
 
 /// Rejects a Kubernetes worker. Call this when no kubeconfig is available, because the node cannot be drained then.
-fn check_no_worker(machine: &Machine) -> Result<(), Error> {
+fn reject_kubernetes_worker(machine: &Machine) -> Result<(), Error> {
     if !machine.workload_annotations.contains_key(WORKER) {
         return Ok(());
     }
@@ -219,7 +236,7 @@ fn check_no_worker(machine: &Machine) -> Result<(), Error> {
 fn repair_result(desired: &DesiredState, repairs: &Repairs, report: &Reporter) -> RepairedServers {
     RepairedServers {
         name: desired.spec.id.clone(),
-        machines: repairs.back.iter().cloned().collect(),
+        machines: repairs.recovered.iter().cloned().collect(),
         replaced: repairs.replaced.iter().cloned().collect(),
         silent: Vec::new(),
         duration_s: report.duration_s(),
@@ -231,7 +248,7 @@ struct RepairReconciler<'a> {
     desired: &'a DesiredState,
     repairs: Repairs,
     reported: ReportOnce,
-    is_endless: bool,
+    is_continuous: bool,
 }
 
 async fn repair_managed_workers(
@@ -246,7 +263,7 @@ async fn repair_managed_workers(
         desired,
         repairs,
         reported: ReportOnce::default(),
-        is_endless: options.watch,
+        is_continuous: options.watch,
     };
     let watch = match options.watch {
         true => without_timeout(&ctx.watch),
@@ -278,7 +295,7 @@ impl Reconciler for RepairReconciler<'_> {
     }
 
     fn plan(&mut self, _: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
-        Ok(match self.repairs.is_done() && !self.is_endless {
+        Ok(match self.repairs.is_done() && !self.is_continuous {
             true => Next::Done,
             false => Next::Wait,
         })
@@ -290,7 +307,7 @@ impl Reconciler for RepairReconciler<'_> {
 
     /// Continuous repair runs unattended, so it retries after any error.
     fn is_transient(&self, error: &Error) -> bool {
-        self.is_endless || is_transient(error)
+        self.is_continuous || is_transient(error)
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {

@@ -28,7 +28,7 @@ pub struct RepairOptions {
 
 impl RepairOptions {
     /// The policy for machines that the user requests by hostname.
-    pub(super) fn for_named() -> Repair {
+    pub(super) fn policy_for_requested() -> Repair {
         Repair::new()
             .restart_after_s(1)
             .power_cycle_after_s(2)
@@ -73,7 +73,9 @@ impl fmt::Display for SilentServer {
             write_escaped!(f, ", since {}", moment_text(since_ms))?;
         }
         match (&self.next, self.next_ms) {
-            (Some(next), Some(at)) => write_escaped!(f, "; {next} at {}", moment_text(at)),
+            (Some(next), Some(running_ids)) => {
+                write_escaped!(f, "; {next} at {}", moment_text(running_ids))
+            }
             (Some(next), None) => write_escaped!(f, "; {next}"),
             (None, _) => f.write_str("; nothing more is allowed"),
         }
@@ -85,8 +87,8 @@ impl fmt::Display for RepairPreview {
         match &*self.machines {
             [] => write_line!(f, "all servers of {} answer", self.name)?,
             machines => {
-                let servers = format_count(machines.len(), "server");
-                write_line!(f, "{servers} of {} to look after", self.name)?;
+                let targets = format_count(machines.len(), "server");
+                write_line!(f, "{targets} of {} to look after", self.name)?;
                 let mut machines = machines.iter();
                 machines.try_for_each(|machine| write_line!(f, "  {machine}"))?;
             }
@@ -112,19 +114,19 @@ pub struct RepairedServers {
 
 impl fmt::Display for RepairedServers {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let back = format!("back after {}", duration_text(self.duration_s));
+        let recovered = format!("back after {}", duration_text(self.duration_s));
         let kinds = [
-            (&*back, &self.machines),
+            (&*recovered, &self.machines),
             ("replaced", &self.replaced),
             ("silent, and nothing may be done", &self.silent),
         ];
-        let said = kinds.iter().filter(|(_, names)| !names.is_empty());
-        let said: Vec<String> = said
-            .map(|(what, names)| format!("{what}: {}", names.join(", ")))
+        let parts = kinds.iter().filter(|(_, names)| !names.is_empty());
+        let parts: Vec<String> = parts
+            .map(|(label, names)| format!("{label}: {}", names.join(", ")))
             .collect();
-        match &*said {
+        match &*parts {
             [] => write_escaped!(f, "{}: no server had to be brought back", self.name),
-            said => write_escaped!(f, "{}: {}", self.name, said.join("; ")),
+            parts => write_escaped!(f, "{}: {}", self.name, parts.join("; ")),
         }
     }
 }

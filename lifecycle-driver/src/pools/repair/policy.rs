@@ -22,9 +22,9 @@ pub(crate) struct RepairPolicy {
     /// Seconds after which an unreachable machine is replaced.
     pub(crate) replace_after_s: Option<u32>,
     /// Whether the pool keeps its machines, so that a machine is redeployed before it is replaced.
-    pub(crate) stays_same: bool,
+    pub(crate) is_sticky: bool,
     /// Whether the pool has no policy of its own, so that only machines requested by hostname are repaired.
-    pub(crate) only_named: bool,
+    pub(crate) only_requested: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,45 +47,49 @@ impl fmt::Display for RepairAction {
 
 impl RepairPolicy {
     /// Returns a policy for each pool that allows repairs. A policy in the document overrides `allowed`.
-    pub(super) fn of_pools(
+    pub(super) fn for_pools(
         desired: &DesiredState,
         allowed: Option<&Repair>,
-        named: &BTreeSet<String>,
+        requested: &BTreeSet<String>,
     ) -> Vec<Self> {
         let pools = desired.spec.pools().filter_map(|pool| {
             let template = desired.templates.get(&pool.id);
-            let of_document = template.and_then(|it| it.repair.as_ref());
-            let repair = of_document.or(allowed).cloned();
-            if repair.is_none() && named.is_empty() {
+            let from_document = template.and_then(|it| it.repair.as_ref());
+            let repair = from_document.or(allowed).cloned();
+            if repair.is_none() && requested.is_empty() {
                 return None;
             }
             Some(Self {
                 pool: pool.id.clone(),
-                only_named: repair.is_none(),
+                only_requested: repair.is_none(),
                 replace_after_s: template
                     .filter(|_| repair.is_some())
                     .and_then(|it| it.ready.replace_after_s),
-                repair: repair.unwrap_or_else(RepairOptions::for_named),
+                repair: repair.unwrap_or_else(RepairOptions::policy_for_requested),
                 max_parallel: pool.max_parallel.max(1),
-                stays_same: template.is_some_and(|it| it.sticky_tag.is_some()),
+                is_sticky: template.is_some_and(|it| it.sticky_tag.is_some()),
             })
         });
         pools.collect()
     }
 
     /// Returns a warning if the unreachable machines exceed `max_unhealthy` in a pool of `total` machines.
-    pub(super) fn too_many(&self, silent: &[&str], total: u32) -> Option<Problem> {
-        let most = self.repair.max_unhealthy.down(total).max(1);
-        let (pool, count, names) = (&self.pool, silent.len(), silent.join(", "));
+    pub(super) fn max_unhealthy_warning(
+        &self,
+        unreachable: &[&str],
+        total: u32,
+    ) -> Option<Problem> {
+        let limit = self.repair.max_unhealthy.down(total).max(1);
+        let (pool, count, names) = (&self.pool, unreachable.len(), unreachable.join(", "));
         let message = format!(
             "{count} of {total} machines of {pool} do not answer, and none is repaired: {names}"
         );
         let hint = "the network is the likelier cause; `max_unhealthy` says how many may be silent";
-        (count > most as usize).then(|| Problem::warning(LEFT_ALONE, message).hint(hint))
+        (count > limit as usize).then(|| Problem::warning(LEFT_ALONE, message).hint(hint))
     }
 
-    pub(super) fn tests_of(&self, next: RepairAction) -> Vec<String> {
-        match next {
+    pub(super) fn tests_for(&self, action: RepairAction) -> Vec<String> {
+        match action {
             RepairAction::Step(RepairStep::Test) => self.repair.tests.clone(),
             _ => Vec::new(),
         }
@@ -95,34 +99,37 @@ impl RepairPolicy {
     ///
     /// A due replacement overrides any remaining steps. A machine that the user requested at `requested_ms` is
     /// restarted and then power-cycled, regardless of earlier attempts, and is never replaced.
-    pub(super) fn next(
+    pub(super) fn next_action(
         &self,
         since_ms: Millis,
-        named_ms: Option<Millis>,
-        note: &RepairNote,
+        requested_ms: Option<Millis>,
+        history: &RepairHistory,
         now_ms: Millis,
     ) -> Option<(RepairAction, Millis)> {
         let as_step = |(step, at_ms)| (RepairAction::Step(step), at_ms);
-        if let Some(named_ms) = named_ms {
-            let tried = note.tried.iter().filter(|(_, at_ms)| **at_ms >= named_ms);
+        if let Some(requested_ms) = requested_ms {
+            let tried = history
+                .tried
+                .iter()
+                .filter(|(_, at_ms)| **at_ms >= requested_ms);
             let tried = tried.map(|(step, at_ms)| (*step, *at_ms)).collect();
-            let step = RepairOptions::for_named().next(0, &tried, now_ms);
+            let step = RepairOptions::policy_for_requested().next(0, &tried, now_ms);
             return step.map(as_step);
         }
         let replace_at = |after_s| since_ms.saturating_add(ms_of(after_s));
         let replace_ms = self.replace_after_s.map(replace_at);
-        let last = replace_ms.map(|at_ms| (RepairAction::Replace, at_ms));
-        let step = self.repair.next(since_ms, &note.tried, now_ms);
-        match (step.map(as_step), last) {
-            (Some(_), Some((_, at_ms))) if at_ms <= now_ms => last,
-            (step, last) => step.or(last),
+        let replacement = replace_ms.map(|at_ms| (RepairAction::Replace, at_ms));
+        let step = self.repair.next(since_ms, &history.tried, now_ms);
+        match (step.map(as_step), replacement) {
+            (Some(_), Some((_, at_ms))) if at_ms <= now_ms => replacement,
+            (step, replacement) => step.or(replacement),
         }
     }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct RepairNote {
+pub(crate) struct RepairHistory {
     /// When the machine was first found unhealthy.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) since_ms: Option<Millis>,
@@ -133,20 +140,20 @@ pub(crate) struct RepairNote {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) installed_ms: Option<Millis>,
     /// The time of the last restart that a node label requested, and the node's boot ID before that restart.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) asked: Option<(Millis, String)>,
+    #[serde(skip_serializing_if = "Option::is_none", rename = "asked")]
+    pub(super) restart_request: Option<(Millis, String)>,
 }
 
-impl RepairNote {
+impl RepairHistory {
     /// Returns an empty history if the annotation is missing or unreadable.
-    pub(super) fn of(machine: &Machine) -> Self {
-        let note = machine.workload_annotations.get(REPAIR);
-        let note = note.and_then(|text| serde_json::from_str(text).ok());
-        note.unwrap_or_default()
+    pub(super) fn from_machine(machine: &Machine) -> Self {
+        let history = machine.workload_annotations.get(REPAIR);
+        let history = history.and_then(|text| serde_json::from_str(text).ok());
+        history.unwrap_or_default()
     }
 
     /// An empty history has an empty value, which removes the annotation.
-    pub(super) fn written(&self) -> (&'static str, String) {
+    pub(super) fn to_annotation(&self) -> (&'static str, String) {
         let text = match *self == Self::default() {
             true => String::new(),
             false => serde_json::to_string(self).unwrap_or_default(),
@@ -155,18 +162,21 @@ impl RepairNote {
     }
 
     /// Drops attempts that are old enough to be repeated.
-    pub(super) fn fresh(mut self, now_ms: Millis) -> Self {
-        let is_fresh = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
-        self.tried.retain(|_, at_ms| is_fresh(at_ms));
-        self.installed_ms = self.installed_ms.filter(is_fresh);
+    pub(super) fn without_expired(mut self, now_ms: Millis) -> Self {
+        let is_recent = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
+        self.tried.retain(|_, at_ms| is_recent(at_ms));
+        self.installed_ms = self.installed_ms.filter(is_recent);
         self
     }
 }
 
 /// Returns the history to store in the release comment of an unhealthy machine, with the redeployment recorded.
-pub(crate) fn remembered(machine: &Machine, now_ms: Millis) -> Option<(&'static str, String)> {
-    let mut note = RepairNote::of(machine);
-    note.since_ms.take()?;
-    note.installed_ms = Some(now_ms);
-    Some(note.written())
+pub(crate) fn history_for_release(
+    machine: &Machine,
+    now_ms: Millis,
+) -> Option<(&'static str, String)> {
+    let mut history = RepairHistory::from_machine(machine);
+    history.since_ms.take()?;
+    history.installed_ms = Some(now_ms);
+    Some(history.to_annotation())
 }

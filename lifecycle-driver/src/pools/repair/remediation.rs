@@ -5,17 +5,17 @@ use lifecycle_core::{Erase, Millis};
 use maas_client::{Client, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::health::{Silent, Unhealthy, find_unhealthy, save_repair_annotation};
+use super::health::{PoolHealth, UnhealthyMachine, find_unhealthy, save_repair_annotation};
 use super::managed::{find_quarantined, mark_released_broken, replace_managed_worker};
-use super::policy::{RepairAction, RepairNote, RepairPolicy};
-use super::state::{Ended, Repaired, Repairs};
+use super::policy::{RepairAction, RepairHistory, RepairPolicy};
+use super::state::{FinishedStep, Repairs, StepOutcome};
 use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::execute::testing::describe_test_failure;
 use crate::pools::guard::Guard;
 use crate::pools::observe::Tick;
 use crate::pools::service::preflight::{repair_blocker, replacement_blocker};
-use crate::pools::service::repair::{ToRepair, repair_left, run_repair_step};
+use crate::pools::service::repair::{RepairTarget, interrupted_repair, run_repair_step};
 use crate::pools::sticky::remove_from_pool_tag;
 use crate::pools::store::annotations::{BROKEN, REMOVED};
 use crate::pools::store::{annotate_if_owned, remove_annotations};
@@ -42,13 +42,13 @@ impl<'a> Remediator<'a> {
     }
 
     /// Starts a step, which runs while the operation sleeps and is cancelled with it.
-    fn start_step(&mut self, target: ToRepair, label: Option<String>) {
+    fn start_step(&mut self, target: RepairTarget, label: Option<String>) {
         let tick = self.tick;
         let (ctx, desired, report) = (tick.ctx.clone(), tick.desired.clone(), tick.report.clone());
         let (system_id, hostname) = (target.system_id.clone(), target.hostname.clone());
-        self.repairs.begin(system_id.clone(), async move {
+        self.repairs.add_step(system_id.clone(), async move {
             let outcome = Box::pin(run_repair_step(&ctx, &desired, target, &report)).await;
-            Ended {
+            FinishedStep {
                 system_id,
                 hostname,
                 label,
@@ -59,152 +59,165 @@ impl<'a> Remediator<'a> {
 
     /// Processes finished steps, then starts the due steps in every pool that allows repairs.
     pub(crate) async fn repair_unhealthy(&mut self) -> Result<(), Error> {
-        if !self.repairs.is_on {
+        if !self.repairs.is_enabled {
             return Ok(());
         }
-        if self.tick.desired.manager.is_some() && !self.repairs.has_looked {
+        if self.tick.desired.manager.is_some() && !self.repairs.has_checked {
             find_quarantined(self.tick.ctx, self.repairs).await?;
         }
-        self.end_repairs().await?;
+        self.process_finished_steps().await?;
         let now_ms = self.tick.snapshot.at_ms;
-        self.repairs.began_ms.get_or_insert(now_ms);
-        let Repairs { allowed, named, .. } = &self.repairs;
-        for care in RepairPolicy::of_pools(self.tick.desired, allowed.as_ref(), named) {
-            Box::pin(self.look_after(&care)).await?;
+        self.repairs.started_ms.get_or_insert(now_ms);
+        let Repairs {
+            allowed, requested, ..
+        } = &self.repairs;
+        for policy in RepairPolicy::for_pools(self.tick.desired, allowed.as_ref(), requested) {
+            Box::pin(self.repair_pool(&policy)).await?;
         }
-        self.repairs.has_looked = true;
+        self.repairs.has_checked = true;
         Ok(())
     }
 
-    async fn look_after(&mut self, care: &RepairPolicy) -> Result<(), Error> {
-        let mut found = find_unhealthy(self.tick, self.repairs, care).await?;
-        self.answer_requests(care, &mut found).await?;
-        if let Some(problem) = found.too_many(care) {
+    async fn repair_pool(&mut self, policy: &RepairPolicy) -> Result<(), Error> {
+        let mut health = find_unhealthy(self.tick, self.repairs, policy).await?;
+        self.handle_label_requests(policy, &mut health).await?;
+        if let Some(problem) = health.max_unhealthy_warning(policy) {
             self.reported.warn(problem, self.tick.report);
-            found.silent.retain(|it| it.is_named);
+            health.unhealthy.retain(|it| it.is_requested);
         }
-        for (machine, why) in &found.in_vain {
-            self.set_aside(machine, why).await?;
-            self.repairs.just_ended.insert(machine.system_id.clone());
+        for (machine, reason) in &health.failed_redeploys {
+            self.replace_machine(machine, reason).await?;
+            self.repairs.just_changed.insert(machine.system_id.clone());
         }
-        for server in found.silent.clone() {
-            let hostname = &server.machine.hostname;
+        for unhealthy in health.unhealthy.clone() {
+            let hostname = &unhealthy.machine.hostname;
             // An unreachable machine is already unavailable, so only work in progress can delay its repair.
-            let others = match server.is_silent {
-                true => found.moving,
-                false => found.others(&server.machine.system_id),
+            let others = match unhealthy.is_unreachable {
+                true => health.in_progress,
+                false => health.unavailable_except(&unhealthy.machine.system_id),
             };
-            if others >= care.max_parallel {
-                if server.is_named {
-                    let pool = &care.pool;
-                    let words = format!("{hostname} waits: {others} others of {pool} are away");
-                    self.reported.step(words, self.tick.report);
+            if others >= policy.max_parallel {
+                if unhealthy.is_requested {
+                    let pool = &policy.pool;
+                    let message = format!("{hostname} waits: {others} others of {pool} are away");
+                    self.reported.step(message, self.tick.report);
                 }
                 // Retry on the next tick.
-                self.repairs.is_due_at(self.tick.snapshot.at_ms);
+                self.repairs.schedule_at(self.tick.snapshot.at_ms);
                 continue;
             }
-            if self.mend(care, server).await? {
-                found.moving += 1;
+            if self.start_next_action(policy, unhealthy).await? {
+                health.in_progress += 1;
             }
         }
         Ok(())
     }
 
     /// Starts the next action for a machine if it is due. Returns whether an action started.
-    async fn mend(&mut self, care: &RepairPolicy, server: Silent<'_>) -> Result<bool, Error> {
+    async fn start_next_action(
+        &mut self,
+        policy: &RepairPolicy,
+        unhealthy: UnhealthyMachine<'_>,
+    ) -> Result<bool, Error> {
         let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
-        let (machine, is_named) = (server.machine, server.is_named);
-        let (mut why, mut note) = (server.why, server.note);
+        let (machine, is_requested) = (unhealthy.machine, unhealthy.is_requested);
+        let (mut reason, mut history) = (unhealthy.reason, unhealthy.history);
         let hostname = &machine.hostname;
         let has_failed = machine.status == NodeStatus::FailedTesting;
-        let named_ms = self.repairs.began_ms.filter(|_| is_named);
-        let next = if let Some((step, tests)) = repair_left(machine, snapshot.at_ms) {
+        let requested_ms = self.repairs.started_ms.filter(|_| is_requested);
+        let next = if let Some((step, tests)) = interrupted_repair(machine, snapshot.at_ms) {
             Some((RepairAction::Step(step), snapshot.at_ms, tests))
         } else if has_failed {
-            why = describe_test_failure(ctx, machine).await?;
-            let last = care.replace_after_s;
-            last.map(|_| (RepairAction::Replace, snapshot.at_ms, Vec::new()))
+            reason = describe_test_failure(ctx, machine).await?;
+            let replace_after_s = policy.replace_after_s;
+            replace_after_s.map(|_| (RepairAction::Replace, snapshot.at_ms, Vec::new()))
         } else {
-            let next = care.next(server.since_ms, named_ms, &note, snapshot.at_ms);
-            next.map(|(next, at_ms)| (next, at_ms, care.tests_of(next)))
+            let next =
+                policy.next_action(unhealthy.since_ms, requested_ms, &history, snapshot.at_ms);
+            next.map(|(next, at_ms)| (next, at_ms, policy.tests_for(next)))
         };
         let (step, tests) = match next {
             Some((_, at_ms, _)) if at_ms > snapshot.at_ms => {
-                self.repairs.is_due_at(at_ms);
+                self.repairs.schedule_at(at_ms);
                 return Ok(false);
             }
-            Some(_) if !is_named && is_wrongly_shown_off(&ctx.maas, machine).await => {
-                self.repairs.is_due_at(snapshot.at_ms);
+            Some(_) if !is_requested && is_wrongly_shown_off(&ctx.maas, machine).await => {
+                self.repairs.schedule_at(snapshot.at_ms);
                 return Ok(false);
             }
             Some((RepairAction::Step(step), _, tests)) => (step, tests),
             Some((RepairAction::Replace, ..)) => {
-                if let Some(why) = replacement_blocker(ctx, machine).await? {
-                    self.leave_alone(machine, &why);
+                if let Some(reason) = replacement_blocker(ctx, machine).await? {
+                    self.report_skipped(machine, &reason);
                     return Ok(false);
                 }
-                let is_installed =
-                    care.stays_same && note.installed_ms.is_none() && !has_failed && !is_named;
-                if is_installed {
+                let should_redeploy = policy.is_sticky
+                    && history.installed_ms.is_none()
+                    && !has_failed
+                    && !is_requested;
+                if should_redeploy {
                     let id = machine.system_id.clone();
-                    self.repairs.installed_anew.insert(id);
+                    self.repairs.redeploying.insert(id);
                 } else {
-                    self.set_aside(machine, &why).await?;
+                    self.replace_machine(machine, &reason).await?;
                 }
                 return Ok(true);
             }
             None => {
-                self.repairs.named.remove(hostname);
-                let words =
-                    format!("{hostname} stays as it is, and nothing more may be done: {why}");
-                self.reported.step(words, report);
-                self.repairs.given_up.insert(hostname.clone(), why);
+                self.repairs.requested.remove(hostname);
+                let message =
+                    format!("{hostname} stays as it is, and nothing more may be done: {reason}");
+                self.reported.step(message, report);
+                self.repairs.given_up.insert(hostname.clone(), reason);
                 return Ok(false);
             }
         };
-        if let Some(why) = repair_blocker(ctx, snapshot, machine).await? {
-            self.leave_alone(machine, &why);
-            self.repairs.give_up(hostname, &why);
+        if let Some(reason) = repair_blocker(ctx, snapshot, machine).await? {
+            self.report_skipped(machine, &reason);
+            self.repairs.give_up(hostname, &reason);
             return Ok(false);
         }
-        report.step(format!("{hostname} of {}: {why}", care.pool));
-        note.tried.insert(step, snapshot.at_ms);
-        save_repair_annotation(self.tick, machine, &note).await?;
-        let target = ToRepair {
+        report.step(format!("{hostname} of {}: {reason}", policy.pool));
+        history.tried.insert(step, snapshot.at_ms);
+        save_repair_annotation(self.tick, machine, &history).await?;
+        let target = RepairTarget {
             system_id: machine.system_id.clone(),
             hostname: hostname.clone(),
             step,
             tests,
-            is_silent: server.is_silent,
+            is_unreachable: unhealthy.is_unreachable,
             may_cut_power: true,
         };
         self.start_step(target, None);
         Ok(true)
     }
 
-    fn leave_alone(&mut self, machine: &Machine, why: &str) {
-        let words = format!("{} is left alone: {why}", machine.hostname);
-        self.reported.step(words, self.tick.report);
+    fn report_skipped(&mut self, machine: &Machine, reason: &str) {
+        let message = format!("{} is left alone: {reason}", machine.hostname);
+        self.reported.step(message, self.tick.report);
     }
 
     /// Requests the replacement of a machine, which is marked broken once it has left its pool.
-    pub(crate) async fn set_aside(&mut self, machine: &Machine, why: &str) -> Result<(), Error> {
+    pub(crate) async fn replace_machine(
+        &mut self,
+        machine: &Machine,
+        reason: &str,
+    ) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        let message = format!("replacing {}: {why}", machine.hostname);
+        let message = format!("replacing {}: {reason}", machine.hostname);
         self.tick.report.announce(message).await;
         self.repairs.replaced.insert(machine.hostname.clone());
         if let Some(manager) = &self.tick.desired.manager {
             replace_managed_worker(ctx, &**manager, &snapshot.name, machine).await?;
-            let broken = (machine.system_id.clone(), why.to_owned());
-            self.repairs.to_be_marked.extend([broken]);
+            let broken = (machine.system_id.clone(), reason.to_owned());
+            self.repairs.to_mark_broken.extend([broken]);
             return Ok(());
         }
-        let marks = vec![
+        let annotations = vec![
             (REMOVED, snapshot.at_ms.to_string()),
-            (BROKEN, why.chars().take(MOST_CHARACTERS).collect()),
+            (BROKEN, reason.chars().take(MAX_REASON_CHARS).collect()),
         ];
-        annotate_if_owned(ctx, snapshot, machine, marks).await?;
+        annotate_if_owned(ctx, snapshot, machine, annotations).await?;
         if machine.status == NodeStatus::FailedTesting {
             // The engine skips machines in a testing status.
             Guard::new(ctx).override_failed_testing(machine).await?;
@@ -213,28 +226,29 @@ impl<'a> Remediator<'a> {
     }
 
     /// Records and reports the outcomes of finished steps.
-    pub(super) async fn end_repairs(&mut self) -> Result<(), Error> {
+    pub(super) async fn process_finished_steps(&mut self) -> Result<(), Error> {
         let report = self.tick.report;
-        self.repairs.next_ms = None;
-        self.repairs.just_ended.clear();
-        for ended in std::mem::take(&mut self.repairs.ended) {
-            let (system_id, hostname) = (ended.system_id, ended.hostname);
-            self.repairs.at.remove(&system_id);
-            self.repairs.just_ended.insert(system_id.clone());
-            let failure = match ended.outcome {
-                Repaired::IsBack => {
-                    self.repairs.named.remove(&hostname);
-                    self.repairs.back.insert(hostname.clone());
+        self.repairs.next_due_ms = None;
+        self.repairs.just_changed.clear();
+        for finished in std::mem::take(&mut self.repairs.finished) {
+            let (system_id, hostname) = (finished.system_id, finished.hostname);
+            self.repairs.running_ids.remove(&system_id);
+            self.repairs.just_changed.insert(system_id.clone());
+            let failure = match finished.outcome {
+                StepOutcome::Recovered => {
+                    self.repairs.requested.remove(&hostname);
+                    self.repairs.recovered.insert(hostname.clone());
                     None
                 }
-                Repaired::ByOther => {
+                StepOutcome::ClaimedByOther => {
                     report.step(format!("another program looks after {hostname}"));
                     continue;
                 }
-                Repaired::Not(error) => Some(error),
+                StepOutcome::Failed(error) => Some(error),
             };
-            if let Some(label) = ended.label {
-                self.answer(&label, &system_id, failure.as_ref()).await?;
+            if let Some(label) = finished.label {
+                self.complete_label_request(&label, &system_id, failure.as_ref())
+                    .await?;
             }
             if let Some(error) = failure {
                 // The error's hint applies only to the `service` command.
@@ -245,10 +259,10 @@ impl<'a> Remediator<'a> {
     }
 
     /// Starts the restarts and replacements that node labels request, within the pool's `max_parallel`.
-    pub(super) async fn answer_requests(
+    pub(super) async fn handle_label_requests(
         &mut self,
-        care: &RepairPolicy,
-        found: &mut Unhealthy<'_>,
+        policy: &RepairPolicy,
+        health: &mut PoolHealth<'_>,
     ) -> Result<(), Error> {
         let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
         let Some(workers) = &snapshot.workers else {
@@ -256,92 +270,96 @@ impl<'a> Remediator<'a> {
         };
         for (machine, owner) in snapshot.members() {
             let (id, hostname) = (&machine.system_id, &machine.hostname);
-            if owner.pool.as_ref() != Some(&care.pool) || self.repairs.is_at(id) {
+            if owner.pool.as_ref() != Some(&policy.pool) || self.repairs.has_step_for(id) {
                 continue;
             }
-            let asks = |label: &str| {
+            let matching_key = |label: &str| {
                 let (key, value) = label_of(label)?;
                 (workers.label(id, key) == Some(value)).then(|| key.to_owned())
             };
-            if let Some(key) = asks(&care.repair.replace_label) {
+            if let Some(key) = matching_key(&policy.repair.replace_label) {
                 if machine.workload_annotations.contains_key(REMOVED) {
                     continue;
                 }
-                let why = match self.why_refused(care, machine, found, true) {
-                    Some(why) => Some(why),
+                let reason = match self.label_request_blocker(policy, machine, health, true) {
+                    Some(reason) => Some(reason),
                     None => replacement_blocker(ctx, machine).await?,
                 };
-                match why {
+                match reason {
                     None => {
-                        let why = format!("the label {key} asks for another server");
-                        self.set_aside(machine, &why).await?;
-                        found.leaves(id);
+                        let reason = format!("the label {key} asks for another server");
+                        self.replace_machine(machine, &reason).await?;
+                        health.mark_in_progress(id);
                     }
-                    Some(why) => self.refuse(machine, "NotReplaced", &why).await?,
+                    Some(reason) => {
+                        self.reject_label_request(machine, "NotReplaced", &reason)
+                            .await?
+                    }
                 }
                 continue;
             }
-            let Some(key) = asks(&care.repair.restart_label) else {
+            let Some(key) = matching_key(&policy.repair.restart_label) else {
                 continue;
             };
             // The requester decides what follows the restart, so the machine gets no automatic steps.
-            found.silent.retain(|it| it.machine.system_id != *id);
-            let mut note = RepairNote::of(machine);
+            health.unhealthy.retain(|it| it.machine.system_id != *id);
+            let mut history = RepairHistory::from_machine(machine);
             let boot_id = workers.boot_id(id).unwrap_or_default();
-            if let Some((at_ms, before)) = &note.asked {
-                if *before != boot_id && workers.not_ready_reason(id).is_none() {
+            if let Some((at_ms, old_boot_id)) = &history.restart_request {
+                if *old_boot_id != boot_id && workers.not_ready_reason(id).is_none() {
                     // The node has rebooted, but the previous process exited before it removed the label.
-                    self.answer(&key, id, None).await?;
+                    self.complete_label_request(&key, id, None).await?;
                     continue;
                 }
-                if snapshot.at_ms.saturating_sub(*at_ms) < AGAIN_AFTER_MS {
-                    self.repairs.is_due_at(at_ms + AGAIN_AFTER_MS);
+                if snapshot.at_ms.saturating_sub(*at_ms) < RESTART_RETRY_MS {
+                    self.repairs.schedule_at(at_ms + RESTART_RETRY_MS);
                     continue;
                 }
             }
-            let why = match self.why_refused(care, machine, found, false) {
-                Some(why) => Some(why),
+            let reason = match self.label_request_blocker(policy, machine, health, false) {
+                Some(reason) => Some(reason),
                 None => repair_blocker(ctx, snapshot, machine).await?,
             };
-            if let Some(why) = why {
-                self.refuse(machine, "NotRestarted", &why).await?;
+            if let Some(reason) = reason {
+                self.reject_label_request(machine, "NotRestarted", &reason)
+                    .await?;
                 continue;
             }
             report.step(format!("the label {key} asks for a restart of {hostname}"));
-            note.asked = Some((snapshot.at_ms, boot_id));
-            save_repair_annotation(self.tick, machine, &note).await?;
-            let target = ToRepair {
+            history.restart_request = Some((snapshot.at_ms, boot_id));
+            save_repair_annotation(self.tick, machine, &history).await?;
+            let target = RepairTarget {
                 system_id: id.clone(),
                 hostname: hostname.clone(),
                 step: RepairStep::Restart,
                 tests: Vec::new(),
-                is_silent: workers.not_ready_reason(id).is_some(),
-                may_cut_power: care.repair.power_cycle_after_s.is_some(),
+                is_unreachable: workers.not_ready_reason(id).is_some(),
+                may_cut_power: policy.repair.power_cycle_after_s.is_some(),
             };
-            found.leaves(id);
+            health.mark_in_progress(id);
             self.start_step(target, Some(key));
         }
         Ok(())
     }
 
     /// Returns the reason why a label request cannot be carried out now.
-    fn why_refused(
+    fn label_request_blocker(
         &self,
-        care: &RepairPolicy,
+        policy: &RepairPolicy,
         machine: &Machine,
-        found: &Unhealthy<'_>,
-        is_replaced: bool,
+        health: &PoolHealth<'_>,
+        is_replacement: bool,
     ) -> Option<String> {
-        let others = found.others(&machine.system_id);
+        let others = health.unavailable_except(&machine.system_id);
         if machine.locked {
             Some("it is locked".to_owned())
         } else if self.tick.snapshot.is_in_maintenance(machine) {
             Some("somebody works on it".to_owned())
-        } else if others >= care.max_parallel {
-            let (pool, limit) = (&care.pool, care.max_parallel);
-            let why = format!("{others} others of {pool} are away, and {limit} may be");
-            Some(why)
-        } else if is_replaced {
+        } else if others >= policy.max_parallel {
+            let (pool, limit) = (&policy.pool, policy.max_parallel);
+            let reason = format!("{others} others of {pool} are away, and {limit} may be");
+            Some(reason)
+        } else if is_replacement {
             self.tick.snapshot.cluster.tests_unsupported_reason.clone()
         } else {
             None
@@ -349,20 +367,25 @@ impl<'a> Remediator<'a> {
     }
 
     /// Reports a rejected label request once, in the output and as an event on the node. The label stays.
-    async fn refuse(&mut self, machine: &Machine, reason: &str, why: &str) -> Result<(), Error> {
+    async fn reject_label_request(
+        &mut self,
+        machine: &Machine,
+        event_reason: &str,
+        reason: &str,
+    ) -> Result<(), Error> {
         let (snapshot, hostname, id) = (self.tick.snapshot, &machine.hostname, &machine.system_id);
-        let words = format!("{hostname} is asked for by a label and stays as it is: {why}");
-        if self.reported.step(words, self.tick.report)
+        let message = format!("{hostname} is asked for by a label and stays as it is: {reason}");
+        if self.reported.step(message, self.tick.report)
             && let Some(workers) = &snapshot.workers
         {
-            let event = workers.create_event(id, reason, why, snapshot.at_ms);
+            let event = workers.create_event(id, event_reason, reason, snapshot.at_ms);
             event.await?;
         }
         Ok(())
     }
 
     /// Removes the label after a successful restart, or records the failure as an event on the node.
-    pub(super) async fn answer(
+    pub(super) async fn complete_label_request(
         &mut self,
         label: &str,
         system_id: &str,
@@ -374,14 +397,14 @@ impl<'a> Remediator<'a> {
             return Ok(());
         };
         if let Some(error) = failure {
-            let (why, now_ms) = (error.message(), snapshot.at_ms);
-            let event = workers.create_event(system_id, "NotRestarted", why, now_ms);
+            let (reason, now_ms) = (error.message(), snapshot.at_ms);
+            let event = workers.create_event(system_id, "NotRestarted", reason, now_ms);
             return event.await;
         }
         workers.remove_label(system_id, label).await?;
-        let mut note = RepairNote::of(machine);
-        note.asked = None;
-        save_repair_annotation(self.tick, machine, &note).await
+        let mut history = RepairHistory::from_machine(machine);
+        history.restart_request = None;
+        save_repair_annotation(self.tick, machine, &history).await
     }
 }
 
@@ -393,16 +416,16 @@ pub(crate) async fn mark_broken_if_replaced(
     machine: &Machine,
     erase: Erase,
 ) -> Result<bool, Error> {
-    let notes = &machine.workload_annotations;
-    let Some(why) = notes.get(BROKEN) else {
+    let annotations = &machine.workload_annotations;
+    let Some(reason) = annotations.get(BROKEN) else {
         return Ok(false);
     };
     if erase != Erase::None {
-        let broken = (machine.system_id.clone(), why.clone());
-        repairs.to_be_marked.extend([broken]);
+        let broken = (machine.system_id.clone(), reason.clone());
+        repairs.to_mark_broken.extend([broken]);
         return Ok(false);
     }
-    Guard::new(tick.ctx).mark_broken(machine, why).await?;
+    Guard::new(tick.ctx).mark_broken(machine, reason).await?;
     // MAAS may already have cleared the owner, and the annotations with it.
     let removed = remove_annotations(tick.ctx, machine).await;
     tolerate(&[ErrorKind::StateConflict], removed)?;
@@ -418,6 +441,6 @@ async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
 }
 
 /// The reason must fit into the text that MAAS stores.
-const MOST_CHARACTERS: usize = 200;
+const MAX_REASON_CHARS: usize = 200;
 /// Delay before a failed restart request is retried.
-const AGAIN_AFTER_MS: Millis = 3_600_000;
+const RESTART_RETRY_MS: Millis = 3_600_000;

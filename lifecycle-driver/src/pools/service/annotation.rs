@@ -31,7 +31,7 @@ pub(super) struct JobSpec {
 }
 
 impl JobSpec {
-    pub(super) fn of(options: &ServiceOptions) -> Self {
+    pub(super) fn from_options(options: &ServiceOptions) -> Self {
         let mut tests = options.tests.clone();
         tests.sort();
         Self {
@@ -59,34 +59,37 @@ pub(super) enum Phase {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Note {
+pub(super) struct ServiceRecord {
     #[serde(flatten)]
     pub(super) job: JobSpec,
     pub(super) phase: Phase,
     /// When the phase began.
     pub(super) since_ms: Millis,
     /// The ID of the controller that holds the lease on this job.
-    pub(super) by: String,
+    #[serde(rename = "by")]
+    pub(super) holder: String,
     pub(super) renewed_ms: Millis,
     /// The node's boot ID before the restart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) boot_id: Option<String>,
 }
 
-impl Note {
+impl ServiceRecord {
     /// Returns `None` if the annotation is missing or unreadable.
-    pub(super) fn read(notes: &BTreeMap<String, String>) -> Option<Self> {
-        serde_json::from_str(notes.get(SERVICE)?).ok()
+    pub(super) fn from_annotations(annotations: &BTreeMap<String, String>) -> Option<Self> {
+        serde_json::from_str(annotations.get(SERVICE)?).ok()
     }
 
-    pub(super) fn written(&self) -> (&'static str, String) {
+    pub(super) fn to_annotation(&self) -> (&'static str, String) {
         (SERVICE, serde_json::to_string(self).unwrap_or_default())
     }
 }
 
 /// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.
-pub(crate) fn is_under_way(notes: &BTreeMap<String, String>) -> bool {
-    notes.contains_key(SERVICE) && Note::read(notes).is_none_or(|note| note.phase != Phase::Done)
+pub(crate) fn is_being_serviced(annotations: &BTreeMap<String, String>) -> bool {
+    annotations.contains_key(SERVICE)
+        && ServiceRecord::from_annotations(annotations)
+            .is_none_or(|record| record.phase != Phase::Done)
 }
 
 /// Returns the key and value of the service annotation with every parameter masked.
@@ -96,13 +99,13 @@ pub(crate) fn masked_service_annotation(
     annotations: &BTreeMap<String, String>,
 ) -> Option<(&'static str, String)> {
     annotations.get(SERVICE)?;
-    let Some(mut note) = Note::read(annotations) else {
+    let Some(mut record) = ServiceRecord::from_annotations(annotations) else {
         return Some((SERVICE, "{}".to_owned()));
     };
-    for (_, value) in note.job.parameters.values_mut().flatten() {
+    for (_, value) in record.job.parameters.values_mut().flatten() {
         MASK.clone_into(value);
     }
-    Some(note.written())
+    Some(record.to_annotation())
 }
 
 /// Values by script name and parameter name.
@@ -135,11 +138,11 @@ fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
     let is_same = |one: &str, other: &str| {
         one == MASK || other == MASK || without_credentials(one) == without_credentials(other)
     };
-    let values_agree = |(one, other): (&BTreeMap<String, String>, &BTreeMap<String, String>)| {
+    let values_match = |(one, other): (&BTreeMap<String, String>, &BTreeMap<String, String>)| {
         let mut values = one.values().zip(other.values());
         one.keys().eq(other.keys()) && values.all(|(one, other)| is_same(one, other))
     };
-    one.keys().eq(other.keys()) && one.values().zip(other.values()).all(values_agree)
+    one.keys().eq(other.keys()) && one.values().zip(other.values()).all(values_match)
 }
 
 /// Checks all scripts, so that a password stays secret if its script name is misspelled.

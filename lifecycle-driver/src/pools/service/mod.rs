@@ -34,53 +34,60 @@ struct ServiceRun<'a> {
     options: &'a ServiceOptions,
     job: JobSpec,
     /// Whether the machine is unreachable, and therefore cannot be drained.
-    is_silent: bool,
+    is_unreachable: bool,
     report: &'a Reporter,
     /// The controller ID that this run writes into annotations.
-    program: String,
+    holder: String,
     /// Hostnames of the machines that this call, or an earlier identical call, has taken out of service.
-    out: Mutex<BTreeSet<String>>,
+    out_of_service: Mutex<BTreeSet<String>>,
 }
 
 impl ServiceRun<'_> {
     /// Polls until `poll` breaks. Only the timeout of the whole call limits the wait.
-    async fn until<T: Send, F>(&self, look: impl FnMut() -> F + Send) -> Result<T, Error>
+    async fn poll_until<T: Send, F>(&self, poll: impl FnMut() -> F + Send) -> Result<T, Error>
     where
         F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
     {
         let options = without_timeout(&self.ctx.watch);
-        poll_until(&self.ctx.clock, &options, self.report, look).await
+        poll_until(&self.ctx.clock, &options, self.report, poll).await
     }
 
     /// Reads a snapshot, retrying after transient errors.
     async fn read_snapshot(&self) -> Result<Snapshot, Error> {
-        let look = async || {
+        let poll = async || {
             let snapshot = read_snapshot_with_nodes(self.ctx, self.desired).await?;
             Ok(ControlFlow::Break(snapshot))
         };
-        self.until(look).await
+        self.poll_until(poll).await
     }
 
-    fn note_out(&self, hostname: &str, is_out: bool) {
-        let mut out = self.out.lock().unwrap_or_else(PoisonError::into_inner);
+    fn set_out_of_service(&self, hostname: &str, is_out: bool) {
+        let mut out_of_service = self
+            .out_of_service
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
         if is_out {
-            out.insert(hostname.to_owned());
+            out_of_service.insert(hostname.to_owned());
         } else {
-            out.remove(hostname);
+            out_of_service.remove(hostname);
         }
     }
 
     /// Whether the job cuts the power without attempting a graceful shutdown.
     fn cuts_power(&self) -> bool {
-        self.is_silent && self.job.repair > Some(RepairStep::Restart)
+        self.is_unreachable && self.job.repair > Some(RepairStep::Restart)
     }
 
-    fn off_within_s(&self) -> u32 {
-        self.job.repair.map_or(START_S, |_| OFF_WITHIN_S)
+    fn power_off_timeout_s(&self) -> u32 {
+        self.job
+            .repair
+            .map_or(RESTART_TIMEOUT_S, |_| REPAIR_OFF_TIMEOUT_S)
     }
 
-    fn back_within_s(&self) -> u32 {
-        self.job.repair.map_or(START_S, |_| BACK_WITHIN_S)
+    fn ready_timeout_s(&self) -> u32 {
+        self.job
+            .repair
+            .map_or(RESTART_TIMEOUT_S, |_| REPAIR_READY_TIMEOUT_S)
     }
 }
 
@@ -91,8 +98,8 @@ pub(super) fn resume_hint(desired: &DesiredState) -> String {
 }
 
 /// Maximum time for a machine to power off, and again to become ready, in a rolling restart.
-const START_S: u32 = 3600;
+const RESTART_TIMEOUT_S: u32 = 3600;
 /// Maximum time for a possibly hung system to power off during a repair.
-const OFF_WITHIN_S: u32 = 600;
+const REPAIR_OFF_TIMEOUT_S: u32 = 600;
 /// Maximum time for a repaired machine to become ready. Firmware alone takes ten minutes on machines with much memory.
-const BACK_WITHIN_S: u32 = 1800;
+const REPAIR_READY_TIMEOUT_S: u32 = 1800;

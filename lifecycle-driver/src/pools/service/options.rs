@@ -38,11 +38,11 @@ pub struct ServiceOptions {
 }
 
 impl ServiceOptions {
-    pub(super) fn at_once(&self) -> usize {
+    pub(super) fn parallelism(&self) -> usize {
         self.max_parallel.unwrap_or(1).max(1) as usize
     }
 
-    pub(super) fn concerns(&self, owner: &Owner) -> bool {
+    pub(super) fn selects_pool(&self, owner: &Owner) -> bool {
         let pool = owner.pool.as_ref();
         self.pools.is_empty() || pool.is_some_and(|pool| self.pools.contains(pool))
     }
@@ -83,11 +83,11 @@ impl fmt::Display for ServicePreview {
             (false, _) => write_line!(f, "{name} cannot be serviced like this")?,
             (true, []) => write_line!(f, "{name} has nothing to be serviced")?,
             (true, _) => {
-                let servers = format_count(machines.len(), "server");
+                let targets = format_count(machines.len(), "server");
                 let time = format_rounded_duration(self.most_s);
                 write_line!(
                     f,
-                    "{servers} of {name} will be out of service in turns; it takes {time} at most"
+                    "{targets} of {name} will be out of service in turns; it takes {time} at most"
                 )?;
                 let names = format_names(machines, f.alternate());
                 write_line!(f, "  In this order: {names}")?;

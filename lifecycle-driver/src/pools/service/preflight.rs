@@ -8,7 +8,9 @@ use lifecycle_core::{Owner, ms_of};
 use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind};
 
-use super::annotation::{JobSpec, Note, Phase, is_under_way, mask_parameters, secret_parameters};
+use super::annotation::{
+    JobSpec, Phase, ServiceRecord, is_being_serviced, mask_parameters, secret_parameters,
+};
 use super::options::{ServiceOptions, ServicePreview};
 use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
 use crate::pools::context::Context;
@@ -24,50 +26,50 @@ use crate::problem::problems_to_error;
 use crate::{Agreement, Problem, Purpose};
 
 /// Estimated maximum time for a machine to drain, restart and become ready.
-const RESTART_S: u32 = 1800;
+const RESTART_ESTIMATE_S: u32 = 1800;
 /// Assumed duration of a script that has no timeout in MAAS. Most scripts finish sooner.
-const UNLIMITED_S: u32 = 3600;
+const DEFAULT_SCRIPT_S: u32 = 3600;
 
-pub(super) struct ServiceWork {
+pub(super) struct ServicePlan {
     /// The job as annotations record it, with secrets masked.
     pub(super) job: JobSpec,
     pub(super) preview: ServicePreview,
-    pub(super) turns: Vec<Waiting>,
+    pub(super) pending: Vec<PendingJob>,
     /// System IDs of machines that their cluster is releasing, but that still have a remediation hold of an earlier
     /// run.
     pub(super) stranded: Vec<String>,
 }
 
-pub(super) struct Waiting {
+pub(super) struct PendingJob {
     pub(super) system_id: String,
     pub(super) hostname: String,
     /// The record of an interrupted run to resume.
-    pub(super) begun: Option<Note>,
+    pub(super) previous: Option<ServiceRecord>,
 }
 
 pub(super) async fn plan_service(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
-) -> Result<ServiceWork, Error> {
+) -> Result<ServicePlan, Error> {
     let name = &desired.spec.id;
     let snapshot = read_snapshot_with_nodes(ctx, desired).await?.or_foreign();
     snapshot.require_members()?;
     snapshot.check_pause()?;
-    let mut blockers = unknown_pools(desired, options);
+    let mut blockers = unknown_pool_blockers(desired, options);
     blockers.extend(snapshot.owner_blocker());
-    let mut job = JobSpec::of(options);
+    let mut job = JobSpec::from_options(options);
     let scripts = list_test_scripts(ctx, &job.tests).await?;
     secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
     job.parameters = mask_parameters(&options.parameters, &scripts);
-    blockers.extend(unfit(&job, &scripts));
+    blockers.extend(script_blockers(&job, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
         let message = "only tests leave results in MAAS by which older ones are known".to_owned();
-        blockers.push(refusal(message, "name tests, or service all servers"));
+        blockers.push(blocker(message, "name tests, or service all servers"));
     }
     let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
-    if has_tests && let Some(why) = &cluster.tests_unsupported_reason {
-        blockers.push(refusal(why.clone(), "its servers can be restarted"));
+    if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
+        blockers.push(blocker(reason.clone(), "its servers can be restarted"));
     }
     if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
         let message = "only administrators of MAAS may test servers";
@@ -75,71 +77,80 @@ pub(super) async fn plan_service(
         blockers.push(Problem::from_error(&error.with_hint("use the key of one")));
     }
     let hosts = list_vm_host_ids(ctx).await?;
-    let mut servers: Vec<_> = snapshot.members().collect();
-    let place = |pool: &Option<String>| {
+    let mut members: Vec<_> = snapshot.members().collect();
+    let pool_index = |pool: &Option<String>| {
         let mut pools = desired.spec.pools();
         pools.position(|it| Some(&it.id) == pool.as_ref())
     };
     // Interrupted machines go first, because they are already out of service.
-    servers.sort_by_key(|(machine, owner)| {
-        let is_begun = Note::read(&machine.workload_annotations)
-            .is_some_and(|note| note.job.is_same_as(&job) && note.phase != Phase::Done);
-        (!is_begun, place(&owner.pool), machine.hostname.clone())
+    members.sort_by_key(|(machine, owner)| {
+        let is_started = ServiceRecord::from_annotations(&machine.workload_annotations)
+            .is_some_and(|record| record.job.is_same_as(&job) && record.phase != Phase::Done);
+        (
+            !is_started,
+            pool_index(&owner.pool),
+            machine.hostname.clone(),
+        )
     });
-    let (mut turns, mut done) = (Vec::new(), Vec::new());
-    let (mut warnings, mut away) = (snapshot.foreign_warnings(), Vec::new());
-    let mut cut = Vec::new();
-    for (machine, owner) in servers {
-        let why_away = unavailable_reason(&snapshot, machine, owner, options);
-        if let Some(why) = &why_away {
-            away.push(describe_unavailable(machine, why));
+    let (mut pending, mut done) = (Vec::new(), Vec::new());
+    let (mut warnings, mut unavailable) = (snapshot.foreign_warnings(), Vec::new());
+    let mut power_cuts = Vec::new();
+    for (machine, owner) in members {
+        let unavailable_for = unavailable_reason(&snapshot, machine, owner, options);
+        if let Some(reason) = &unavailable_for {
+            unavailable.push(describe_unavailable(machine, reason));
         }
-        if !options.concerns(owner) {
+        if !options.selects_pool(owner) {
             continue;
         }
-        if let Some(why) = why_away.or_else(|| skip_reason(&snapshot, machine)) {
-            warnings.push(skipped_warning(machine, &why));
+        if let Some(reason) = unavailable_for.or_else(|| skip_reason(&snapshot, machine)) {
+            warnings.push(skipped_warning(machine, &reason));
             continue;
         }
-        let note = Note::read(&machine.workload_annotations);
+        let record = ServiceRecord::from_annotations(&machine.workload_annotations);
         // An earlier release may have stored secrets, which must not be written again.
-        let own = note.filter(|note| note.job.is_same_as(&job));
-        let own = own.map(|note| Note {
+        let own = record.filter(|record| record.job.is_same_as(&job));
+        let own = own.map(|record| ServiceRecord {
             job: job.clone(),
-            ..note
+            ..record
         });
-        let phase = own.as_ref().map(|note| note.phase);
+        let phase = own.as_ref().map(|record| record.phase);
         if phase == Some(Phase::Done) {
             done.push(machine.hostname.clone());
             continue;
         }
-        if own.is_none() && has_passed_lately(ctx, machine, &job, &scripts, options).await? {
+        if own.is_none() && has_passed_recently(ctx, machine, &job, &scripts, options).await? {
             continue;
         }
-        if let Some(why) = why_not(machine, own.is_some(), &hosts) {
-            blockers.push(cannot(machine, &why));
+        if let Some(reason) = service_blocker(machine, own.is_some(), &hosts) {
+            blockers.push(blocker_problem(machine, &reason));
         }
-        if is_cut(machine) && phase != Some(Phase::Working) && !ctx.hooks.has(Hook::ShutDown) {
-            cut.push(&*machine.hostname);
+        if needs_power_cut(machine)
+            && phase != Some(Phase::Working)
+            && !ctx.hooks.has(Hook::ShutDown)
+        {
+            power_cuts.push(&*machine.hostname);
         }
-        turns.push(Waiting {
+        pending.push(PendingJob {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
-            begun: own,
+            previous: own,
         });
     }
-    if !cut.is_empty() {
-        let names = cut.join(", ");
+    if !power_cuts.is_empty() {
+        let names = power_cuts.join(", ");
         if options.allow_power_cut {
             warnings.push(power_cut_warning(&names));
         } else {
             blockers.push(Problem::from_error(&power_cut_error(&names)));
         }
     }
-    let replaces = cluster.remediation_warning.iter();
-    warnings.extend(replaces.map(|message| Problem::warning(REPLACED, message)));
-    if let Some(why) = &cluster.busy_reason {
-        warnings.push(warning(format!("the first server waits: {why}")));
+    let remediation = cluster.remediation_warning.iter();
+    warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
+    if let Some(reason) = &cluster.busy_reason {
+        warnings.push(left_alone_warning(format!(
+            "the first server waits: {reason}"
+        )));
     }
     if let Some(workers) = &snapshot.workers {
         let budgets = workers.blocking_budgets().await?;
@@ -147,47 +158,50 @@ pub(super) async fn plan_service(
             let message = format!(
                 "the disruption budget {budget} lets no pod go now: servers that run one wait for it"
             );
-            warning(message)
+            left_alone_warning(message)
         }));
     }
-    let leaving: Vec<String> = turns.iter().map(|it| it.hostname.clone()).collect();
+    let leaving: Vec<String> = pending.iter().map(|it| it.hostname.clone()).collect();
     warnings.extend(unmanaged_pods_warning(&snapshot, &leaving).await?);
     warnings.extend(drain_permission_warnings(&snapshot, &leaving).await?);
     // Resuming an interrupted machine needs no free slot.
-    if turns.first().is_some_and(|next| next.begun.is_none()) {
-        blockers.extend(no_room(&away, options.at_once()));
+    if pending.first().is_some_and(|next| next.previous.is_none()) {
+        blockers.extend(max_parallel_blocker(&unavailable, options.parallelism()));
     }
-    let room = options.at_once().saturating_sub(away.len()).max(1);
-    let rounds = turns.len().div_ceil(room);
-    let tests_s: u32 = scripts.iter().map(limit_s).sum();
+    let slots = options
+        .parallelism()
+        .saturating_sub(unavailable.len())
+        .max(1);
+    let rounds = pending.len().div_ceil(slots);
+    let tests_s: u32 = scripts.iter().map(script_timeout_s).sum();
     let drains = desired.spec.pools().map(|pool| pool.drain_deadline_s);
     let drain_s = drains.max().filter(|_| snapshot.workers.is_some());
-    let turn_s = RESTART_S
+    let job_s = RESTART_ESTIMATE_S
         .max(drain_s.unwrap_or(0))
         .saturating_add(tests_s)
         .saturating_add(options.between_s);
     let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
-    let is_next = |machine: &Machine| turns.iter().any(|it| it.system_id == machine.system_id);
+    let is_planned = |machine: &Machine| pending.iter().any(|it| it.system_id == machine.system_id);
     let masked = ServiceOptions {
         parameters: job.parameters.clone(),
         ..options.clone()
     };
     let digest = fingerprint(&masked);
     let agreement = Agreement::new(Purpose::Service, name, ctx.endpoints(), digest);
-    let agreement = with_affected_machines(agreement, &snapshot, is_next);
+    let agreement = with_affected_machines(agreement, &snapshot, is_planned);
     let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
-    Ok(ServiceWork {
+    Ok(ServicePlan {
         job,
         preview: ServicePreview {
             name: name.clone(),
-            machines: turns.iter().map(|server| server.hostname.clone()).collect(),
+            machines: pending.iter().map(|job| job.hostname.clone()).collect(),
             done,
             agreement: blockers.is_empty().then(|| agreement.seal()),
             blockers,
             warnings,
-            most_s: rounds.saturating_mul(turn_s),
+            most_s: rounds.saturating_mul(job_s),
         },
-        turns,
+        pending,
         stranded: stranded.map(|it| it.system_id.clone()).collect(),
     })
 }
@@ -205,7 +219,7 @@ pub(crate) async fn check_repair_tests(
             tests: repair.tests.clone(),
             ..JobSpec::default()
         };
-        let problems = unfit(&job, &list_test_scripts(ctx, &job.tests).await?);
+        let problems = script_blockers(&job, &list_test_scripts(ctx, &job.tests).await?);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
@@ -219,10 +233,14 @@ pub(crate) async fn repair_blocker(
     snapshot: &Snapshot,
     machine: &Machine,
 ) -> Result<Option<String>, Error> {
-    if let Some(why) = skip_reason(snapshot, machine) {
-        return Ok(Some(why));
+    if let Some(reason) = skip_reason(snapshot, machine) {
+        return Ok(Some(reason));
     }
-    Ok(why_not(machine, true, &list_vm_host_ids(ctx).await?))
+    Ok(service_blocker(
+        machine,
+        true,
+        &list_vm_host_ids(ctx).await?,
+    ))
 }
 
 /// Returns the reason why an unreachable machine must not be released.
@@ -230,8 +248,8 @@ pub(crate) async fn replacement_blocker(
     ctx: &Context,
     machine: &Machine,
 ) -> Result<Option<String>, Error> {
-    let why = why_kept(machine, &list_vm_host_ids(ctx).await?);
-    Ok(why.map(str::to_owned))
+    let reason = power_off_blocker(machine, &list_vm_host_ids(ctx).await?);
+    Ok(reason.map(str::to_owned))
 }
 
 /// Returns the system IDs of the machines that are VM hosts.
@@ -246,7 +264,7 @@ async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
 }
 
 /// Whether a machine has passed all applicable scripts within `older_than_s`.
-async fn has_passed_lately(
+async fn has_passed_recently(
     ctx: &Context,
     machine: &Machine,
     job: &JobSpec,
@@ -271,24 +289,24 @@ async fn has_passed_lately(
     };
     let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
     let mut others = others.into_iter();
-    Ok(!passed.is_empty() && others.all(|it| is_for_others(it, job, &sets)))
+    Ok(!passed.is_empty() && others.all(|it| is_for_other_hardware(it, job, &sets)))
 }
 
 /// Whether a script targets other hardware: MAAS skipped it on this machine when it ran the other scripts of its tag.
-fn is_for_others(script: &Script, job: &JobSpec, sets: &[ScriptSet]) -> bool {
-    let came = script.history.iter().filter_map(|it| it.created).min();
+fn is_for_other_hardware(script: &Script, job: &JobSpec, sets: &[ScriptSet]) -> bool {
+    let created = script.history.iter().filter_map(|it| it.created).min();
     let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
     !script.for_hardware.is_empty()
         && !job.tests.contains(&script.name)
         && !sets.iter().any(has_run)
-        && sets.iter().any(|set| set.started > came)
+        && sets.iter().any(|set| set.started > created)
 }
 
-fn refusal(message: String, hint: impl Into<String>) -> Problem {
+fn blocker(message: String, hint: impl Into<String>) -> Problem {
     Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
-fn unknown_pools(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {
+fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {
     let known: Vec<&str> = desired.spec.pools().map(|pool| &*pool.id).collect();
     let requested = options.pools.iter();
     let unknown = requested.filter(|name| !known.contains(&name.as_str()));
@@ -296,41 +314,45 @@ fn unknown_pools(desired: &DesiredState, options: &ServiceOptions) -> Vec<Proble
         if desired.manager.is_some() && *name == "control-plane" {
             let message = format!("the control plane of {} is not serviced", desired.spec.id);
             let hint = "etcd could lose its majority with each server of it";
-            return refusal(message, hint);
+            return blocker(message, hint);
         }
         let message = format!("{} has no pool {name}", desired.spec.id);
-        refusal(message, format!("it has {}", known.join(", ")))
+        blocker(message, format!("it has {}", known.join(", ")))
     });
     problems.collect()
 }
 
 /// Reports scripts that do not exist, or that could destroy the data or addresses of an in-use machine.
-fn unfit(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
+fn script_blockers(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
     let missing = unknown_tests(&job.tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
-        refusal(message, hint)
+        blocker(message, hint)
     });
-    let unfit = scripts.iter().filter_map(|script| {
-        let why = match (script.destructive, script.apply_configured_networking) {
+    let unsafe_scripts = scripts.iter().filter_map(|script| {
+        let reason = match (script.destructive, script.apply_configured_networking) {
             (true, _) => "it writes on the disks of servers that are in use",
             (_, true) => "a server that does not start with it loses its addresses and bridges",
             _ => return None,
         };
-        let message = format!("the script {} cannot be run: {why}", script.name);
-        Some(refusal(message, "test with it before a server is deployed"))
+        let message = format!("the script {} cannot be run: {reason}", script.name);
+        Some(blocker(message, "test with it before a server is deployed"))
     });
-    missing.chain(unfit).collect()
+    missing.chain(unsafe_scripts).collect()
 }
 
 /// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
-fn why_not(machine: &Machine, is_begun: bool, hosts: &BTreeSet<String>) -> Option<String> {
-    let is_in_order = machine.status == NodeStatus::Deployed
-        || is_begun && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
-    Some(if !is_in_order {
+fn service_blocker(
+    machine: &Machine,
+    is_started: bool,
+    hosts: &BTreeSet<String>,
+) -> Option<String> {
+    let has_valid_status = machine.status == NodeStatus::Deployed
+        || is_started && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
+    Some(if !has_valid_status {
         format!("it is {}", machine.status_name)
-    } else if let Some(why) = why_kept(machine, hosts) {
-        why.to_owned()
+    } else if let Some(reason) = power_off_blocker(machine, hosts) {
+        reason.to_owned()
     } else if machine.osystem.is_empty() {
         "MAAS has forgotten what runs on it, and would take it for a free one after a failure"
             .to_owned()
@@ -340,7 +362,7 @@ fn why_not(machine: &Machine, is_begun: bool, hosts: &BTreeSet<String>) -> Optio
 }
 
 /// Returns the reason why powering the machine off would destroy its system or stop its VMs.
-fn why_kept(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
+fn power_off_blocker(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
     if machine.ephemeral_deploy {
         Some("it runs from memory, and nothing of it is there after a restart")
     } else if hosts.contains(&machine.system_id) {
@@ -350,28 +372,29 @@ fn why_kept(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str>
     }
 }
 
-fn cannot(machine: &Machine, why: &str) -> Problem {
-    let message = format!("{} cannot be serviced: {why}", machine.hostname);
+fn blocker_problem(machine: &Machine, reason: &str) -> Problem {
+    let message = format!("{} cannot be serviced: {reason}", machine.hostname);
     let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
-    refusal(message, hint)
+    blocker(message, hint)
 }
 
 /// Returns a blocker if the unavailable machines already use up `max_parallel`.
-fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
-    if away.len() < at_once {
+fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
+    if unavailable.len() < parallelism {
         return None;
     }
-    let (away, more) = (away.join(", "), away.len() + 1);
-    let message =
-        format!("no server can leave: {at_once} may be away at a time, and away already: {away}");
-    let hint = format!("end that first, or let {more} be away with `max_parallel`");
-    Some(refusal(message, hint))
+    let (unavailable, needed) = (unavailable.join(", "), unavailable.len() + 1);
+    let message = format!(
+        "no server can leave: {parallelism} may be away at a time, and away already: {unavailable}"
+    );
+    let hint = format!("end that first, or let {needed} be away with `max_parallel`");
+    Some(blocker(message, hint))
 }
 
 pub(crate) fn skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
     let worker = snapshot.cluster.worker(&machine.system_id);
-    if let Some(why) = worker.and_then(|it| it.skip_reason.as_ref()) {
-        Some(why.clone())
+    if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
+        Some(reason.clone())
     } else if ["", "manual"].contains(&&*machine.power_type) {
         Some("MAAS cannot switch it".to_owned())
     } else {
@@ -379,16 +402,16 @@ pub(crate) fn skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<Stri
     }
 }
 
-pub(crate) fn skipped_warning(machine: &Machine, why: &str) -> Problem {
-    warning(format!("{} is left out: {why}", machine.hostname))
+pub(crate) fn skipped_warning(machine: &Machine, reason: &str) -> Problem {
+    left_alone_warning(format!("{} is left out: {reason}", machine.hostname))
 }
 
-fn warning(message: String) -> Problem {
+fn left_alone_warning(message: String) -> Problem {
     Problem::warning(LEFT_ALONE, message)
 }
 
 /// Parses the script's timeout, which MAAS formats as `0:30:00` or `2 days, 0:00:00`.
-fn limit_s(script: &Script) -> u32 {
+fn script_timeout_s(script: &Script) -> u32 {
     let (days, time) = match script.timeout.split_once(" day") {
         Some((days, rest)) => (days.parse().unwrap_or(0), rest.rsplit(' ').next()),
         None => (0, Some(&*script.timeout)),
@@ -399,13 +422,13 @@ fn limit_s(script: &Script) -> u32 {
         sum.saturating_mul(60).saturating_add(part as u32)
     });
     match time.saturating_add(u32::saturating_mul(days, 86_400)) {
-        0 => UNLIMITED_S,
+        0 => DEFAULT_SCRIPT_S,
         limit => limit,
     }
 }
 
-pub(super) fn describe_unavailable(machine: &Machine, why: &str) -> String {
-    format!("{} ({why})", machine.hostname)
+pub(super) fn describe_unavailable(machine: &Machine, reason: &str) -> String {
+    format!("{} ({reason})", machine.hostname)
 }
 
 /// Returns the reason why a machine is unavailable, unless a call with these options would resume it.
@@ -415,18 +438,19 @@ pub(super) fn unavailable_reason(
     owner: &Owner,
     options: &ServiceOptions,
 ) -> Option<String> {
-    let notes = &machine.workload_annotations;
-    let note = Note::read(notes);
-    let is_same_job = |note: &Note| note.job.is_same_as(&JobSpec::of(options));
+    let annotations = &machine.workload_annotations;
+    let record = ServiceRecord::from_annotations(annotations);
+    let is_same_job =
+        |record: &ServiceRecord| record.job.is_same_as(&JobSpec::from_options(options));
     if machine.locked {
         Some("it is locked".to_owned())
-    } else if !is_under_way(notes) {
-        let is_set_aside = snapshot.is_in_maintenance(machine);
-        is_set_aside.then(|| "it is in maintenance".to_owned())
-    } else if options.concerns(owner) && note.as_ref().is_some_and(is_same_job) {
+    } else if !is_being_serviced(annotations) {
+        let in_maintenance = snapshot.is_in_maintenance(machine);
+        in_maintenance.then(|| "it is in maintenance".to_owned())
+    } else if options.selects_pool(owner) && record.as_ref().is_some_and(is_same_job) {
         None
     } else {
-        let tests = note.map(|note| note.job.tests.join(", "));
+        let tests = record.map(|record| record.job.tests.join(", "));
         Some(match tests.as_deref() {
             None => "a newer program has it out of service".to_owned(),
             Some("") => "another call has it out of service for a restart".to_owned(),
@@ -436,23 +460,23 @@ pub(super) fn unavailable_reason(
 }
 
 /// The only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
-const ASKED: &str = "ipmi";
-const ASKED_ONLY: &str = "it can ask only servers with the power type ipmi to shut down";
+const GRACEFUL_POWER_TYPE: &str = "ipmi";
+const POWER_CUT_REASON: &str = "it can ask only servers with the power type ipmi to shut down";
 
 /// Whether the machine is running and MAAS can only stop it by cutting its power.
-pub(super) fn is_cut(machine: &Machine) -> bool {
-    is_running(machine) && machine.power_type != ASKED
+pub(super) fn needs_power_cut(machine: &Machine) -> bool {
+    is_running(machine) && machine.power_type != GRACEFUL_POWER_TYPE
 }
 
 pub(super) fn power_cut_error(names: &str) -> Error {
-    let message = format!("MAAS would cut the power of {names}: {ASKED_ONLY}");
+    let message = format!("MAAS would cut the power of {names}: {POWER_CUT_REASON}");
     Error::refused(NOT_SERVICED, message).with_hint(
         "`shut_down` can have their systems shut down, for example by `ssh … poweroff`; `allow_power_cut` allows it",
     )
 }
 
 fn power_cut_warning(names: &str) -> Problem {
-    let message = format!("MAAS cuts the power of {names}: {ASKED_ONLY}");
+    let message = format!("MAAS cuts the power of {names}: {POWER_CUT_REASON}");
     Problem::warning(POWER_CUT, message)
         .hint("`shut_down` can have their systems shut down, for example by `ssh … poweroff`")
 }
@@ -464,9 +488,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_script_for_other_hardware_is_not_missing() {
-        let script = |came: &str| -> Script {
-            let history = json!([{"created": came}]);
+    fn script_for_other_hardware_is_not_required_to_pass() {
+        let script = |created: &str| -> Script {
+            let history = json!([{"created": created}]);
             let script = json!({"name": "bios-r740", "tags": ["firmware"], "for_hardware": ["pci:8086:1918"], "history": history});
             serde_json::from_value(script).unwrap()
         };
@@ -475,12 +499,12 @@ mod tests {
         let sets: [ScriptSet; 1] = [serde_json::from_value(set).unwrap()];
         let old = script("Tue, 01 Dec 2026 10:00:00 +0000");
         let new = script("Thu, 03 Dec 2026 10:00:00 +0000");
-        let by = |test: &str| JobSpec {
+        let job_with = |test: &str| JobSpec {
             tests: vec![test.to_owned()],
             ..JobSpec::default()
         };
-        assert!(is_for_others(&old, &by("firmware"), &sets));
-        assert!(!is_for_others(&new, &by("firmware"), &sets));
-        assert!(!is_for_others(&old, &by("bios-r740"), &sets));
+        assert!(is_for_other_hardware(&old, &job_with("firmware"), &sets));
+        assert!(!is_for_other_hardware(&new, &job_with("firmware"), &sets));
+        assert!(!is_for_other_hardware(&old, &job_with("bios-r740"), &sets));
     }
 }

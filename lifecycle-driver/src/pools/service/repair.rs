@@ -8,7 +8,7 @@ use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::ServiceRun;
-use super::annotation::{JobSpec, Note, SERVICE};
+use super::annotation::{JobSpec, SERVICE, ServiceRecord};
 use super::job::ServiceJob;
 use super::options::ServiceOptions;
 use crate::pools::addresses;
@@ -16,82 +16,85 @@ use crate::pools::codes::OTHER_PROGRAM;
 use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
 use crate::pools::guard::Guard;
-use crate::pools::repair::state::Repaired;
+use crate::pools::repair::state::StepOutcome;
 use crate::pools::store::lease::{ActiveController, ControllerId, LEASE_MS};
 use crate::reconcile::operation::Reporter;
 
-pub(crate) struct ToRepair {
+pub(crate) struct RepairTarget {
     pub(crate) system_id: String,
     pub(crate) hostname: String,
     pub(crate) step: RepairStep,
     pub(crate) tests: Vec<String>,
-    pub(crate) is_silent: bool,
+    pub(crate) is_unreachable: bool,
     pub(crate) may_cut_power: bool,
 }
 
 /// Returns the step and the tests of a repair whose controller exited or lost its lease.
-pub(crate) fn repair_left(machine: &Machine, now_ms: Millis) -> Option<(RepairStep, Vec<String>)> {
-    let note = Note::read(&machine.workload_annotations)?;
-    let other = ControllerId::parse(&note.by);
+pub(crate) fn interrupted_repair(
+    machine: &Machine,
+    now_ms: Millis,
+) -> Option<(RepairStep, Vec<String>)> {
+    let record = ServiceRecord::from_annotations(&machine.workload_annotations)?;
+    let other = ControllerId::parse(&record.holder);
     // For a controller in another process, only the lease shows whether it is still running.
-    let is_silent = now_ms.saturating_sub(note.renewed_ms) >= LEASE_MS;
-    let has_ended = is_silent || other.is_none_or(|other| other.has_ended());
-    let step = note.job.repair.filter(|_| has_ended)?;
-    Some((step, note.job.tests))
+    let is_expired = now_ms.saturating_sub(record.renewed_ms) >= LEASE_MS;
+    let has_ended = is_expired || other.is_none_or(|other| other.has_ended());
+    let step = record.job.repair.filter(|_| has_ended)?;
+    Some((step, record.job.tests))
 }
 
 /// Runs one repair step. Whatever the outcome, the machine returns to service unless it has failed its tests.
 pub(crate) async fn run_repair_step(
     ctx: &Context,
     desired: &DesiredState,
-    server: ToRepair,
+    target: RepairTarget,
     report: &Reporter,
-) -> Repaired {
+) -> StepOutcome {
     let own = ActiveController::register(report.now_ms());
     let options = ServiceOptions {
-        tests: server.tests,
-        allow_power_cut: server.may_cut_power,
+        tests: target.tests,
+        allow_power_cut: target.may_cut_power,
         ..ServiceOptions::default()
     };
     let job = JobSpec {
-        repair: Some(server.step),
-        ..JobSpec::of(&options)
+        repair: Some(target.step),
+        ..JobSpec::from_options(&options)
     };
     let service = ServiceRun {
         ctx,
         desired,
         options: &options,
         job,
-        is_silent: server.is_silent,
+        is_unreachable: target.is_unreachable,
         report,
-        program: own.id.to_string(),
-        out: Mutex::default(),
+        holder: own.id.to_string(),
+        out_of_service: Mutex::default(),
     };
     run_repair_job(&ServiceJob::new(
         &service,
-        server.system_id,
-        server.hostname,
+        target.system_id,
+        target.hostname,
     ))
     .await
 }
 
-async fn run_repair_job(job: &ServiceJob<'_>) -> Repaired {
+async fn run_repair_job(job: &ServiceJob<'_>) -> StepOutcome {
     let machine = match job.machine().get().await {
         Ok(machine) => machine,
-        Err(error) => return Repaired::Not(error),
+        Err(error) => return StepOutcome::Failed(error),
     };
-    let begun = Note::read(&machine.workload_annotations);
-    let begun = begun.filter(|note| note.job == job.service.job);
-    match Box::pin(job.run(begun)).await {
-        Err(error) if error.code() == OTHER_PROGRAM => Repaired::ByOther,
+    let previous = ServiceRecord::from_annotations(&machine.workload_annotations);
+    let previous = previous.filter(|record| record.job == job.service.job);
+    match Box::pin(job.run(previous)).await {
+        Err(error) if error.code() == OTHER_PROGRAM => StepOutcome::ClaimedByOther,
         Err(error) => {
             // If the cleanup fails, the annotation stays and the next controller resumes the step.
             drop(abandon_job(job).await);
-            Repaired::Not(error)
+            StepOutcome::Failed(error)
         }
         Ok(()) => match clear_job(job).await {
-            Ok(()) => Repaired::IsBack,
-            Err(error) => Repaired::Not(error),
+            Ok(()) => StepOutcome::Recovered,
+            Err(error) => StepOutcome::Failed(error),
         },
     }
 }
@@ -112,13 +115,13 @@ async fn abandon_job(job: &ServiceJob<'_>) -> Result<(), Error> {
             return Err(error);
         }
     }
-    job.cordon(false).await?;
+    job.set_cordoned(false).await?;
     clear_job(job).await
 }
 
 async fn clear_job(job: &ServiceJob<'_>) -> Result<(), Error> {
-    job.hold(false).await?;
-    job.service.note_out(&job.hostname, false);
-    let marks = vec![(SERVICE, String::new())];
-    job.ctx.annotate(&job.system_id, marks).await
+    job.set_hold(false).await?;
+    job.service.set_out_of_service(&job.hostname, false);
+    let annotations = vec![(SERVICE, String::new())];
+    job.ctx.annotate(&job.system_id, annotations).await
 }

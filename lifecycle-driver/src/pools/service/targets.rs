@@ -39,7 +39,7 @@ use crate::{Agreement, Operation, WatchOptions};
 #[derive(Clone, Debug)]
 pub struct ServiceTargets {
     ctx: Context,
-    whose: TargetKind,
+    kind: TargetKind,
 }
 
 #[derive(Clone, Debug)]
@@ -47,16 +47,16 @@ enum TargetKind {
     Pools(Box<PoolsFile>),
     Cluster(String, Arc<dyn ClusterManager>),
     /// Machine pools that are known only by name, without their document.
-    Undescribed(String),
+    PoolsByName(String),
 }
 
 impl ServiceTargets {
-    pub(crate) fn of_pools(ctx: &Context, file: &PoolsFile) -> Self {
-        let (ctx, whose) = (ctx.clone(), TargetKind::Pools(Box::new(file.clone())));
-        Self { ctx, whose }
+    pub(crate) fn for_pools(ctx: &Context, file: &PoolsFile) -> Self {
+        let (ctx, kind) = (ctx.clone(), TargetKind::Pools(Box::new(file.clone())));
+        Self { ctx, kind }
     }
 
-    pub(crate) fn of_cluster(
+    pub(crate) fn for_cluster(
         cluster: &str,
         manager: Arc<dyn ClusterManager>,
         maas: &Client,
@@ -66,17 +66,17 @@ impl ServiceTargets {
         let mut ctx = Context::new(maas.clone());
         ctx.watch = watch.clone();
         ctx.limits = limits.clone();
-        let whose = TargetKind::Cluster(cluster.to_owned(), manager);
-        Self { ctx, whose }
+        let kind = TargetKind::Cluster(cluster.to_owned(), manager);
+        Self { ctx, kind }
     }
 
     /// Forwards calls of the named hooks to a channel.
-    pub(crate) fn asking(
+    pub(crate) fn forward_hooks(
         mut self,
         hooks: &[String],
     ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
-        let (questions, answers) = self.ctx.hooks.forward_to_channel(hooks)?;
-        Ok((self, questions, answers))
+        let (requests, replies) = self.ctx.hooks.forward_to_channel(hooks)?;
+        Ok((self, requests, replies))
     }
 
     /// Restricts [`ServiceTargets::service`] to the machines in an approved plan, from [`ServicePreview::agreement`].
@@ -128,20 +128,20 @@ impl ServiceTargets {
     /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
     /// - The error of a failed request.
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
-        let (servers, options) = (self.clone(), options.clone());
+        let (targets, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
-            let desired = servers.desired_state().await?;
-            run_service(&servers.ctx, &desired, &options, &report).await
+            let desired = targets.desired_state().await?;
+            run_service(&targets.ctx, &desired, &options, &report).await
         })
     }
 
     async fn desired_state(&self) -> Result<DesiredState, Error> {
-        let (cluster, manager) = match &self.whose {
+        let (cluster, manager) = match &self.kind {
             TargetKind::Pools(file) => {
                 return DesiredState::from_file(&*resolve_document(&self.ctx, file).await?);
             }
             TargetKind::Cluster(cluster, manager) => (cluster, manager),
-            TargetKind::Undescribed(name) => {
+            TargetKind::PoolsByName(name) => {
                 let snapshot = read_snapshot(&self.ctx, name, None).await?.or_foreign();
                 return Ok(DesiredState::without_document(snapshot.to_empty_spec()));
             }
@@ -189,14 +189,14 @@ impl ServiceTargets {
     /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
     /// - The error of a failed request.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {
-        let (servers, options) = (self.clone(), options.clone());
+        let (targets, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
-            let desired = servers.desired_state().await?;
-            let file = match &servers.whose {
+            let desired = targets.desired_state().await?;
+            let file = match &targets.kind {
                 TargetKind::Pools(file) => Some(&**file),
                 _ => None,
             };
-            run_repair(&servers.ctx, &desired, file, &options, &report).await
+            run_repair(&targets.ctx, &desired, file, &options, &report).await
         })
     }
 }
@@ -211,6 +211,6 @@ pub(crate) async fn targets_for_machine(
         let message = format!("{hostname} belongs to no machine pools");
         return Err(Error::new(ErrorKind::NotFound, message));
     };
-    let (ctx, whose) = (ctx.clone(), TargetKind::Undescribed(owner.cluster));
-    Ok(ServiceTargets { ctx, whose })
+    let (ctx, kind) = (ctx.clone(), TargetKind::PoolsByName(owner.cluster));
+    Ok(ServiceTargets { ctx, kind })
 }
