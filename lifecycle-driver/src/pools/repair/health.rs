@@ -45,8 +45,8 @@ pub(super) struct PoolHealth<'s> {
 impl PoolHealth<'_> {
     /// Counts a machine as in progress instead of unhealthy.
     pub(super) fn mark_in_progress(&mut self, system_id: &str) {
-        self.unhealthy
-            .retain(|it| it.machine.system_id != system_id);
+        let is_other = |it: &UnhealthyMachine<'_>| it.machine.system_id != system_id;
+        self.unhealthy.retain(is_other);
         self.in_progress += 1;
     }
 
@@ -74,12 +74,10 @@ pub(super) async fn find_unhealthy<'s>(
     let mut health = PoolHealth::default();
     for (machine, owner) in snapshot.members() {
         let (id, annotations) = (&machine.system_id, &machine.workload_annotations);
-        let is_in_use =
-            annotations.contains_key(JOINED) && !RELEASE_STATUSES.contains(&machine.status);
         if owner.pool.as_ref() != Some(&policy.pool) {
             continue;
         }
-        if !is_in_use {
+        if !annotations.contains_key(JOINED) || RELEASE_STATUSES.contains(&machine.status) {
             let reason = format!("it is {}", machine.status_name);
             repairs.give_up(&machine.hostname, &reason);
             repairs.redeploying.remove(id);
@@ -137,7 +135,7 @@ pub(super) async fn find_unhealthy<'s>(
         let since_ms = match history.since_ms {
             Some(since_ms) => since_ms,
             None => {
-                history = previous_attempts(tick, machine).await?.unwrap_or(history);
+                history = previous_history(tick, machine).await?.unwrap_or(history);
                 history.since_ms = Some(snapshot.at_ms);
                 save_repair_annotation(tick, machine, &history).await?;
                 snapshot.at_ms
@@ -174,14 +172,12 @@ async fn failed_redeployment_reason(
     if !policy.is_sticky || policy.replace_after_s.is_none() || is_removed {
         return Ok(None);
     }
-    let tried = previous_attempts(tick, machine).await?;
-    Ok(tried
-        .and_then(|history| history.installed_ms)
-        .map(|_| reason))
+    let history = previous_history(tick, machine).await?;
+    Ok(history.and_then(|it| it.installed_ms).map(|_| reason))
 }
 
 /// Reads the repair history from the comment of the machine's last release, unless the machine has the annotation.
-async fn previous_attempts(
+async fn previous_history(
     tick: Tick<'_>,
     machine: &Machine,
 ) -> Result<Option<RepairHistory>, Error> {

@@ -52,16 +52,13 @@ async fn move_to_resource_pool(
 /// Finds machines that an earlier process quarantined, and queues them to be marked broken.
 pub(super) async fn find_quarantined(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
     let pools = ctx.maas.resource_pools().list().await?.complete()?;
-    let pools = pools.into_iter().map(|pool| pool.name);
-    let pools: Vec<String> = pools
-        .filter(|name| name.starts_with(QUARANTINE_PREFIX))
-        .collect();
+    let mut pools: Vec<String> = pools.into_iter().map(|pool| pool.name).collect();
+    pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
     if pools.is_empty() {
         return Ok(());
     }
     let filter = MachineFilter::new().pool(pools);
-    let machines = ctx.list_machines(&filter).await?;
-    for machine in machines {
+    for machine in ctx.list_machines(&filter).await? {
         let reason = "it was taken from its cluster to be repaired".to_owned();
         let queue = &mut repairs.to_mark_broken;
         queue.entry(machine.system_id).or_insert(reason);

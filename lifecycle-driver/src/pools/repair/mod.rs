@@ -53,13 +53,8 @@ pub(super) async fn run_repair(
         return Box::pin(repair_once(ctx, desired, options, report)).await;
     };
     report.set_resume_hint(resume_hint(desired));
-    run_continuously(
-        ctx,
-        &file.clone().into(),
-        Repairs::from_options(options),
-        report,
-    )
-    .await?;
+    let repairs = Repairs::from_options(options);
+    run_continuously(ctx, &file.clone().into(), repairs, report).await?;
     Ok(repair_result(desired, &Repairs::default(), report))
 }
 
@@ -79,12 +74,9 @@ async fn repair_once(
         reported.is_new(warning.message.clone());
         report.warn(warning);
     }
-    let has_next = |it: &SilentServer| it.next.is_some();
-    let (repairable, unrepairable): (Vec<_>, Vec<_>) =
-        preview.machines.into_iter().partition(has_next);
-    unrepairable
-        .iter()
-        .for_each(|it| report.step(it.to_string()));
+    let machines = preview.machines.into_iter();
+    let (repairable, skipped): (Vec<_>, Vec<_>) = machines.partition(|it| it.next.is_some());
+    skipped.iter().for_each(|it| report.step(it.to_string()));
     let mut repairs = Repairs::from_options(options);
     // Node labels can request a repair even if all machines are healthy.
     if !repairable.is_empty() || desired.kubernetes.is_some() {
@@ -116,10 +108,7 @@ async fn repair_once(
             Err(Error::new(ErrorKind::FailedState, message).with_hint(hint))
         }
         None => Ok(RepairedServers {
-            silent: unrepairable
-                .into_iter()
-                .map(|machine| machine.name)
-                .collect(),
+            silent: skipped.into_iter().map(|it| it.name).collect(),
             ..repair_result(desired, &repairs, report)
         }),
     }
@@ -150,16 +139,15 @@ pub(super) async fn preview_repairs(
     warnings.extend(snapshot.owner_blocker());
     let mut unreachable: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for (machine, owner) in snapshot.members() {
-        let applies = |policy: &&RepairPolicy| {
-            owner.pool.as_ref() == Some(&policy.pool)
-                && (!policy.only_requested || requested.contains(&machine.hostname))
+        let is_requested = requested.contains(&machine.hostname);
+        let applies = |policy: &RepairPolicy| {
+            owner.pool.as_ref() == Some(&policy.pool) && (!policy.only_requested || is_requested)
         };
-        if policies.iter().any(|policy| applies(&policy))
+        if policies.iter().any(applies)
             && let Some(reason) = skip_reason(snapshot, machine)
         {
             warnings.push(skipped_warning(machine, &reason));
         }
-        let is_requested = requested.contains(&machine.hostname);
         let is_in_use = machine.workload_annotations.contains_key(JOINED);
         if !is_in_use || RELEASE_STATUSES.contains(&machine.status) {
             continue;
@@ -194,21 +182,18 @@ pub(super) async fn preview_repairs(
     }
     for policy in &policies {
         let members = snapshot.members();
-        let of_pool = members.filter(|(_, owner)| owner.pool.as_ref() == Some(&policy.pool));
+        let in_pool = members.filter(|(_, owner)| owner.pool.as_ref() == Some(&policy.pool));
         let names = unreachable.remove(&policy.pool).unwrap_or_default();
-        warnings.extend(policy.max_unhealthy_warning(&names, count(of_pool)));
+        warnings.extend(policy.max_unhealthy_warning(&names, count(in_pool)));
     }
     // The cluster's own health check stays active, and may replace a machine before the first repair step.
-    let first_s = policies
-        .iter()
-        .filter_map(|policy| policy.repair.first_s())
-        .min();
+    let first_s = policies.iter().filter_map(|it| it.repair.first_s()).min();
     if let (Some(timeout_s), Some(first_s)) = (snapshot.cluster.remediation_timeout_s, first_s)
         && timeout_s <= first_s
     {
-        let (given_up, first) = (duration_text(timeout_s), duration_text(first_s));
+        let (timeout, first) = (duration_text(timeout_s), duration_text(first_s));
         let message = format!(
-            "the health check of {name} replaces a silent server after {given_up}, before anything is tried with it after {first}"
+            "the health check of {name} replaces a silent server after {timeout}, before anything is tried with it after {first}"
         );
         warnings.push(Problem::warning(REPLACED, message));
     }

@@ -73,14 +73,10 @@ impl RepairPolicy {
         pools.collect()
     }
 
-    /// Returns a warning if the unreachable machines exceed `max_unhealthy` in a pool of `total` machines.
-    pub(super) fn max_unhealthy_warning(
-        &self,
-        unreachable: &[&str],
-        total: u32,
-    ) -> Option<Problem> {
+    /// Returns a warning if the unreachable `hostnames` exceed `max_unhealthy` in a pool of `total` machines.
+    pub(super) fn max_unhealthy_warning(&self, hostnames: &[&str], total: u32) -> Option<Problem> {
         let limit = self.repair.max_unhealthy.down(total).max(1);
-        let (pool, count, names) = (&self.pool, unreachable.len(), unreachable.join(", "));
+        let (pool, count, names) = (&self.pool, hostnames.len(), hostnames.join(", "));
         let message = format!(
             "{count} of {total} machines of {pool} do not answer, and none is repaired: {names}"
         );
@@ -108,11 +104,8 @@ impl RepairPolicy {
     ) -> Option<(RepairAction, Millis)> {
         let as_step = |(step, at_ms)| (RepairAction::Step(step), at_ms);
         if let Some(requested_ms) = requested_ms {
-            let tried = history
-                .tried
-                .iter()
-                .filter(|(_, at_ms)| **at_ms >= requested_ms);
-            let tried = tried.map(|(step, at_ms)| (*step, *at_ms)).collect();
+            let mut tried = history.tried.clone();
+            tried.retain(|_, at_ms| *at_ms >= requested_ms);
             let step = RepairOptions::policy_for_requested().next(0, &tried, now_ms);
             return step.map(as_step);
         }

@@ -68,10 +68,8 @@ impl<'a> Remediator<'a> {
         self.process_finished_steps().await?;
         let now_ms = self.tick.snapshot.at_ms;
         self.repairs.started_ms.get_or_insert(now_ms);
-        let Repairs {
-            allowed, requested, ..
-        } = &self.repairs;
-        for policy in RepairPolicy::for_pools(self.tick.desired, allowed.as_ref(), requested) {
+        let (allowed, requested) = (self.repairs.allowed.as_ref(), &self.repairs.requested);
+        for policy in RepairPolicy::for_pools(self.tick.desired, allowed, requested) {
             Box::pin(self.repair_pool(&policy)).await?;
         }
         self.repairs.has_checked = true;
@@ -122,27 +120,26 @@ impl<'a> Remediator<'a> {
         let (ctx, snapshot, report) = (self.tick.ctx, self.tick.snapshot, self.tick.report);
         let (machine, is_requested) = (unhealthy.machine, unhealthy.is_requested);
         let (mut reason, mut history) = (unhealthy.reason, unhealthy.history);
-        let hostname = &machine.hostname;
+        let (hostname, now_ms) = (&machine.hostname, snapshot.at_ms);
         let has_failed = machine.status == NodeStatus::FailedTesting;
         let requested_ms = self.repairs.started_ms.filter(|_| is_requested);
-        let next = if let Some((step, tests)) = interrupted_repair(machine, snapshot.at_ms) {
-            Some((RepairAction::Step(step), snapshot.at_ms, tests))
+        let next = if let Some((step, tests)) = interrupted_repair(machine, now_ms) {
+            Some((RepairAction::Step(step), now_ms, tests))
         } else if has_failed {
             reason = describe_test_failure(ctx, machine).await?;
             let replace_after_s = policy.replace_after_s;
-            replace_after_s.map(|_| (RepairAction::Replace, snapshot.at_ms, Vec::new()))
+            replace_after_s.map(|_| (RepairAction::Replace, now_ms, Vec::new()))
         } else {
-            let next =
-                policy.next_action(unhealthy.since_ms, requested_ms, &history, snapshot.at_ms);
+            let next = policy.next_action(unhealthy.since_ms, requested_ms, &history, now_ms);
             next.map(|(next, at_ms)| (next, at_ms, policy.tests_for(next)))
         };
         let (step, tests) = match next {
-            Some((_, at_ms, _)) if at_ms > snapshot.at_ms => {
+            Some((_, at_ms, _)) if at_ms > now_ms => {
                 self.repairs.schedule_at(at_ms);
                 return Ok(false);
             }
             Some(_) if !is_requested && is_wrongly_shown_off(&ctx.maas, machine).await => {
-                self.repairs.schedule_at(snapshot.at_ms);
+                self.repairs.schedule_at(now_ms);
                 return Ok(false);
             }
             Some((RepairAction::Step(step), _, tests)) => (step, tests),
@@ -151,13 +148,9 @@ impl<'a> Remediator<'a> {
                     self.report_skipped(machine, &reason);
                     return Ok(false);
                 }
-                let should_redeploy = policy.is_sticky
-                    && history.installed_ms.is_none()
-                    && !has_failed
-                    && !is_requested;
-                if should_redeploy {
-                    let id = machine.system_id.clone();
-                    self.repairs.redeploying.insert(id);
+                let can_redeploy = policy.is_sticky && history.installed_ms.is_none();
+                if can_redeploy && !has_failed && !is_requested {
+                    self.repairs.redeploying.insert(machine.system_id.clone());
                 } else {
                     self.replace_machine(machine, &reason).await?;
                 }
@@ -178,7 +171,7 @@ impl<'a> Remediator<'a> {
             return Ok(false);
         }
         report.step(format!("{hostname} of {}: {reason}", policy.pool));
-        history.tried.insert(step, snapshot.at_ms);
+        history.tried.insert(step, now_ms);
         save_repair_annotation(self.tick, machine, &history).await?;
         let target = RepairTarget {
             system_id: machine.system_id.clone(),
@@ -198,11 +191,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Requests the replacement of a machine, which is marked broken once it has left its pool.
-    pub(crate) async fn replace_machine(
-        &mut self,
-        machine: &Machine,
-        reason: &str,
-    ) -> Result<(), Error> {
+    async fn replace_machine(&mut self, machine: &Machine, reason: &str) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let message = format!("replacing {}: {reason}", machine.hostname);
         self.tick.report.announce(message).await;
@@ -226,7 +215,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Records and reports the outcomes of finished steps.
-    pub(super) async fn process_finished_steps(&mut self) -> Result<(), Error> {
+    async fn process_finished_steps(&mut self) -> Result<(), Error> {
         let report = self.tick.report;
         self.repairs.next_due_ms = None;
         self.repairs.just_changed.clear();
@@ -247,7 +236,7 @@ impl<'a> Remediator<'a> {
                 StepOutcome::Failed(error) => Some(error),
             };
             if let Some(label) = finished.label {
-                self.complete_label_request(&label, &system_id, failure.as_ref())
+                self.finish_request(&label, &system_id, failure.as_ref())
                     .await?;
             }
             if let Some(error) = failure {
@@ -259,7 +248,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Starts the restarts and replacements that node labels request, within the pool's `max_parallel`.
-    pub(super) async fn handle_label_requests(
+    async fn handle_label_requests(
         &mut self,
         policy: &RepairPolicy,
         health: &mut PoolHealth<'_>,
@@ -291,10 +280,7 @@ impl<'a> Remediator<'a> {
                         self.replace_machine(machine, &reason).await?;
                         health.mark_in_progress(id);
                     }
-                    Some(reason) => {
-                        self.reject_label_request(machine, "NotReplaced", &reason)
-                            .await?
-                    }
+                    Some(reason) => self.reject_request(machine, "NotReplaced", &reason).await?,
                 }
                 continue;
             }
@@ -308,7 +294,7 @@ impl<'a> Remediator<'a> {
             if let Some((at_ms, old_boot_id)) = &history.restart_request {
                 if *old_boot_id != boot_id && workers.not_ready_reason(id).is_none() {
                     // The node has rebooted, but the previous process exited before it removed the label.
-                    self.complete_label_request(&key, id, None).await?;
+                    self.finish_request(&key, id, None).await?;
                     continue;
                 }
                 if snapshot.at_ms.saturating_sub(*at_ms) < RESTART_RETRY_MS {
@@ -321,7 +307,7 @@ impl<'a> Remediator<'a> {
                 None => repair_blocker(ctx, snapshot, machine).await?,
             };
             if let Some(reason) = reason {
-                self.reject_label_request(machine, "NotRestarted", &reason)
+                self.reject_request(machine, "NotRestarted", &reason)
                     .await?;
                 continue;
             }
@@ -367,7 +353,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Reports a rejected label request once, in the output and as an event on the node. The label stays.
-    async fn reject_label_request(
+    async fn reject_request(
         &mut self,
         machine: &Machine,
         event_reason: &str,
@@ -385,23 +371,21 @@ impl<'a> Remediator<'a> {
     }
 
     /// Removes the label after a successful restart, or records the failure as an event on the node.
-    pub(super) async fn complete_label_request(
+    async fn finish_request(
         &mut self,
         label: &str,
-        system_id: &str,
+        id: &str,
         failure: Option<&Error>,
     ) -> Result<(), Error> {
         let snapshot = self.tick.snapshot;
-        let (Some(workers), Some(machine)) = (&snapshot.workers, snapshot.machine(system_id))
-        else {
+        let (Some(workers), Some(machine)) = (&snapshot.workers, snapshot.machine(id)) else {
             return Ok(());
         };
         if let Some(error) = failure {
-            let (reason, now_ms) = (error.message(), snapshot.at_ms);
-            let event = workers.create_event(system_id, "NotRestarted", reason, now_ms);
+            let event = workers.create_event(id, "NotRestarted", error.message(), snapshot.at_ms);
             return event.await;
         }
-        workers.remove_label(system_id, label).await?;
+        workers.remove_label(id, label).await?;
         let mut history = RepairHistory::from_machine(machine);
         history.restart_request = None;
         save_repair_annotation(self.tick, machine, &history).await

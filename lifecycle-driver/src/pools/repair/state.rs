@@ -98,14 +98,11 @@ impl Repairs {
     /// Updates the set of pools that allow repairs.
     pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
         let policies = RepairPolicy::for_pools(desired, self.allowed.as_ref(), &BTreeSet::new());
-        let pools = policies
-            .into_iter()
-            .filter(|_| self.is_enabled)
-            .map(|policy| {
-                let repair = &policy.repair;
-                let powers_on = repair.restart_after_s.or(repair.power_cycle_after_s);
-                (policy.pool, powers_on.is_some())
-            });
+        let policies = policies.into_iter().filter(|_| self.is_enabled);
+        let pools = policies.map(|RepairPolicy { pool, repair, .. }| {
+            let powers_on = repair.restart_after_s.or(repair.power_cycle_after_s);
+            (pool, powers_on.is_some())
+        });
         self.pools = pools.collect();
     }
 
@@ -158,11 +155,10 @@ impl Repairs {
     }
 
     pub(crate) fn is_busy(&self) -> bool {
-        let is_idle = self.running_ids.is_empty()
-            && self.just_changed.is_empty()
-            && self.requested.is_empty()
-            && self.to_mark_broken.is_empty();
-        !is_idle
+        self.has_running_steps()
+            || !self.just_changed.is_empty()
+            || !self.requested.is_empty()
+            || !self.to_mark_broken.is_empty()
     }
 
     /// Whether work is in progress or scheduled.

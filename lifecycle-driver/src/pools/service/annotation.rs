@@ -9,13 +9,14 @@ use std::collections::BTreeMap;
 use lifecycle_core::Millis;
 use lifecycle_core::spec::RepairStep;
 use maas_client::Script;
+use sdk_transport::Error;
 use sdk_transport::redact::{MASK, names_secret};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
 use super::options::ServiceOptions;
+use crate::pools::context::Context;
 
-/// The annotation key.
 pub(super) const SERVICE: &str = "palette-maas.service";
 
 /// The work that one call performs on each machine. Without tests, the machine is restarted.
@@ -54,7 +55,6 @@ pub(super) enum Phase {
     Draining,
     /// The machine is being restarted or tested.
     Working,
-    /// The machine is back in service.
     Done,
 }
 
@@ -76,7 +76,7 @@ pub(super) struct ServiceRecord {
 
 impl ServiceRecord {
     /// Returns `None` if the annotation is missing or unreadable.
-    pub(super) fn from_annotations(annotations: &BTreeMap<String, String>) -> Option<Self> {
+    pub(super) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
         serde_json::from_str(annotations.get(SERVICE)?).ok()
     }
 
@@ -85,11 +85,15 @@ impl ServiceRecord {
     }
 }
 
+pub(super) async fn clear_record(ctx: &Context, system_id: &str) -> Result<(), Error> {
+    let annotations = vec![(SERVICE, String::new())];
+    ctx.annotate(system_id, annotations).await
+}
+
 /// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.
 pub(crate) fn is_being_serviced(annotations: &BTreeMap<String, String>) -> bool {
     annotations.contains_key(SERVICE)
-        && ServiceRecord::from_annotations(annotations)
-            .is_none_or(|record| record.phase != Phase::Done)
+        && ServiceRecord::parse(annotations).is_none_or(|record| record.phase != Phase::Done)
 }
 
 /// Returns the key and value of the service annotation with every parameter masked.
@@ -99,7 +103,7 @@ pub(crate) fn masked_service_annotation(
     annotations: &BTreeMap<String, String>,
 ) -> Option<(&'static str, String)> {
     annotations.get(SERVICE)?;
-    let Some(mut record) = ServiceRecord::from_annotations(annotations) else {
+    let Some(mut record) = ServiceRecord::parse(annotations) else {
         return Some((SERVICE, "{}".to_owned()));
     };
     for (_, value) in record.job.parameters.values_mut().flatten() {
@@ -147,9 +151,7 @@ fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
 
 /// Checks all scripts, so that a password stays secret if its script name is misspelled.
 fn is_secret(name: &str, scripts: &[Script]) -> bool {
-    let mut declarations = scripts
-        .iter()
-        .filter_map(|script| script.parameters.get(name));
+    let mut declarations = scripts.iter().filter_map(|it| it.parameters.get(name));
     names_secret(name) || declarations.any(|declaration| declaration["type"] == "password")
 }
 

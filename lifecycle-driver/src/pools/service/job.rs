@@ -10,9 +10,9 @@ use maas_client::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerStat
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 use tokio::sync::Mutex;
 
-use super::annotation::{Phase, SERVICE, ServiceRecord};
+use super::annotation::{Phase, SERVICE, ServiceRecord, clear_record};
 use super::preflight::{needs_power_cut, power_cut_error};
-use super::{REPAIR_OFF_TIMEOUT_S, ServiceRun};
+use super::{REPAIR_OFF_S, ServiceRun};
 use crate::Problem;
 use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
@@ -34,8 +34,7 @@ const BOOT_GRACE_S: u32 = 600;
 const REQUEST_SETTLE_MS: Millis = 120_000;
 /// Maximum time for a graceful shutdown. A machine that is still on after that keeps running.
 const SHUTDOWN_TIMEOUT_S: u32 = 1800;
-/// Maximum time for the test system to power off. A machine that is still on after that has booted its installed
-/// system.
+/// Maximum time for the test system to power off. A machine that stays on has booted its installed system.
 const TEST_SYSTEM_OFF_S: u32 = 300;
 /// Time after which a concurrent annotation write by another controller is visible.
 const CLAIM_SETTLE_TIME: Duration = Duration::from_secs(15);
@@ -120,9 +119,8 @@ impl<'a> ServiceJob<'a> {
 
     /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
     async fn current_machine(&self) -> Result<Machine, Error> {
-        let machine = self.machine();
-        machine.query_power_state().await?;
-        machine.get().await
+        self.machine().query_power_state().await?;
+        self.machine().get().await
     }
 
     /// Calls a hook with the machine's current status, unless the machine now has another owner.
@@ -154,27 +152,28 @@ impl<'a> ServiceJob<'a> {
         let Some(other) = other.filter(|_| record.holder != self.service.holder) else {
             return Ok(());
         };
-        let newest_ms = AtomicI64::new(record.renewed_ms);
+        let (name, newest_ms) = (&self.hostname, AtomicI64::new(record.renewed_ms));
         let poll = async || {
             if other.has_ended() {
                 return Ok(ControlFlow::Break(()));
             }
             let machine = self.machine().get().await?;
-            let current = ServiceRecord::from_annotations(&machine.workload_annotations);
-            let now_ms = current.map_or(0, |current| current.renewed_ms);
-            let before_ms = newest_ms.fetch_max(now_ms, Ordering::Relaxed);
-            if now_ms > before_ms && before_ms != record.renewed_ms {
-                let message = format!("another program services {}, too", self.hostname);
+            let current = ServiceRecord::parse(&machine.workload_annotations);
+            let renewed_ms = current.map_or(0, |current| current.renewed_ms);
+            let before_ms = newest_ms.fetch_max(renewed_ms, Ordering::Relaxed);
+            if renewed_ms > before_ms && before_ms != record.renewed_ms {
+                let message = format!("another program services {name}, too");
                 return Err(Error::refused(OTHER_PROGRAM, message)
                     .with_hint("wait for it, or end it and repeat this call"));
             }
-            let elapsed_ms = self.report.now_ms().saturating_sub(now_ms.max(before_ms));
-            Ok(if elapsed_ms < LEASE_MS {
-                let name = &self.hostname;
-                ControlFlow::Continue(format!("another program may still service {name}"))
-            } else {
-                ControlFlow::Break(())
-            })
+            let latest_ms = renewed_ms.max(before_ms);
+            Ok(
+                if self.report.now_ms().saturating_sub(latest_ms) < LEASE_MS {
+                    ControlFlow::Continue(format!("another program may still service {name}"))
+                } else {
+                    ControlFlow::Break(())
+                },
+            )
         };
         self.service.poll_until(poll).await
     }
@@ -240,10 +239,10 @@ impl<'a> ServiceJob<'a> {
 
     /// Starts the tests. MAAS cuts the power if the system is still running.
     async fn start_tests(&self) -> Result<(), Error> {
-        let job = &self.service.job;
-        let message = format!("testing {}: {}", self.hostname, job.tests.join(", "));
+        let tests = &self.service.job.tests;
+        let message = format!("testing {}: {}", self.hostname, tests.join(", "));
         self.report.announce(message).await;
-        let mut options = TestOptions::new().testing_scripts(job.tests.clone());
+        let mut options = TestOptions::new().testing_scripts(tests.clone());
         for (script, values) in self.service.options.parameters.clone() {
             for (name, value) in values {
                 options.parameters.insert(format!("{script}_{name}"), value);
@@ -255,11 +254,10 @@ impl<'a> ServiceJob<'a> {
         guard.test(&machine, &options).await.map(drop)
     }
 
-    /// Waits until the machine is off or its tests have finished. Starts again any work that an earlier call left
-    /// unfinished.
+    /// Waits until the machine is off or its tests have finished. Restarts work that an earlier call left unfinished.
     async fn wait_for_work(&self, record: &ServiceRecord) -> Result<(), Error> {
-        let machine = self.machine();
-        if record.holder != self.service.holder {
+        let (machine, is_resumed) = (self.machine(), record.holder != self.service.holder);
+        if is_resumed {
             // The previous controller's last request may still take effect.
             let elapsed_ms = self.report.now_ms().saturating_sub(record.since_ms);
             let remaining_ms = REQUEST_SETTLE_MS.saturating_sub(elapsed_ms).max(0);
@@ -271,11 +269,10 @@ impl<'a> ServiceJob<'a> {
             // A machine that has rebooted in the meantime needs no further restart.
             let has_rebooted = record.boot_id.is_some() && self.boot_id().await? != record.boot_id;
             if current.power_state != PowerState::Off && !has_rebooted {
-                if record.holder != self.service.holder {
+                if is_resumed {
                     self.start_work().await?;
                 }
-                self.wait_until_off(self.service.power_off_timeout_s())
-                    .await?;
+                self.wait_until_off(self.service.off_timeout_s()).await?;
             }
             return Ok(());
         }
@@ -283,9 +280,8 @@ impl<'a> ServiceJob<'a> {
         let has_failed = current.status == NodeStatus::FailedTesting;
         if has_failed {
             // Otherwise MAAS would make the machine Ready once its tests pass.
-            current = Guard::new(self.ctx)
-                .override_failed_testing(&current)
-                .await?;
+            let guard = Guard::new(self.ctx);
+            current = guard.override_failed_testing(&current).await?;
         }
         addresses::reserve_released(self.ctx, &current, self.report).await?;
         if has_failed {
@@ -332,9 +328,8 @@ impl<'a> ServiceJob<'a> {
                 ControlFlow::Break(is_member) => Ok(ControlFlow::Break(is_member)),
                 ControlFlow::Continue(reason) => {
                     check_deadline(&reason)?;
-                    Ok(ControlFlow::Continue(format!(
-                        "waiting for {name}: {reason}"
-                    )))
+                    let message = format!("waiting for {name}: {reason}");
+                    Ok(ControlFlow::Continue(message))
                 }
             };
             if !self.service.poll_until(poll).await? {
@@ -345,9 +340,8 @@ impl<'a> ServiceJob<'a> {
                 let time = duration_text(BOOT_GRACE_S);
                 let message = format!("giving {name} {time} to start: nothing says when it has");
                 report.step(message);
-                ctx.clock
-                    .sleep(Duration::from_secs(BOOT_GRACE_S.into()))
-                    .await;
+                let grace = Duration::from_secs(BOOT_GRACE_S.into());
+                ctx.clock.sleep(grace).await;
             }
             // If the BMC does not respond, the stored power state is all there is.
             let power = self.machine().query_power_state().await;
@@ -398,25 +392,18 @@ impl<'a> ServiceJob<'a> {
     /// Drains the node. If the drain deadline passes, returns the machine to service and fails.
     async fn drain(&self) -> Result<(), Error> {
         self.set_cordoned(true).await?;
-        let (name, since_ms) = (&self.hostname, self.report.now_ms());
+        let (id, name, since_ms) = (&self.system_id, &self.hostname, self.report.now_ms());
         let pod_rules = Mutex::new(None);
         let poll = async || {
             let snapshot = self.service.read_snapshot().await?;
-            let (desired, mut pod_rules) = (self.service.desired, pod_rules.lock().await);
-            let remaining = drain_for_service(
-                &snapshot,
-                desired,
-                &self.system_id,
-                since_ms,
-                &mut pod_rules,
-            );
-            Ok(match remaining.await? {
+            let (desired, mut rules) = (self.service.desired, pod_rules.lock().await);
+            let drain = drain_for_service(&snapshot, desired, id, since_ms, &mut rules);
+            Ok(match drain.await? {
                 None => ControlFlow::Break(None),
-                Some(remaining) if remaining.is_late => ControlFlow::Break(Some(remaining.reason)),
-                Some(remaining) => ControlFlow::Continue(format!(
-                    "{name} is not drained yet: {}",
-                    remaining.reason
-                )),
+                Some(drain) if drain.is_late => ControlFlow::Break(Some(drain.reason)),
+                Some(drain) => {
+                    ControlFlow::Continue(format!("{name} is not drained yet: {}", drain.reason))
+                }
             })
         };
         let Some(reason) = self.service.poll_until(poll).await? else {
@@ -424,8 +411,7 @@ impl<'a> ServiceJob<'a> {
         };
         self.set_cordoned(false).await?;
         self.set_hold(false).await?;
-        let annotations = vec![(SERVICE, String::new())];
-        self.ctx.annotate(&self.system_id, annotations).await?;
+        clear_record(self.ctx, id).await?;
         self.service.set_out_of_service(name, false);
         let message = format!("{name} cannot be taken out of service: {reason}");
         Err(Error::refused(NOT_SERVICED, message).with_hint(
@@ -517,7 +503,7 @@ impl<'a> ServiceJob<'a> {
         }
         self.ctx.clock.sleep(CLAIM_SETTLE_TIME).await;
         let machine = self.machine().get().await?;
-        let record = ServiceRecord::from_annotations(&machine.workload_annotations);
+        let record = ServiceRecord::parse(&machine.workload_annotations);
         if record.is_some_and(|record| record.holder == self.service.holder) {
             return Ok(());
         }
@@ -534,7 +520,7 @@ impl<'a> ServiceJob<'a> {
         self.report.announce(message).await;
         let guard = Guard::new(self.ctx);
         guard.power_off(&machine, &PowerOffOptions::new()).await?;
-        self.wait_until_off(REPAIR_OFF_TIMEOUT_S).await
+        self.wait_until_off(REPAIR_OFF_S).await
     }
 
     async fn wait_until_off(&self, timeout_s: u32) -> Result<(), Error> {

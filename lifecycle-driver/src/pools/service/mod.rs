@@ -12,7 +12,7 @@ pub(super) mod targets;
 
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lifecycle_core::spec::RepairStep;
 use sdk_transport::Error;
@@ -61,16 +61,16 @@ impl ServiceRun<'_> {
         self.poll_until(poll).await
     }
 
+    fn lock_out_of_service(&self) -> MutexGuard<'_, BTreeSet<String>> {
+        let lock = self.out_of_service.lock();
+        lock.unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn set_out_of_service(&self, hostname: &str, is_out: bool) {
-        let mut out_of_service = self
-            .out_of_service
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        if is_out {
-            out_of_service.insert(hostname.to_owned());
-        } else {
-            out_of_service.remove(hostname);
-        }
+        match is_out {
+            true => self.lock_out_of_service().insert(hostname.to_owned()),
+            false => self.lock_out_of_service().remove(hostname),
+        };
     }
 
     /// Whether the job cuts the power without attempting a graceful shutdown.
@@ -78,16 +78,14 @@ impl ServiceRun<'_> {
         self.is_unreachable && self.job.repair > Some(RepairStep::Restart)
     }
 
-    fn power_off_timeout_s(&self) -> u32 {
-        self.job
-            .repair
-            .map_or(RESTART_TIMEOUT_S, |_| REPAIR_OFF_TIMEOUT_S)
+    fn off_timeout_s(&self) -> u32 {
+        self.job.repair.map_or(RESTART_TIMEOUT_S, |_| REPAIR_OFF_S)
     }
 
     fn ready_timeout_s(&self) -> u32 {
         self.job
             .repair
-            .map_or(RESTART_TIMEOUT_S, |_| REPAIR_READY_TIMEOUT_S)
+            .map_or(RESTART_TIMEOUT_S, |_| REPAIR_READY_S)
     }
 }
 
@@ -100,6 +98,6 @@ pub(super) fn resume_hint(desired: &DesiredState) -> String {
 /// Maximum time for a machine to power off, and again to become ready, in a rolling restart.
 const RESTART_TIMEOUT_S: u32 = 3600;
 /// Maximum time for a possibly hung system to power off during a repair.
-const REPAIR_OFF_TIMEOUT_S: u32 = 600;
+const REPAIR_OFF_S: u32 = 600;
 /// Maximum time for a repaired machine to become ready. Firmware alone takes ten minutes on machines with much memory.
-const REPAIR_READY_TIMEOUT_S: u32 = 1800;
+const REPAIR_READY_S: u32 = 1800;

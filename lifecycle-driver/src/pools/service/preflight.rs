@@ -35,8 +35,7 @@ pub(super) struct ServicePlan {
     pub(super) job: JobSpec,
     pub(super) preview: ServicePreview,
     pub(super) pending: Vec<PendingJob>,
-    /// System IDs of machines that their cluster is releasing, but that still have a remediation hold of an earlier
-    /// run.
+    /// System IDs of machines that are being released but still have an earlier run's remediation hold.
     pub(super) stranded: Vec<String>,
 }
 
@@ -62,7 +61,7 @@ pub(super) async fn plan_service(
     let scripts = list_test_scripts(ctx, &job.tests).await?;
     secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
     job.parameters = mask_parameters(&options.parameters, &scripts);
-    blockers.extend(script_blockers(&job, &scripts));
+    blockers.extend(script_blockers(&job.tests, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
         let message = "only tests leave results in MAAS by which older ones are known".to_owned();
         blockers.push(blocker(message, "name tests, or service all servers"));
@@ -84,13 +83,10 @@ pub(super) async fn plan_service(
     };
     // Interrupted machines go first, because they are already out of service.
     members.sort_by_key(|(machine, owner)| {
-        let is_started = ServiceRecord::from_annotations(&machine.workload_annotations)
+        let is_started = ServiceRecord::parse(&machine.workload_annotations)
             .is_some_and(|record| record.job.is_same_as(&job) && record.phase != Phase::Done);
-        (
-            !is_started,
-            pool_index(&owner.pool),
-            machine.hostname.clone(),
-        )
+        let pool = pool_index(&owner.pool);
+        (!is_started, pool, machine.hostname.clone())
     });
     let (mut pending, mut done) = (Vec::new(), Vec::new());
     let (mut warnings, mut unavailable) = (snapshot.foreign_warnings(), Vec::new());
@@ -107,7 +103,7 @@ pub(super) async fn plan_service(
             warnings.push(skipped_warning(machine, &reason));
             continue;
         }
-        let record = ServiceRecord::from_annotations(&machine.workload_annotations);
+        let record = ServiceRecord::parse(&machine.workload_annotations);
         // An earlier release may have stored secrets, which must not be written again.
         let own = record.filter(|record| record.job.is_same_as(&job));
         let own = own.map(|record| ServiceRecord {
@@ -123,12 +119,10 @@ pub(super) async fn plan_service(
             continue;
         }
         if let Some(reason) = service_blocker(machine, own.is_some(), &hosts) {
-            blockers.push(blocker_problem(machine, &reason));
+            blockers.push(machine_blocker(machine, &reason));
         }
-        if needs_power_cut(machine)
-            && phase != Some(Phase::Working)
-            && !ctx.hooks.has(Hook::ShutDown)
-        {
+        let is_working = phase == Some(Phase::Working);
+        if needs_power_cut(machine) && !is_working && !ctx.hooks.has(Hook::ShutDown) {
             power_cuts.push(&*machine.hostname);
         }
         pending.push(PendingJob {
@@ -148,9 +142,8 @@ pub(super) async fn plan_service(
     let remediation = cluster.remediation_warning.iter();
     warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
     if let Some(reason) = &cluster.busy_reason {
-        warnings.push(left_alone_warning(format!(
-            "the first server waits: {reason}"
-        )));
+        let message = format!("the first server waits: {reason}");
+        warnings.push(left_alone_warning(message));
     }
     if let Some(workers) = &snapshot.workers {
         let budgets = workers.blocking_budgets().await?;
@@ -164,14 +157,12 @@ pub(super) async fn plan_service(
     let leaving: Vec<String> = pending.iter().map(|it| it.hostname.clone()).collect();
     warnings.extend(unmanaged_pods_warning(&snapshot, &leaving).await?);
     warnings.extend(drain_permission_warnings(&snapshot, &leaving).await?);
+    let parallelism = options.parallelism();
     // Resuming an interrupted machine needs no free slot.
     if pending.first().is_some_and(|next| next.previous.is_none()) {
-        blockers.extend(max_parallel_blocker(&unavailable, options.parallelism()));
+        blockers.extend(max_parallel_blocker(&unavailable, parallelism));
     }
-    let slots = options
-        .parallelism()
-        .saturating_sub(unavailable.len())
-        .max(1);
+    let slots = parallelism.saturating_sub(unavailable.len()).max(1);
     let rounds = pending.len().div_ceil(slots);
     let tests_s: u32 = scripts.iter().map(script_timeout_s).sum();
     let drains = desired.spec.pools().map(|pool| pool.drain_deadline_s);
@@ -215,11 +206,8 @@ pub(crate) async fn check_repair_tests(
     document: &PoolsDocument,
 ) -> Result<(), Error> {
     for repair in document.pools.iter().filter_map(|it| it.repair.as_ref()) {
-        let job = JobSpec {
-            tests: repair.tests.clone(),
-            ..JobSpec::default()
-        };
-        let problems = script_blockers(&job, &list_test_scripts(ctx, &job.tests).await?);
+        let scripts = list_test_scripts(ctx, &repair.tests).await?;
+        let problems = script_blockers(&repair.tests, &scripts);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
@@ -236,11 +224,8 @@ pub(crate) async fn repair_blocker(
     if let Some(reason) = skip_reason(snapshot, machine) {
         return Ok(Some(reason));
     }
-    Ok(service_blocker(
-        machine,
-        true,
-        &list_vm_host_ids(ctx).await?,
-    ))
+    let hosts = list_vm_host_ids(ctx).await?;
+    Ok(service_blocker(machine, true, &hosts))
 }
 
 /// Returns the reason why an unreachable machine must not be released.
@@ -289,15 +274,15 @@ async fn has_passed_recently(
     };
     let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
     let mut others = others.into_iter();
-    Ok(!passed.is_empty() && others.all(|it| is_for_other_hardware(it, job, &sets)))
+    Ok(!passed.is_empty() && others.all(|it| is_for_other_hardware(it, &job.tests, &sets)))
 }
 
 /// Whether a script targets other hardware: MAAS skipped it on this machine when it ran the other scripts of its tag.
-fn is_for_other_hardware(script: &Script, job: &JobSpec, sets: &[ScriptSet]) -> bool {
+fn is_for_other_hardware(script: &Script, tests: &[String], sets: &[ScriptSet]) -> bool {
     let created = script.history.iter().filter_map(|it| it.created).min();
     let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
     !script.for_hardware.is_empty()
-        && !job.tests.contains(&script.name)
+        && !tests.contains(&script.name)
         && !sets.iter().any(has_run)
         && sets.iter().any(|set| set.started > created)
 }
@@ -323,8 +308,8 @@ fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Ve
 }
 
 /// Reports scripts that do not exist, or that could destroy the data or addresses of an in-use machine.
-fn script_blockers(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
-    let missing = unknown_tests(&job.tests, scripts).map(|test| {
+fn script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
+    let missing = unknown_tests(tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
         blocker(message, hint)
@@ -342,13 +327,9 @@ fn script_blockers(job: &JobSpec, scripts: &[Script]) -> Vec<Problem> {
 }
 
 /// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
-fn service_blocker(
-    machine: &Machine,
-    is_started: bool,
-    hosts: &BTreeSet<String>,
-) -> Option<String> {
+fn service_blocker(machine: &Machine, resumes: bool, hosts: &BTreeSet<String>) -> Option<String> {
     let has_valid_status = machine.status == NodeStatus::Deployed
-        || is_started && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
+        || resumes && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
     Some(if !has_valid_status {
         format!("it is {}", machine.status_name)
     } else if let Some(reason) = power_off_blocker(machine, hosts) {
@@ -372,7 +353,7 @@ fn power_off_blocker(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'st
     }
 }
 
-fn blocker_problem(machine: &Machine, reason: &str) -> Problem {
+fn machine_blocker(machine: &Machine, reason: &str) -> Problem {
     let message = format!("{} cannot be serviced: {reason}", machine.hostname);
     let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
     blocker(message, hint)
@@ -439,15 +420,15 @@ pub(super) fn unavailable_reason(
     options: &ServiceOptions,
 ) -> Option<String> {
     let annotations = &machine.workload_annotations;
-    let record = ServiceRecord::from_annotations(annotations);
-    let is_same_job =
-        |record: &ServiceRecord| record.job.is_same_as(&JobSpec::from_options(options));
+    let record = ServiceRecord::parse(annotations);
+    let job = JobSpec::from_options(options);
+    let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
     if machine.locked {
         Some("it is locked".to_owned())
     } else if !is_being_serviced(annotations) {
         let in_maintenance = snapshot.is_in_maintenance(machine);
         in_maintenance.then(|| "it is in maintenance".to_owned())
-    } else if options.selects_pool(owner) && record.as_ref().is_some_and(is_same_job) {
+    } else if options.selects_pool(owner) && is_same_job {
         None
     } else {
         let tests = record.map(|record| record.job.tests.join(", "));
@@ -499,12 +480,9 @@ mod tests {
         let sets: [ScriptSet; 1] = [serde_json::from_value(set).unwrap()];
         let old = script("Tue, 01 Dec 2026 10:00:00 +0000");
         let new = script("Thu, 03 Dec 2026 10:00:00 +0000");
-        let job_with = |test: &str| JobSpec {
-            tests: vec![test.to_owned()],
-            ..JobSpec::default()
-        };
-        assert!(is_for_other_hardware(&old, &job_with("firmware"), &sets));
-        assert!(!is_for_other_hardware(&new, &job_with("firmware"), &sets));
-        assert!(!is_for_other_hardware(&old, &job_with("bios-r740"), &sets));
+        let tests = |name: &str| [name.to_owned()];
+        assert!(is_for_other_hardware(&old, &tests("firmware"), &sets));
+        assert!(!is_for_other_hardware(&new, &tests("firmware"), &sets));
+        assert!(!is_for_other_hardware(&old, &tests("bios-r740"), &sets));
     }
 }

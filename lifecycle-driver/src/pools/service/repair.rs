@@ -8,7 +8,7 @@ use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::ServiceRun;
-use super::annotation::{JobSpec, SERVICE, ServiceRecord};
+use super::annotation::{JobSpec, ServiceRecord, clear_record};
 use super::job::ServiceJob;
 use super::options::ServiceOptions;
 use crate::pools::addresses;
@@ -34,7 +34,7 @@ pub(crate) fn interrupted_repair(
     machine: &Machine,
     now_ms: Millis,
 ) -> Option<(RepairStep, Vec<String>)> {
-    let record = ServiceRecord::from_annotations(&machine.workload_annotations)?;
+    let record = ServiceRecord::parse(&machine.workload_annotations)?;
     let other = ControllerId::parse(&record.holder);
     // For a controller in another process, only the lease shows whether it is still running.
     let is_expired = now_ms.saturating_sub(record.renewed_ms) >= LEASE_MS;
@@ -70,12 +70,8 @@ pub(crate) async fn run_repair_step(
         holder: own.id.to_string(),
         out_of_service: Mutex::default(),
     };
-    run_repair_job(&ServiceJob::new(
-        &service,
-        target.system_id,
-        target.hostname,
-    ))
-    .await
+    let job = ServiceJob::new(&service, target.system_id, target.hostname);
+    run_repair_job(&job).await
 }
 
 async fn run_repair_job(job: &ServiceJob<'_>) -> StepOutcome {
@@ -83,7 +79,7 @@ async fn run_repair_job(job: &ServiceJob<'_>) -> StepOutcome {
         Ok(machine) => machine,
         Err(error) => return StepOutcome::Failed(error),
     };
-    let previous = ServiceRecord::from_annotations(&machine.workload_annotations);
+    let previous = ServiceRecord::parse(&machine.workload_annotations);
     let previous = previous.filter(|record| record.job == job.service.job);
     match Box::pin(job.run(previous)).await {
         Err(error) if error.code() == OTHER_PROGRAM => StepOutcome::ClaimedByOther,
@@ -122,6 +118,5 @@ async fn abandon_job(job: &ServiceJob<'_>) -> Result<(), Error> {
 async fn clear_job(job: &ServiceJob<'_>) -> Result<(), Error> {
     job.set_hold(false).await?;
     job.service.set_out_of_service(&job.hostname, false);
-    let annotations = vec![(SERVICE, String::new())];
-    job.ctx.annotate(&job.system_id, annotations).await
+    clear_record(job.ctx, &job.system_id).await
 }

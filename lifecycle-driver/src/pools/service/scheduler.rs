@@ -2,8 +2,8 @@
 
 use std::future::pending;
 use std::ops::ControlFlow;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicI64, Ordering};
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::join_all;
@@ -12,7 +12,7 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, ms_of};
 use sdk_transport::{Error, ErrorKind};
 
-use super::annotation::{SERVICE, ServiceRecord, is_being_serviced};
+use super::annotation::{ServiceRecord, clear_record, is_being_serviced};
 use super::job::ServiceJob;
 use super::options::{ServiceOptions, ServicedPools};
 use super::preflight::{PendingJob, describe_unavailable, plan_service, unavailable_reason};
@@ -72,8 +72,8 @@ pub(super) async fn run_service(
         holder: own.id.to_string(),
         out_of_service: Mutex::default(),
     };
-    let (done, max_duration_s) = (count(plan.preview.done.iter()), plan.preview.most_s);
-    let skipped = run_jobs(&service, plan.pending, done, max_duration_s).await?;
+    let done = count(plan.preview.done.iter());
+    let skipped = run_jobs(&service, plan.pending, done, plan.preview.most_s).await?;
     machines.retain(|hostname| !skipped.contains(hostname));
     if !excess.is_empty() {
         let outcome = "no other server was touched";
@@ -98,8 +98,7 @@ async fn run_jobs(
     done: u32,
     max_duration_s: u32,
 ) -> Result<Vec<String>, Error> {
-    let previous = queue.iter().filter(|pending| pending.previous.is_some());
-    for pending in previous {
+    for pending in queue.iter().filter(|pending| pending.previous.is_some()) {
         service.set_out_of_service(&pending.hostname, true);
     }
     tokio::select! {
@@ -124,10 +123,7 @@ async fn wait_for_timeout(service: &ServiceRun<'_>, max_duration_s: u32) {
 }
 
 fn timeout_error(service: &ServiceRun<'_>) -> Error {
-    let out_of_service = service
-        .out_of_service
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner);
+    let out_of_service = service.lock_out_of_service();
     let names: Vec<&str> = out_of_service.iter().map(|hostname| &**hostname).collect();
     let now = match &*names {
         [] => "none is out of service now".to_owned(),
@@ -212,23 +208,19 @@ async fn wait_for_slot(
 async fn clear_finished(service: &ServiceRun<'_>, hostnames: &[String]) -> Result<(), Error> {
     let snapshot = service.read_snapshot().await?;
     for (machine, _) in snapshot.members() {
-        let record = ServiceRecord::from_annotations(&machine.workload_annotations);
+        let record = ServiceRecord::parse(&machine.workload_annotations);
         // Another controller may have started a different job on the machine.
         if hostnames.contains(&machine.hostname)
             && record.is_some_and(|record| record.job.is_same_as(&service.job))
         {
-            let annotations = vec![(SERVICE, String::new())];
-            service
-                .ctx
-                .annotate(&machine.system_id, annotations)
-                .await?;
+            clear_record(service.ctx, &machine.system_id).await?;
         }
     }
     Ok(())
 }
 
 /// Returns the reason to skip a machine that has left its pool or become unavailable since the call started.
-fn claimed_reason(
+fn late_skip_reason(
     service: &ServiceRun<'_>,
     snapshot: &Snapshot,
     next: &PendingJob,
@@ -237,9 +229,8 @@ fn claimed_reason(
         return Some(format!("it does not belong to {} any more", snapshot.name));
     };
     let is_claimed = is_being_serviced(&machine.workload_annotations);
-    let unavailable_for = unavailable_reason(snapshot, machine, owner, service.options);
-    unavailable_for
-        .or_else(|| is_claimed.then(|| "the same call of another program has it".to_owned()))
+    let reason = unavailable_reason(snapshot, machine, owner, service.options);
+    reason.or_else(|| is_claimed.then(|| "the same call of another program has it".to_owned()))
 }
 
 /// Waits until a slot is free and the other machines are ready. Returns a reason if `next` must be skipped.
@@ -251,7 +242,7 @@ async fn wait_for_others(
     let since_ms = AtomicI64::new(service.report.now_ms());
     let poll = async || {
         let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await?;
-        if let Some(reason) = claimed_reason(service, &snapshot, next) {
+        if let Some(reason) = late_skip_reason(service, &snapshot, next) {
             return Ok(ControlFlow::Break(Some(reason)));
         }
         let now_ms = service.report.now_ms();
@@ -299,7 +290,7 @@ async fn find_obstacle(
         Some((machine, owner, unready.await?))
     });
     let unready = join_all(others).await.into_iter().flatten().next();
-    let parallelism = service.options.parallelism();
+    let slots = service.options.parallelism();
     match (&snapshot.cluster.busy_reason, unready) {
         (Some(reason), _) => Obstacle::NotReady(String::new(), reason.clone()),
         (None, Some((machine, owner, reason))) => {
@@ -307,13 +298,11 @@ async fn find_obstacle(
             let reason = format!("{} of {pool}: {reason}", machine.hostname);
             Obstacle::NotReady(pool, reason)
         }
-        (None, None) if unavailable.len() >= parallelism => {
+        (None, None) if unavailable.len() >= slots => {
             let reason = format!("away already: {}", unavailable.join(", "));
             Obstacle::NotReady(String::new(), reason)
         }
-        (None, None) if unavailable.len() + running_ids.len() >= parallelism => {
-            Obstacle::NoFreeSlot
-        }
+        (None, None) if unavailable.len() + running_ids.len() >= slots => Obstacle::NoFreeSlot,
         (None, None) => Obstacle::None,
     }
 }
