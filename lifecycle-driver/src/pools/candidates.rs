@@ -49,10 +49,9 @@ impl Candidates {
     pub(super) fn explain_blockers(&self, blockers: &mut [Problem]) {
         let capacity_codes = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
-            if let Some(message) = without_tag(&problem.message) {
-                problem.message = message;
-                "change the document, or add a machine that the pool can use"
-                    .clone_into(&mut problem.hint);
+            if problem.args.contains_key("unusable_reason") {
+                let hint = "change the document, or add a machine that the pool can use";
+                hint.clone_into(&mut problem.hint);
             }
         }
         let mut problems = blockers.iter_mut();
@@ -143,17 +142,6 @@ impl Candidates {
         let machines = machines.collect();
         self.unusable = exclude_unusable(&requirements, machines, world);
     }
-}
-
-/// How the tag begins by which the engine is told which machines a pool can use. MAAS has no such tag.
-const USABLE_BY: &str = "usable-by-";
-
-/// What the engine says of a pool's own machine that lacks this tag, for people; nothing for any other text.
-pub(super) fn without_tag(text: &str) -> Option<String> {
-    let (before, after) = text.split_once(&format!(", pool now needs {USABLE_BY}"))?;
-    let (machine, _) = before.rsplit_once(" has ")?;
-    let rest = after.find(',').map_or("", |end| &after[end..]);
-    Some(format!("{machine} could not come back{rest}"))
 }
 
 const MAX_LISTED_NAMES: usize = 5;
@@ -286,7 +274,7 @@ fn exclude_unusable(
     world: &mut World,
 ) -> BTreeMap<String, BTreeSet<String>> {
     let mut reasons: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    let mut refused: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut unusable: BTreeMap<&str, BTreeMap<String, String>> = BTreeMap::new();
     for observed in &world.observed.machines {
         let Some(mut candidate) = machines.remove(&*observed.system_id) else {
             continue;
@@ -296,31 +284,17 @@ fn exclude_unusable(
         let fitting = requirements.iter().zip(specs);
         for (requirements, _) in fitting.filter(|(_, spec)| observed.fits(spec)) {
             if let Some(reason) = requirements.refusal(&mut candidate) {
+                let of_pool = unusable.entry(&requirements.pool.name).or_default();
+                of_pool.insert(machine.system_id.clone(), reason.clone());
                 let hostnames = reasons.entry(reason).or_default();
                 hostnames.insert(machine.hostname.clone());
-                let of_pool = refused.entry(&*requirements.pool.name).or_default();
-                of_pool.insert(&*machine.system_id);
             }
         }
     }
-    // Pools that ask for the same are planned as one: they keep asking for the same.
-    let mut alike: BTreeMap<BTreeSet<&str>, Vec<&str>> = BTreeMap::new();
-    for (pool, machines) in refused {
-        alike.entry(machines).or_default().push(pool);
-    }
-    for (refused, pools) in alike {
-        let tag = format!("{USABLE_BY}{}", pools.join("-"));
-        for machine in &mut world.observed.machines {
-            if !refused.contains(&*machine.system_id) {
-                machine.tags.push(tag.clone());
-            }
-        }
-        let specs = world.desired.clusters.iter_mut();
-        for spec in specs.flat_map(|it| &mut it.workers) {
-            if pools.contains(&&*spec.id) {
-                spec.tags.push(tag.clone());
-            }
-        }
+    // `fits` reads this field, so it is set only after the loop.
+    let clusters = world.desired.clusters.iter_mut();
+    for spec in clusters.flat_map(|cluster| &mut cluster.workers) {
+        spec.unusable_machines = unusable.remove(&*spec.id).unwrap_or_default();
     }
     reasons
 }

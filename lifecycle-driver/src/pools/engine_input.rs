@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::{
-    ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Explain, Millis, Node, Owner,
-    Timings, Tri, World,
+    ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Timings, Tri,
+    World, cluster_pool_key,
 };
 use maas_client::{Machine, NodeStatus};
 
@@ -18,7 +18,6 @@ use super::store::annotations::{
     parse_timestamp,
 };
 use super::store::ownership::{RELEASE_STATUSES, is_running};
-use crate::Problem;
 use crate::inventory::to_engine_machine;
 use crate::status::count;
 
@@ -54,6 +53,13 @@ pub(super) fn build_world(
             observed.excluded = exclusion(snapshot, machine);
         }
         world.observed.machines.push(observed);
+    }
+    for (machine, owner) in snapshot.members() {
+        let node = owner.node.iter();
+        let node = node.map(|node| cluster_pool_key(&snapshot.name, node));
+        for key in node.chain([machine.system_id.clone()]) {
+            world.display_names.insert(key, machine.hostname.clone());
+        }
     }
     let members = snapshot.members();
     let nodes = members.filter_map(|(machine, owner)| build_node(snapshot, machine, owner, state));
@@ -179,54 +185,4 @@ pub(super) fn spec_for_repair(desired: &DesiredState, snapshot: &Snapshot) -> Cl
         }
     }
     spec
-}
-
-/// Host names by system id, and by the engine's names.
-pub(super) struct Hostnames<'a>(BTreeMap<&'a str, &'a str>);
-
-pub(super) fn hostname_table(snapshot: &Snapshot) -> Hostnames<'_> {
-    let names = snapshot.members().flat_map(|(machine, owner)| {
-        let names = owner.node.iter().chain([&machine.system_id]);
-        names.map(|name| (&**name, &*machine.hostname))
-    });
-    Hostnames(names.collect())
-}
-
-impl Hostnames<'_> {
-    fn of<'b>(&'b self, name: &'b str) -> &'b str {
-        self.0.get(name).copied().unwrap_or(name)
-    }
-
-    /// A sentence with host names. What stands behind a slash is the name of something else, such as a pod.
-    fn sentence(&self, text: &str) -> String {
-        let is_name = |c: char| c.is_ascii_alphanumeric() || "-/".contains(c);
-        let parts = text.split_inclusive(|c| !is_name(c)).map(|part| {
-            let name = part.trim_end_matches(|c| !is_name(c));
-            [self.of(name), &part[name.len()..]].concat()
-        });
-        parts.collect()
-    }
-
-    /// `cluster/pool/node` with the host name.
-    fn subject(&self, text: &str) -> String {
-        match text.rsplit_once('/') {
-            Some((pool, node)) => format!("{pool}/{}", self.of(node)),
-            None => text.to_owned(),
-        }
-    }
-
-    pub(super) fn name_machines(&self, explain: &mut [Explain]) {
-        for said in explain {
-            said.message = self.sentence(&said.message);
-            said.subject = self.subject(&said.subject);
-        }
-    }
-
-    pub(super) fn named(&self, problem: Problem) -> Problem {
-        Problem {
-            message: self.sentence(&problem.message),
-            path: self.subject(&problem.path),
-            ..problem
-        }
-    }
 }

@@ -13,7 +13,7 @@ use sdk_transport::{Error, ErrorKind, write_escaped, write_line};
 use super::codes::LEFT_ALONE;
 use super::context::Context;
 use super::desired::PoolsFile;
-use super::engine_input::{build_world, hostname_table};
+use super::engine_input::build_world;
 use super::execute::testing::test_duration_warning;
 use super::guard::{is_in_service, released_ids, with_affected_machines, with_allocations};
 use super::losses::without_repairs;
@@ -178,8 +178,7 @@ pub(super) fn preview_with_options<'a>(
         reserve_members(document, &mut world, false);
         state.candidates.restrict(document, &snapshot, &mut world);
         let mut plan = preview(&world, None, &options);
-        let mut decision = decide(&world);
-        hostname_table(&snapshot).name_machines(&mut decision.explain);
+        let decision = decide(&world);
         let released = released_ids(plan.steps.iter().flat_map(|step| &step.actions));
         let machines = before.machines.iter();
         let machines = machines.filter(|it| released.contains(&*it.system_id));
@@ -216,8 +215,6 @@ pub(super) fn preview_with_options<'a>(
             (after.unwrap_or(u32::MAX), actions.join(", "))
         });
         let blockers = plan.blockers.iter().cloned().map(Problem::from);
-        let hostnames = hostname_table(&snapshot);
-        let blockers = blockers.map(|problem| hostnames.named(problem));
         let missing = missing.into_iter().chain(unsupported).chain(no_access);
         let missing = missing.chain(foreign).chain(unusable);
         let missing = missing.chain(unlisted_pools_problem(file, &snapshot));

@@ -9,7 +9,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use super::codes::STUCK;
 use super::context::{Context, may_succeed_later};
 use super::desired::DesiredState;
-use super::engine_input::{build_world, hostname_table, spec_for_repair};
+use super::engine_input::{build_world, spec_for_repair};
 use super::execute::Executor;
 use super::execute::release::{drop_lease, release_own_allocations, renew_leases};
 use super::guard::Guard;
@@ -201,13 +201,12 @@ pub(super) fn plan_tick(
         node.ready.is_true() && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
     }));
     let losses = &mut state.losses;
-    let mut decision = match is_repair_only {
+    let decision = match is_repair_only {
         true => decide(&world),
         false => losses.decide(&ctx.limits, desired, &snapshot, &mut world),
     };
     let awaits_member = document.is_some_and(|it| is_member_returning(it, &snapshot, &decision));
     state.observer.record_plan(up_to_date, awaits_member);
-    hostname_table(&snapshot).name_machines(&mut decision.explain);
     state.memory.update(&decision);
     let cluster = decision.status.clusters.get(&desired.spec.id);
     let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));

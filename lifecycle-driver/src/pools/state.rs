@@ -2,7 +2,7 @@
 
 use lifecycle_core::{Decision, Millis, Verdict};
 
-use super::candidates::{Candidates, without_tag};
+use super::candidates::Candidates;
 use super::context::{Context, ReportOnce};
 use super::execute::release::Releases;
 use super::guard::AgreementOverrun;
@@ -56,7 +56,6 @@ impl ReconcileState {
         let waits = decision.explain.iter();
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);
         let waits = waits.map(|entry| format!("{}: {}", entry.subject, entry.message));
-        let waits = waits.map(|text| without_tag(&text).unwrap_or(text));
         let waits = self.releases.refusals().chain(waits);
         waits.chain(self.candidates.reasons()).collect()
     }
