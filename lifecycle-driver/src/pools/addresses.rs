@@ -1,8 +1,7 @@
 //! Protects the automatic IP addresses of a deployed machine against failed tests.
 //!
 //! MAAS releases them when the machine powers off in Failed testing, although the installed system keeps using them.
-//! MAAS cannot assign them to a deployed machine again, so a released address is reserved until the machine itself is
-//! released.
+//! MAAS cannot reassign them to a deployed machine, so they are reserved until the machine itself is released.
 
 use std::collections::BTreeSet;
 
@@ -36,8 +35,7 @@ async fn write_annotation(
 
 /// Returns the IP addresses that a machine's installed system uses.
 ///
-/// These are its addresses in MAAS, and those that its machine pool has reserved for it because MAAS released them
-/// after a failed test.
+/// These are its addresses in MAAS, and any that its pool reserved after MAAS released them in a failed test.
 #[must_use]
 pub fn addresses_of(machine: &Machine) -> Vec<String> {
     let reserved = read_annotation(machine, RESERVED_ADDRESSES).into_iter();
@@ -81,16 +79,14 @@ pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
     }
     let current = addresses_of(machine);
     let tracked = read_annotation(machine, ADDRESSES).into_iter();
-    tracked
-        .filter(|address| !current.iter().any(|it| it == address))
-        .collect()
+    let is_lost = |address: &&str| !current.iter().any(|it| it == address);
+    tracked.filter(is_lost).collect()
 }
 
 /// Reserves each tracked address that MAAS has released, and reports it.
 ///
 /// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) names an address that can no longer be reserved. The machine must then
-/// stay off.
+/// [`StateConflict`](ErrorKind::StateConflict) if an address cannot be reserved. The machine must then stay off.
 pub(super) async fn reserve_released(
     ctx: &Context,
     machine: &Machine,

@@ -204,9 +204,8 @@ struct Candidate<'a> {
 impl Candidate<'_> {
     /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
     fn refusal(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
-        let facts = self
-            .facts
-            .filter(|it| it.has_image(&requirements.pool.image))?;
+        let image = &requirements.pool.image;
+        let facts = self.facts.filter(|facts| facts.has_image(image))?;
         let check = || {
             let check = facts.check(self.machine, &requirements.deployment);
             let is_cleared =

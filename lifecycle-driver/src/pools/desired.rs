@@ -46,8 +46,7 @@ impl PoolsFile {
     /// Reads a YAML or JSON file.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is unreadable or invalid. The error lists
-    /// every problem with its line.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is unreadable or invalid, with every problem.
     pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
         let (text, file) = read_file(path.as_ref())?;
         Self::parse(&text, &file)

@@ -290,8 +290,7 @@ impl AgreementOverrun {
         }
     }
 
-    /// Removes the actions that the saved plan does not cover. After an overrun, no new replacement starts, but those
-    /// in progress are finished.
+    /// Removes the actions that the saved plan does not cover. After an overrun, only started replacements continue.
     pub(super) fn filter_actions(
         &mut self,
         actions: &mut Vec<Action>,

@@ -141,9 +141,7 @@ async fn preserved_disk_names(
     let comment = ctx.maas.tags().get(tag).await?.comment;
     let records = parse_records(&comment).into_iter();
     let records = records.filter(|record| record.pool == tag);
-    let disks: BTreeSet<String> = records
-        .flat_map(|record| record.keeps.into_keys())
-        .collect();
+    let disks = BTreeSet::from_iter(records.flat_map(|record| record.keeps.into_keys()));
     Ok(Some(disks.into_iter().collect()))
 }
 

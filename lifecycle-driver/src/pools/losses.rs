@@ -77,8 +77,7 @@ pub(super) struct Losses {
     baseline: BTreeSet<Allocation>,
     /// The machines that have been allowed to leave, each with whether it counts towards the limit.
     admitted: BTreeMap<Allocation, bool>,
-    /// Up-to-date members that have been unhealthy. If one recovers after its replacement was deployed, the surplus is
-    /// part of that repair.
+    /// Up-to-date members that have been unhealthy. If one recovers after its replacement, the surplus is no loss.
     were_unhealthy: BTreeSet<Allocation>,
     refusal: Option<Error>,
 }
@@ -219,14 +218,12 @@ impl Losses {
         actions: &[Action],
     ) -> Vec<Member<'a>> {
         let nodes = world.observed.nodes.iter();
-        let nodes: BTreeMap<&str, &Node> = nodes
-            .filter_map(|node| Some((node.system_id.as_deref()?, node)))
-            .collect();
+        let nodes = nodes.filter_map(|node| Some((node.system_id.as_deref()?, node)));
+        let nodes: BTreeMap<&str, &Node> = nodes.collect();
         let victims = actions.iter().filter_map(|it| removal_target(it, snapshot));
         let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
-        let present = snapshot
-            .members()
-            .filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
+        let members = snapshot.members();
+        let present = members.filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
         let members = present.map(|(machine, owner)| {
             let (allocation, annotations) = (allocation(machine), &machine.workload_annotations);
             let pool = owner.pool.as_deref().unwrap_or_default();

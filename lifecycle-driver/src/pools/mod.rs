@@ -1,7 +1,6 @@
 //! Machine pools on MAAS, managed by the lifecycle engine without Palette.
 //!
-//! MAAS stores all state: the agent name and the workload annotations of a machine identify its pool, so any process
-//! can resume an operation.
+//! All state is stored in MAAS, in agent names and workload annotations, so any process can resume an operation.
 
 mod addresses;
 mod admin;
@@ -150,8 +149,7 @@ impl PoolDriver {
         self
     }
 
-    /// Sets a ready check, which runs for every deployed machine at each poll. A rolling update waits for machines
-    /// that are not ready.
+    /// Sets a ready check for every deployed machine, which runs at each poll. Rolling updates wait for it to pass.
     #[must_use]
     pub fn is_ready<W>(mut self, check: impl Fn(NodeSeen) -> W + Send + Sync + 'static) -> Self
     where

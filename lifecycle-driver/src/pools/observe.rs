@@ -320,9 +320,7 @@ impl Observer {
             _ => true,
         };
         let changes = status.changes(&self.last_status).into_iter();
-        changes
-            .filter(is_reported)
-            .for_each(|change| report.emit(change));
+        changes.filter(is_reported).for_each(|it| report.emit(it));
         self.last_status = status.clone();
     }
 

@@ -64,8 +64,7 @@ pub struct PoolsPreview {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub in_use: u32,
-    /// The saved plan, which limits the machines that a later `apply` may allocate and release. Absent if the plan is
-    /// not feasible.
+    /// The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible.
     pub agreement: Option<Agreement>,
 }
 
@@ -190,23 +189,27 @@ pub(super) fn preview_with_options<'a>(
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
         let agreement = with_affected_machines(agreement, &snapshot, is_released);
         let agreement = with_allocations(agreement, &plan);
-        let untimed_tests = test_duration_warning(&file.document, &plan);
+        let mut warnings: Vec<Problem> = snapshot.unassigned_warnings().collect();
+        warnings.extend(snapshot.foreign_warnings());
+        warnings.extend(skipped_machine_warnings(&decision));
+        warnings.extend(test_duration_warning(&file.document, &plan));
         let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
         let (unusable, ignored): (Vec<Problem>, Vec<Problem>) =
             ignored.partition(Problem::is_error);
         let lost = check_preserved_disks(ctx, file, &snapshot, &releases).await?;
         let (lost, unknown_disks): (Vec<Problem>, Vec<Problem>) =
             lost.into_iter().partition(Problem::is_error);
-        let unmanaged_pods = unmanaged_pods_warning(&snapshot, &releases).await?;
-        let unreadable = drain_permission_warnings(&snapshot, &releases).await?;
+        warnings.extend(ignored.into_iter().chain(unknown_disks));
+        warnings.extend(unmanaged_pods_warning(&snapshot, &releases).await?);
+        warnings.extend(drain_permission_warnings(&snapshot, &releases).await?);
         // An empty plan releases no machine, so it has no such risk.
         let risk = redeployment_risk(&file.document);
         plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
         let hostnames = snapshot.machines.iter();
         let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
-        let nodes = snapshot
-            .members()
-            .filter_map(|(machine, owner)| Some((owner.node.clone()?, machine.hostname.clone())));
+        let members = snapshot.members();
+        let nodes =
+            members.filter_map(|(it, owner)| Some((owner.node.clone()?, it.hostname.clone())));
         let described = describe_actions(&plan, &hostnames.chain(nodes).collect());
         let start = plan.steps.first().map_or(0, |step| step.at_ms);
         let steps = described.steps.iter().map(|step| {
@@ -224,7 +227,7 @@ pub(super) fn preview_with_options<'a>(
         let in_use = count(snapshot.member_machines().filter(|it| is_in_service(it)));
         let limited = without_repairs(&agreement, &snapshot);
         let max_lost = file.document.max_lost;
-        let too_many = ctx.limits.limit_warning(Some(&limited), in_use, max_lost);
+        warnings.extend(ctx.limits.limit_warning(Some(&limited), in_use, max_lost));
         Ok(PoolsPreview {
             name: file.document.name.clone(),
             feasible,
@@ -233,17 +236,7 @@ pub(super) fn preview_with_options<'a>(
             releases,
             got_by: describe_existing_machines(&snapshot),
             blockers,
-            warnings: snapshot
-                .unassigned_warnings()
-                .chain(snapshot.foreign_warnings())
-                .chain(skipped_machine_warnings(&decision))
-                .chain(untimed_tests)
-                .chain(ignored)
-                .chain(unknown_disks)
-                .chain(unmanaged_pods)
-                .chain(unreadable)
-                .chain(too_many)
-                .collect(),
+            warnings,
             steps: steps.collect(),
             plan,
         })

@@ -99,8 +99,7 @@ impl Readiness {
 
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Starts a hook for a member if it is due, after checking again that the caller owns the machine. Returns whether the
-/// hook has succeeded.
+/// Starts a member's hook if it is due and the caller still owns the machine. Returns whether it has succeeded.
 pub(super) async fn run_hook(
     tick: Tick<'_>,
     runs: &mut HookRuns,

@@ -73,9 +73,8 @@ pub(super) fn apply_size_overrides(
             continue;
         };
         let document_size = document_sizes.get(&pool.name).copied().unwrap_or(pool.size);
-        let entry = sizes
-            .get(&pool.name)
-            .filter(|it| it.document_size == document_size);
+        let entry = sizes.get(&pool.name);
+        let entry = entry.filter(|entry| entry.document_size == document_size);
         let wanted = entry.and_then(|it| it.size);
         let size = wanted.unwrap_or(document_size).clamp(min, max);
         is_scaled |= size != pool.size;
@@ -146,10 +145,8 @@ pub(super) async fn save_size_overrides(
         let (min, max) = pool.bounds()?;
         let document_size = desired.document_sizes.get(&pool.name).copied();
         let document_size = document_size.unwrap_or(pool.size);
-        let known = known
-            .get(&pool.name)
-            .copied()
-            .filter(|it| it.document_size == document_size);
+        let known = known.get(&pool.name).copied();
+        let known = known.filter(|entry| entry.document_size == document_size);
         let unchanged = known.filter(|it| (it.min, it.max) == (min, max));
         let changed = SizeOverride {
             min,

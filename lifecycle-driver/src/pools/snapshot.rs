@@ -72,8 +72,7 @@ impl Snapshot {
     /// Checks that these machine pools are not entirely another user's.
     ///
     /// # Errors
-    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) names the machines and their owners. `consequence` says what
-    /// is not done.
+    /// [`Forbidden`](ErrorKind::Forbidden) names the machines and their owners. `consequence` says what is not done.
     pub(super) fn check_owner(&self, consequence: &str) -> Result<(), Error> {
         match self.is_foreign() {
             true => Err(self.foreign.forbidden_error(consequence)),
@@ -356,8 +355,7 @@ impl Snapshot {
     /// The members that accept annotations. A setting for the whole document is read from any of them.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or belong to other users. `consequence` says what
-    /// is not done.
+    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or foreign. `consequence` says what is not done.
     pub(super) fn annotatable(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
         self.check_owner(consequence)?;
         let unlocked: Vec<&Machine> = self.member_machines().filter(|it| !it.locked).collect();

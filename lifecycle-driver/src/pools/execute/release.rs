@@ -67,15 +67,10 @@ impl Releases {
     }
 
     /// Records a release request, with the error if MAAS refused it.
-    pub(crate) fn record_attempt(
-        &mut self,
-        machine: &Machine,
-        refusal: Option<&Error>,
-        now: Millis,
-    ) {
+    pub(crate) fn record_attempt(&mut self, machine: &Machine, error: Option<&Error>, now: Millis) {
         let pending = self.pending.entry(machine.system_id.clone());
         let pending = pending.or_insert_with(|| PendingRelease::new(machine, now));
-        pending.record_attempt(machine, refusal, now);
+        pending.record_attempt(machine, error, now);
     }
 
     /// Returns a sentence for each machine that MAAS refuses to release.
@@ -172,9 +167,8 @@ pub(super) async fn begin_drain(
     let renewed_ms = parse_timestamp(&now.workload_annotations, RENEWED).unwrap_or(since);
     let is_renewed = renewed_ms.saturating_add(RENEW_INTERVAL_MS) > now_ms;
     let identity = lease.annotations(report);
-    let is_holder = identity
-        .iter()
-        .all(|(key, value)| now.workload_annotations.get(*key) == Some(value));
+    let has = |(key, value): &(&str, String)| now.workload_annotations.get(*key) == Some(value);
+    let is_holder = identity.iter().all(has);
     if is_holder && is_renewed && now.workload_annotations.contains_key(LEAVING) {
         return Ok(true);
     }

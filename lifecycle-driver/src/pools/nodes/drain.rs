@@ -62,8 +62,7 @@ impl Drains {
         Ok(Some(workers))
     }
 
-    /// Cordons and drains departing Nodes, and uncordons Nodes whose drain was cancelled. Returns whether any drain is
-    /// worth waiting for.
+    /// Cordons and drains departing Nodes, and uncordons the others. Returns whether a drain is worth waiting for.
     pub(crate) async fn drain_workers(
         &mut self,
         tick: Tick<'_>,
@@ -293,15 +292,10 @@ pub(crate) async fn drain_permission_warnings(
     let has_rules = managed.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
     let namespaces = has_rules.then_some(NAMESPACES);
     let wanted: Vec<&str> = DRAIN_RESOURCES.into_iter().chain(namespaces).collect();
-    let results = wanted
-        .iter()
-        .map(|kind| workers.api.is_allowed("list", kind));
-    let results = try_join_all(results).await?;
-    let missing = wanted
-        .into_iter()
-        .zip(results)
-        .filter(|(_, allowed)| !allowed);
-    let missing: Vec<&str> = missing.map(|(kind, _)| kind).collect();
+    let checks = wanted.iter().map(|it| workers.api.is_allowed("list", it));
+    let results = try_join_all(checks).await?;
+    let results = wanted.into_iter().zip(results);
+    let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));
     if !missing.is_empty() {
         let (file, missing) = (&workers.api.file, missing.join(", "));
         let message =

@@ -146,8 +146,7 @@ pub(super) async fn read_workers(
     })
 }
 
-/// Adds the Nodes to a snapshot, if the document has a kubeconfig. Returns a blocker if permissions are missing or the
-/// cluster is unsuitable.
+/// Adds the Nodes of the document's cluster to a snapshot. Returns a blocker for missing rights or a wrong cluster.
 pub(super) async fn check_cluster_access(
     file: &PoolsFile,
     snapshot: &mut Snapshot,
@@ -159,14 +158,11 @@ pub(super) async fn check_cluster_access(
     let mut pools = document.pools.iter();
     let deletes = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
     let required = &REQUIRED_PERMISSIONS[..REQUIRED_PERMISSIONS.len() - usize::from(!deletes)];
-    let results = required
-        .iter()
-        .map(|(verb, resource)| api.is_allowed(verb, resource));
-    let results = try_join_all(results).await?;
-    let missing = required.iter().zip(results).filter(|(_, allowed)| !allowed);
-    let missing: Vec<String> = missing
-        .map(|((verb, resource), _)| format!("{verb} {resource}"))
-        .collect();
+    let checks = required.iter();
+    let checks = checks.map(|(verb, resource)| api.is_allowed(verb, resource));
+    let results = required.iter().zip(try_join_all(checks).await?);
+    let missing = results.filter(|(_, allowed)| !allowed);
+    let missing = Vec::from_iter(missing.map(|((verb, resource), _)| format!("{verb} {resource}")));
     let error = if missing.is_empty() {
         match read_workers(&api, snapshot, Some(document)).await {
             Err(error) if error.kind() == ErrorKind::Refused => error,

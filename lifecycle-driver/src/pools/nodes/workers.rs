@@ -99,9 +99,8 @@ impl Workers {
                 continue;
             }
             let uids = worker.pods.iter().map(|pod| pod.metadata.uid.clone());
-            let first = initial_pods
-                .entry(system_id.clone())
-                .or_insert_with(|| uids.collect());
+            let entry = initial_pods.entry(system_id.clone());
+            let first = entry.or_insert_with(|| uids.collect());
             worker.pods.retain(|pod| first.contains(&pod.metadata.uid));
         }
     }
@@ -167,16 +166,11 @@ impl Workers {
 
     /// Returns the Nodes without a member. The engine deletes them once nothing can run there.
     pub(crate) fn leftover_nodes(&self) -> impl Iterator<Item = Node> {
-        self.left_over
-            .iter()
-            .map(|(engine_node, _)| engine_node.clone())
+        self.left_over.iter().map(|(node, _)| node.clone())
     }
 
     pub(super) fn find_node(&self, id: &str) -> Option<&core_v1::Node> {
-        let left_over = self
-            .left_over
-            .iter()
-            .map(|(engine_node, node)| (&engine_node.id, node));
+        let left_over = self.left_over.iter().map(|(it, node)| (&it.id, node));
         let workers = self.by_machine.values().map(|it| (&it.id, &it.node));
         let mut all = workers.chain(left_over);
         all.find(|(node_id, _)| *node_id == id)

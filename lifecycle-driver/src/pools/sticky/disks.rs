@@ -128,9 +128,7 @@ pub(crate) fn select_disks(
         record: DiskRecord {
             machine: machine.system_id.clone(),
             pool: preserved.tag.to_owned(),
-            keeps: record
-                .map(|record| record.keeps.clone())
-                .unwrap_or_default(),
+            keeps: record.map(|it| it.keeps.clone()).unwrap_or_default(),
             others: BTreeSet::new(),
         },
     };
@@ -362,9 +360,8 @@ pub(super) async fn read_disk_selection(
     machine: &Machine,
     preserved: PreservedDisks<'_>,
 ) -> Result<Result<DiskSelection, Error>, Error> {
-    let comment = read_tag_comment(ctx, preserved.tag)
-        .await?
-        .unwrap_or_default();
+    let comment = read_tag_comment(ctx, preserved.tag).await?;
+    let comment = comment.unwrap_or_default();
     Ok(select_disks(machine, preserved, &comment))
 }
 

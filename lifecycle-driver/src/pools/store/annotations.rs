@@ -99,11 +99,8 @@ pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str)
 }
 
 pub(crate) fn to_holder(owner: &Owner) -> Holder {
-    let parts = [&owner.cluster]
-        .into_iter()
-        .chain(&owner.pool)
-        .chain(&owner.node);
-    let parts: Vec<&str> = parts.map(String::as_str).collect();
+    let mut parts = vec![owner.cluster.as_str()];
+    parts.extend(owner.pool.iter().chain(&owner.node).map(String::as_str));
     Holder {
         owner: None,
         annotations: BTreeMap::from([(NODE_ANNOTATION.to_owned(), parts.join("/"))]),

@@ -119,9 +119,7 @@ pub(crate) fn other_lease_holder(
 ) -> Option<ControllerId> {
     let annotations = &machine.workload_annotations;
     let since = parse_timestamp(annotations, LEAVING)?;
-    let other = annotations
-        .get(BY)
-        .and_then(|text| ControllerId::parse(text))?;
+    let other = ControllerId::parse(annotations.get(BY)?)?;
     let renewed = parse_timestamp(annotations, RENEWED).map_or(since, |renewed| renewed.max(since));
     let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended();
     (other != *own && is_alive).then_some(other)
