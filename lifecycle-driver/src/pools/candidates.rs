@@ -18,6 +18,14 @@ use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
 use super::store::read_tag_comment;
 use crate::Problem;
 
+const MAX_LISTED_NAMES: usize = 5;
+/// An allocated machine is released after this many transient deployment errors.
+const MAX_DEPLOY_REFUSALS: u32 = 3;
+/// How long images and free addresses are cached.
+const FACTS_TTL_MS: Millis = 300_000;
+/// Codes of deployment problems that end when the machine is released.
+const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
+
 /// The data about free and outdated machines that is kept between ticks.
 #[derive(Default)]
 pub(super) struct Candidates {
@@ -144,10 +152,6 @@ impl Candidates {
     }
 }
 
-const MAX_LISTED_NAMES: usize = 5;
-/// An allocated machine is released after this many transient deployment errors.
-const MAX_DEPLOY_REFUSALS: u32 = 3;
-
 /// Whether MAAS cannot deploy this particular machine, for example because it is locked or has no root filesystem.
 pub(super) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
     matches!(verb, Verb::Deploy { .. }) && is_permanent(error)
@@ -175,11 +179,6 @@ fn candidate_machines<'a>(
     free.chain(outdated).collect()
 }
 
-/// How long images and free addresses are cached.
-const FACTS_TTL_MS: Millis = 300_000;
-/// Codes of deployment problems that end when the machine is released.
-const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
-
 /// The requirements of a pool that the engine cannot evaluate.
 struct PoolRequirements<'a> {
     pool: &'a MachinePool,
@@ -190,34 +189,6 @@ struct PoolRequirements<'a> {
     tag: String,
     /// The tag's comment, if the pool preserves disks.
     comment: Option<String>,
-}
-
-/// A machine with its cached deployment checks. Many pools have the same deployment options.
-struct Candidate<'a> {
-    machine: &'a Machine,
-    /// The pool that is about to release the machine. Absent for a free machine.
-    leaving_pool: Option<&'a str>,
-    facts: Option<&'a DeployFacts>,
-    cache: BTreeMap<usize, Option<String>>,
-}
-
-impl Candidate<'_> {
-    /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
-    fn refusal(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
-        let image = &requirements.pool.image;
-        let facts = self.facts.filter(|facts| facts.has_image(image))?;
-        let check = || {
-            let check = facts.check(self.machine, &requirements.deployment);
-            let is_cleared =
-                |code: &str| self.leaving_pool.is_some() && CLEARED_BY_RELEASE.contains(&code);
-            let problems = check.problems.into_iter();
-            let fatal = problems.filter(|problem| problem.fatal && !is_cleared(&problem.code));
-            let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
-            (!fatal.is_empty()).then(|| fatal.join("; "))
-        };
-        let entry = self.cache.entry(requirements.cache_key);
-        entry.or_insert_with(check).clone()
-    }
 }
 
 impl PoolRequirements<'_> {
@@ -245,6 +216,34 @@ impl PoolRequirements<'_> {
             Some(hint) => format!("{} ({hint})", error.message()),
             None => error.message().to_owned(),
         })
+    }
+}
+
+/// A machine with its cached deployment checks. Many pools have the same deployment options.
+struct Candidate<'a> {
+    machine: &'a Machine,
+    /// The pool that is about to release the machine. Absent for a free machine.
+    leaving_pool: Option<&'a str>,
+    facts: Option<&'a DeployFacts>,
+    cache: BTreeMap<usize, Option<String>>,
+}
+
+impl Candidate<'_> {
+    /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
+    fn refusal(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
+        let image = &requirements.pool.image;
+        let facts = self.facts.filter(|facts| facts.has_image(image))?;
+        let check = || {
+            let check = facts.check(self.machine, &requirements.deployment);
+            let is_cleared =
+                |code: &str| self.leaving_pool.is_some() && CLEARED_BY_RELEASE.contains(&code);
+            let problems = check.problems.into_iter();
+            let fatal = problems.filter(|problem| problem.fatal && !is_cleared(&problem.code));
+            let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
+            (!fatal.is_empty()).then(|| fatal.join("; "))
+        };
+        let entry = self.cache.entry(requirements.cache_key);
+        entry.or_insert_with(check).clone()
     }
 }
 

@@ -102,21 +102,6 @@ pub(super) struct ReportOnce {
     messages: BTreeSet<String>,
 }
 
-/// Whether an error may come from a lost race or a temporary condition, so that the next tick should plan again.
-pub(super) fn may_succeed_later(error: &Error) -> bool {
-    error.is_retryable()
-        || error.code() == IN_MAINTENANCE
-        || matches!(
-            error.kind(),
-            ErrorKind::NoMatchingMachine
-                | ErrorKind::StateConflict
-                | ErrorKind::NotFound
-                | ErrorKind::OutcomeUnknown
-                | ErrorKind::ServerError
-                | ErrorKind::Unavailable
-        )
-}
-
 impl ReportOnce {
     pub(super) fn warn(&mut self, problem: Problem, report: &Reporter) {
         if self.messages.insert(problem.message.clone()) {
@@ -141,4 +126,19 @@ impl ReportOnce {
     pub(super) fn clear(&mut self) {
         self.messages.clear();
     }
+}
+
+/// Whether an error may come from a lost race or a temporary condition, so that the next tick should plan again.
+pub(super) fn may_succeed_later(error: &Error) -> bool {
+    error.is_retryable()
+        || error.code() == IN_MAINTENANCE
+        || matches!(
+            error.kind(),
+            ErrorKind::NoMatchingMachine
+                | ErrorKind::StateConflict
+                | ErrorKind::NotFound
+                | ErrorKind::OutcomeUnknown
+                | ErrorKind::ServerError
+                | ErrorKind::Unavailable
+        )
 }

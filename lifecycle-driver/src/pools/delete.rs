@@ -37,6 +37,16 @@ pub struct ReleasedPools {
     pub duration_s: u32,
 }
 
+impl ReleasedPools {
+    fn without_machines(name: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            machines: Vec::new(),
+            duration_s: 0,
+        }
+    }
+}
+
 impl fmt::Display for ReleasedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (name, machines) = (&self.name, self.machines.join(", "));
@@ -173,16 +183,6 @@ async fn drain_and_release(
         machines,
         duration_s: applied.duration_s,
     })
-}
-
-impl ReleasedPools {
-    fn without_machines(name: &str) -> Self {
-        Self {
-            name: name.to_owned(),
-            machines: Vec::new(),
-            duration_s: 0,
-        }
-    }
 }
 
 fn scaled_to_zero(file: &PoolsFile) -> PoolsFile {

@@ -35,18 +35,11 @@ pub struct PoolsFile {
     pub(super) document_sizes: DocumentSizes,
 }
 
-/// Wraps a document that was built in code. Its relative paths start at the current directory.
-impl From<PoolsDocument> for PoolsFile {
-    fn from(document: PoolsDocument) -> Self {
-        Self::new(document, Positions::default(), "")
-    }
-}
-
 impl PoolsFile {
     /// Reads a YAML or JSON file.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is unreadable or invalid, with every problem.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unreadable file, or with every problem.
     pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
         let (text, file) = read_file(path.as_ref())?;
         Self::parse(&text, &file)
@@ -116,6 +109,13 @@ impl PoolsFile {
     pub(super) fn to_spec(&self) -> Result<ClusterSpec, Error> {
         self.check()?;
         Ok(self.document.plan(&self.user_data()?))
+    }
+}
+
+/// Wraps a document that was built in code. Its relative paths start at the current directory.
+impl From<PoolsDocument> for PoolsFile {
+    fn from(document: PoolsDocument) -> Self {
+        Self::new(document, Positions::default(), "")
     }
 }
 
@@ -203,14 +203,6 @@ pub(super) struct Template {
     pub(super) sticky_tag: Option<String>,
 }
 
-impl Deref for Template {
-    type Target = MachinePool;
-
-    fn deref(&self) -> &MachinePool {
-        &self.pool
-    }
-}
-
 impl Template {
     pub(super) fn deploy_options(&self) -> DeployOptions {
         match &self.user_data {
@@ -232,6 +224,14 @@ impl Template {
             true => &[],
             false => &self.tests,
         }
+    }
+}
+
+impl Deref for Template {
+    type Target = MachinePool;
+
+    fn deref(&self) -> &MachinePool {
+        &self.pool
     }
 }
 

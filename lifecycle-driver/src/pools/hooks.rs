@@ -54,12 +54,6 @@ impl fmt::Display for Hook {
 #[derive(Clone, Default)]
 pub(super) struct Hooks(BTreeMap<Hook, HookFn>);
 
-impl fmt::Debug for Hooks {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_set().entries(self.0.keys()).finish()
-    }
-}
-
 impl Hooks {
     pub(super) fn set<W>(
         &mut self,
@@ -114,6 +108,12 @@ impl Hooks {
             });
         }
         Ok((requests, replies))
+    }
+}
+
+impl fmt::Debug for Hooks {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_set().entries(self.0.keys()).finish()
     }
 }
 
@@ -303,12 +303,6 @@ pub enum OperationItem {
 #[derive(Clone, Debug, Default)]
 pub struct HookReplies(Arc<Mutex<PendingReplies>>);
 
-#[derive(Debug, Default)]
-struct PendingReplies {
-    last: u32,
-    open: BTreeMap<u32, oneshot::Sender<Result<bool, Error>>>,
-}
-
 impl HookReplies {
     /// Sends the result of a hook, or its error message. The boolean matters only for `is_ready`.
     pub fn reply(&self, request: u32, result: Result<bool, String>) {
@@ -333,6 +327,12 @@ impl HookReplies {
         pending.open.insert(id, sender);
         (id, result)
     }
+}
+
+#[derive(Debug, Default)]
+struct PendingReplies {
+    last: u32,
+    open: BTreeMap<u32, oneshot::Sender<Result<bool, Error>>>,
 }
 
 /// An operation that yields hook requests as well as events.

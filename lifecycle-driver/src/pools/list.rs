@@ -29,11 +29,6 @@ use crate::reconcile::options::without_timeout;
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::{Look, WatchOptions};
 
-pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
-    Ok(snapshot.or_foreign().to_status_with_pause())
-}
-
 /// The statuses that a member can have.
 const MEMBER_STATUSES: [NodeStatus; 11] = [
     NodeStatus::Allocated,
@@ -48,6 +43,11 @@ const MEMBER_STATUSES: [NodeStatus; 11] = [
     RELEASE_STATUSES[2],
     RELEASE_STATUSES[3],
 ];
+
+pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    Ok(snapshot.or_foreign().to_status_with_pause())
+}
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
     let in_use = MachineFilter::new().status(MEMBER_STATUSES);

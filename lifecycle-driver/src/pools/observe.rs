@@ -17,6 +17,11 @@ use crate::reconcile::operation::Reporter;
 use crate::status::count;
 use crate::{EventKind, Look};
 
+/// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
+const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
+/// The number of event polls after which the machines are read anyway, because some changes produce no event.
+pub(super) const FULL_POLL_INTERVAL: u32 = 10;
+
 /// The read-only inputs of one tick of the reconcile loop.
 #[derive(Clone, Copy)]
 pub(super) struct Tick<'a> {
@@ -41,9 +46,6 @@ impl<'a> Tick<'a> {
         }
     }
 }
-
-/// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
-const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
 
 /// Reads the members and, given a spec, the free machines.
 pub(super) async fn read_snapshot(
@@ -202,9 +204,6 @@ async fn read_managed_workers(
     snapshot.cluster = found;
     Ok(snapshot)
 }
-
-/// The number of event polls after which the machines are read anyway, because some changes produce no event.
-pub(super) const FULL_POLL_INTERVAL: u32 = 10;
 
 /// Returns the system IDs in the events after `last_event_id`, and advances that ID.
 pub(super) async fn machines_with_new_events(

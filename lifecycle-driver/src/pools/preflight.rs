@@ -20,6 +20,12 @@ use crate::deletion::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::list_images;
 use crate::{Problem, inventory};
 
+/// The settings that `erase: secure` requires if the region erases every released machine.
+const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
+    ("disk_erase_with_secure_erase", true),
+    ("disk_erase_with_quick_erase", false),
+];
+
 /// Checks that the region supports the document and that the pools are not paused. Returns the members.
 pub(super) async fn check_preconditions(
     ctx: &Context,
@@ -107,12 +113,6 @@ fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
     let mut used = fields.into_iter().filter(|(_, is_used)| *is_used);
     used.next().map(|(field, _)| field)
 }
-
-/// The settings that `erase: secure` requires if the region erases every released machine.
-const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
-    ("disk_erase_with_secure_erase", true),
-    ("disk_erase_with_quick_erase", false),
-];
 
 /// Runs [`check_region`] for a preview, which reports a refusal as a blocker.
 pub(super) async fn region_blocker(

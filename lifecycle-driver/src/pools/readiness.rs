@@ -19,6 +19,8 @@ use super::store::ownership::is_running;
 use super::store::reload_if_owned;
 use crate::NodeSeen;
 
+const PORT_TIMEOUT: Duration = Duration::from_secs(5);
+
 /// The results of the last ready checks.
 #[derive(Default)]
 pub(super) struct Readiness {
@@ -96,8 +98,6 @@ impl Readiness {
         unready
     }
 }
-
-const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Starts a member's hook if it is due and the caller still owns the machine. Returns whether it has succeeded.
 pub(super) async fn run_hook(

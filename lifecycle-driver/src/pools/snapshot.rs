@@ -429,14 +429,6 @@ pub(super) struct Unready {
     pub(super) on_timeout: TimeoutAction,
 }
 
-/// The response to an in-use machine that stays unready for too long.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum TimeoutAction {
-    Keep,
-    Redeploy,
-    Replace,
-}
-
 impl Unready {
     /// Creates the state of a machine that has failed no check, and therefore never times out.
     pub(super) fn pending(reason: String, since_ms: Millis) -> Self {
@@ -464,4 +456,12 @@ impl Unready {
     pub(super) fn must_be_excluded(&self, now: Millis) -> bool {
         self.on_timeout == TimeoutAction::Replace && self.is_overdue(now)
     }
+}
+
+/// The response to an in-use machine that stays unready for too long.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TimeoutAction {
+    Keep,
+    Redeploy,
+    Replace,
 }

@@ -49,6 +49,18 @@ pub enum PoolsSource {
     File(PathBuf),
 }
 
+impl PoolsSource {
+    fn load(&self) -> Result<LoadedDocument, Error> {
+        let file = match self {
+            Self::Document(file) => (**file).clone(),
+            Self::File(path) => PoolsFile::read(path)?,
+        };
+        file.check()?;
+        let texts = file.user_data()?;
+        Ok((file, texts))
+    }
+}
+
 impl From<PoolsFile> for PoolsSource {
     fn from(file: PoolsFile) -> Self {
         Self::Document(Box::new(file))
@@ -63,18 +75,6 @@ impl From<PathBuf> for PoolsSource {
 
 /// A document with its user data by pool name.
 type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
-
-impl PoolsSource {
-    fn load(&self) -> Result<LoadedDocument, Error> {
-        let file = match self {
-            Self::Document(file) => (**file).clone(),
-            Self::File(path) => PoolsFile::read(path)?,
-        };
-        file.check()?;
-        let texts = file.user_data()?;
-        Ok((file, texts))
-    }
-}
 
 /// Reconciles until the operation is stopped. `repairs` can restrict it to repairs.
 pub(super) async fn run_continuously(

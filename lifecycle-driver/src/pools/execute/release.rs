@@ -28,6 +28,13 @@ use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
 use crate::reconcile::operation::Reporter;
 use crate::status::count;
 
+/// The delay after the first failure. It doubles with each further failure.
+const INITIAL_BACKOFF_MS: Millis = 30_000;
+const MAX_BACKOFF_MS: Millis = 300_000;
+/// Retries end after this time and [`MIN_ATTEMPTS`]. A BMC that restarts responds again by then.
+const GIVE_UP_AFTER_MS: Millis = 600_000;
+const MIN_ATTEMPTS: u32 = 3;
+
 /// The releases that this operation has requested.
 #[derive(Default)]
 pub(crate) struct Releases {
@@ -78,13 +85,6 @@ impl Releases {
         self.pending.values().filter_map(PendingRelease::refusal)
     }
 }
-
-/// The delay after the first failure. It doubles with each further failure.
-const INITIAL_BACKOFF_MS: Millis = 30_000;
-const MAX_BACKOFF_MS: Millis = 300_000;
-/// Retries end after this time and [`MIN_ATTEMPTS`]. A BMC that restarts responds again by then.
-const GIVE_UP_AFTER_MS: Millis = 600_000;
-const MIN_ATTEMPTS: u32 = 3;
 
 /// A machine that is still a member after a release request.
 struct PendingRelease {

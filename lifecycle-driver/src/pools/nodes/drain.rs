@@ -20,6 +20,16 @@ use crate::pools::observe::Tick;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{LEAVING, parse_timestamp};
 
+const MAX_LISTED_PODS: usize = 10;
+/// The resources that show attached volumes and blocking disruption budgets.
+const DRAIN_RESOURCES: [&str; 3] = [
+    "volumeattachments.storage.k8s.io",
+    "persistentvolumes",
+    "poddisruptionbudgets.policy",
+];
+/// Drain rules select pods by namespace labels.
+const NAMESPACES: &str = "namespaces";
+
 /// The drains in progress, by system ID.
 #[derive(Default)]
 pub(crate) struct Drains {
@@ -215,8 +225,6 @@ pub(crate) async fn drain_for_service(
     }))
 }
 
-const MAX_LISTED_PODS: usize = 10;
-
 /// Warns about pods without a controller on these machines. Nothing recreates them after the drain.
 pub(crate) async fn unmanaged_pods_warning(
     snapshot: &Snapshot,
@@ -264,16 +272,6 @@ fn describe_pod(pod: &Pod) -> String {
     let data = has_data.then_some(" with the data in its `emptyDir`");
     pod.metadata.full_name() + data.unwrap_or_default()
 }
-
-/// The resources that show attached volumes and blocking disruption budgets.
-const DRAIN_RESOURCES: [&str; 3] = [
-    "volumeattachments.storage.k8s.io",
-    "persistentvolumes",
-    "poddisruptionbudgets.policy",
-];
-
-/// Drain rules select pods by namespace labels.
-const NAMESPACES: &str = "namespaces";
 
 /// Warns about resources that the Kubernetes user cannot list. Drains then run without that information.
 pub(crate) async fn drain_permission_warnings(

@@ -39,7 +39,6 @@ const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("create", "pods/eviction"),
     ("delete", "pods"),
 ];
-
 pub(super) const GRANT_HINT: &str =
     "bind a ClusterRole with these rights to it; `kubectl auth can-i` asks for each";
 
@@ -47,6 +46,8 @@ const CONTROL_PLANE_LABELS: [&str; 2] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
 ];
+/// The prefix of a provider ID such as `maas:///default/p77gwg`.
+const PROVIDER_ID_PREFIX: &str = "maas://";
 
 fn document_pool<'d>(
     document: Option<&'d PoolsDocument>,
@@ -178,9 +179,6 @@ pub(super) async fn check_cluster_access(
     let problem = Problem::from_error(&error).at("/kubernetes/kubeconfig");
     Ok(Some(problem.located(&file.positions)))
 }
-
-/// The prefix of a provider ID such as `maas:///default/p77gwg`.
-const PROVIDER_ID_PREFIX: &str = "maas://";
 
 /// Returns the system ID in a Node's provider ID. IDs of other providers are ignored.
 fn provider_system_id(node: &Node) -> Option<&str> {

@@ -15,6 +15,13 @@ use crate::kubernetes::{ApiServer, core_v1};
 use crate::pools::store::annotations::{LEAVING, NODE_ANNOTATION};
 use crate::problem::tolerate;
 
+/// If `true`, the cluster autoscaler does not remove the Node.
+const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+/// The previous value of [`SCALE_DOWN_DISABLED`], possibly empty. If this annotation is absent, a user set that one.
+const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
+/// Nodes have no namespace, so their events are in `default`.
+const EVENTS_PATH: &str = "/api/v1/namespaces/default/events";
+
 /// The cause of a blocked drain, and the pods that it affects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DrainBlocker {
@@ -23,28 +30,6 @@ pub(crate) struct DrainBlocker {
     pub(super) pods: Vec<String>,
     /// Whether the kubelet is unreachable, so that pod termination is never confirmed.
     pub(crate) is_unreachable: bool,
-}
-
-/// The Nodes of one snapshot.
-pub(crate) struct Workers {
-    pub(super) api: ApiServer,
-    /// By system ID.
-    pub(super) by_machine: BTreeMap<String, Worker>,
-    /// Nodes whose machines have been released, in the engine's form and in that of Kubernetes.
-    pub(crate) left_over: Vec<(Node, core_v1::Node)>,
-}
-
-pub(super) struct Worker {
-    /// The engine's name for the node.
-    pub(super) id: String,
-    pub(super) node: core_v1::Node,
-    /// Whether the machine is being drained. Pods are read only then.
-    pub(super) is_leaving: bool,
-    /// The pods that must leave before the release.
-    pub(super) pods: Vec<Pod>,
-    pub(super) rules: PodRules,
-    /// The number of volumes that must then be detached.
-    pub(super) volumes: usize,
 }
 
 impl DrainBlocker {
@@ -57,34 +42,13 @@ impl DrainBlocker {
     }
 }
 
-/// Whether any controller cordoned the Node, as opposed to a user.
-pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
-    node.spec.unschedulable && node.metadata.annotations.contains_key(LEAVING)
-}
-
-/// Returns the patch that updates a Node's owner annotation and cordon, or `None` if both are correct.
-pub(super) fn cordon_patch(
-    node: &core_v1::Node,
-    owner: &str,
-    is_leaving: bool,
-    now: Millis,
-) -> Option<Value> {
-    let (mut annotations, mut spec) = (Map::new(), Map::new());
-    let annotated = node.metadata.annotations.get(NODE_ANNOTATION);
-    if annotated.is_none_or(|annotated| annotated != owner) {
-        annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
-    }
-    if is_leaving && !node.spec.unschedulable {
-        annotations.insert(LEAVING.to_owned(), now.to_string().into());
-        spec.insert("unschedulable".to_owned(), true.into());
-    } else if !is_leaving && is_cordoned_by_driver(node) {
-        annotations.insert(LEAVING.to_owned(), Value::Null);
-        spec.insert("unschedulable".to_owned(), Value::Null);
-    }
-    if annotations.is_empty() {
-        return None;
-    }
-    Some(json!({"metadata": {"annotations": annotations}, "spec": spec}))
+/// The Nodes of one snapshot.
+pub(crate) struct Workers {
+    pub(super) api: ApiServer,
+    /// By system ID.
+    pub(super) by_machine: BTreeMap<String, Worker>,
+    /// Nodes whose machines have been released, in the engine's form and in that of Kubernetes.
+    pub(crate) left_over: Vec<(Node, core_v1::Node)>,
 }
 
 impl Workers {
@@ -342,10 +306,48 @@ impl Workers {
     }
 }
 
-/// If `true`, the cluster autoscaler does not remove the Node.
-const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
-/// The previous value of [`SCALE_DOWN_DISABLED`], possibly empty. If this annotation is absent, a user set that one.
-const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
+pub(super) struct Worker {
+    /// The engine's name for the node.
+    pub(super) id: String,
+    pub(super) node: core_v1::Node,
+    /// Whether the machine is being drained. Pods are read only then.
+    pub(super) is_leaving: bool,
+    /// The pods that must leave before the release.
+    pub(super) pods: Vec<Pod>,
+    pub(super) rules: PodRules,
+    /// The number of volumes that must then be detached.
+    pub(super) volumes: usize,
+}
+
+/// Whether any controller cordoned the Node, as opposed to a user.
+pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
+    node.spec.unschedulable && node.metadata.annotations.contains_key(LEAVING)
+}
+
+/// Returns the patch that updates a Node's owner annotation and cordon, or `None` if both are correct.
+pub(super) fn cordon_patch(
+    node: &core_v1::Node,
+    owner: &str,
+    is_leaving: bool,
+    now: Millis,
+) -> Option<Value> {
+    let (mut annotations, mut spec) = (Map::new(), Map::new());
+    let annotated = node.metadata.annotations.get(NODE_ANNOTATION);
+    if annotated.is_none_or(|annotated| annotated != owner) {
+        annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
+    }
+    if is_leaving && !node.spec.unschedulable {
+        annotations.insert(LEAVING.to_owned(), now.to_string().into());
+        spec.insert("unschedulable".to_owned(), true.into());
+    } else if !is_leaving && is_cordoned_by_driver(node) {
+        annotations.insert(LEAVING.to_owned(), Value::Null);
+        spec.insert("unschedulable".to_owned(), Value::Null);
+    }
+    if annotations.is_empty() {
+        return None;
+    }
+    Some(json!({"metadata": {"annotations": annotations}, "spec": spec}))
+}
 
 /// Returns the annotations to patch, if any.
 fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Value> {
@@ -363,6 +365,3 @@ fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Valu
         _ => None,
     }
 }
-
-/// Nodes have no namespace, so their events are in `default`.
-const EVENTS_PATH: &str = "/api/v1/namespaces/default/events";

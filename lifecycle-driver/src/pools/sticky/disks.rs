@@ -25,6 +25,8 @@ use crate::problem::{if_found, tolerate};
 
 /// The start of a serialized record.
 const RECORD_PREFIX: &str = "{\"machine\":";
+/// How often to write a record that other controllers overwrite.
+const MAX_WRITE_ATTEMPTS: u32 = 10;
 
 /// The disks that a pool preserves on one machine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,6 +51,28 @@ pub(crate) enum DiskId {
     Entry(i64),
     /// The disk was hidden before its identity was recorded.
     Forgotten,
+}
+
+impl DiskId {
+    fn from_disk(disk: &BlockDevice, machine: &Machine) -> Result<Self, Error> {
+        let Some(identity) = disk.identity() else {
+            return Ok(Self::Entry(disk.id));
+        };
+        find_by_identity(&identity, machine)?;
+        Ok(Self::Identity(identity.to_string()))
+    }
+
+    fn find_in<'a>(
+        &self,
+        disks: &'a [BlockDevice],
+        machine: &'a Machine,
+    ) -> Result<Option<&'a BlockDevice>, Error> {
+        match self {
+            Self::Identity(text) => find_by_identity(&text.parse()?, machine),
+            Self::Entry(id) => Ok(disks.iter().find(|disk| disk.id == *id)),
+            Self::Forgotten => Ok(None),
+        }
+    }
 }
 
 /// Returns the records in a text, with their byte ranges.
@@ -91,9 +115,6 @@ fn with_record(text: &str, record: &DiskRecord) -> String {
     let gap = if rest.is_empty() { "" } else { "\n" };
     format!("{rest}{gap}{line}")
 }
-
-/// How often to write a record that other controllers overwrite.
-const MAX_WRITE_ATTEMPTS: u32 = 10;
 
 /// The disks to preserve on one machine.
 #[derive(Debug)]
@@ -186,28 +207,6 @@ pub(crate) fn select_disks(
     }
     selection.record.others = others.iter().map(|disk| disk.id).collect();
     Ok(selection)
-}
-
-impl DiskId {
-    fn from_disk(disk: &BlockDevice, machine: &Machine) -> Result<Self, Error> {
-        let Some(identity) = disk.identity() else {
-            return Ok(Self::Entry(disk.id));
-        };
-        find_by_identity(&identity, machine)?;
-        Ok(Self::Identity(identity.to_string()))
-    }
-
-    fn find_in<'a>(
-        &self,
-        disks: &'a [BlockDevice],
-        machine: &'a Machine,
-    ) -> Result<Option<&'a BlockDevice>, Error> {
-        match self {
-            Self::Identity(text) => find_by_identity(&text.parse()?, machine),
-            Self::Entry(id) => Ok(disks.iter().find(|disk| disk.id == *id)),
-            Self::Forgotten => Ok(None),
-        }
-    }
 }
 
 fn find_by_identity<'a>(

@@ -58,6 +58,43 @@ pub(crate) const ADDRESSES: &str = "palette-maas.addresses";
 pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
 /// A timestamp and the engine's memory as JSON.
 pub(super) const MEMORY: &str = "palette-maas.memory";
+/// The initial comment of a pool's tag.
+pub(crate) const POOL_COMMENT: &str = "These machines belong to a pool, and come back to it";
+/// The repair history, as JSON. The comment of a release repeats it, because that outlives the annotations.
+pub(crate) const REPAIR: &str = "palette-maas.repair";
+/// The reason for marking the machine broken once it has left its pool.
+pub(crate) const BROKEN: &str = "palette-maas.broken";
+/// How long the pools do not allocate a removed machine again.
+pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
+/// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
+const SNAPSHOT_KEYS: &[&str] = &[
+    ADDRESSES,
+    AGREED,
+    BY,
+    COMPLETE,
+    CREATED,
+    DOCUMENT,
+    ERASE,
+    JOINED,
+    LEAVING,
+    MEMORY,
+    NEW,
+    NODE_ANNOTATION,
+    NOTHING_KEPT,
+    PAUSED,
+    READMITTED,
+    REMOVED,
+    RENEWED,
+    RESERVED_ADDRESSES,
+    RESUMED,
+    REVISION,
+    SIZES,
+    STARTED,
+    TESTED,
+    WORKER,
+    BROKEN,
+    REPAIR,
+];
 
 /// Returns the MAAS agent name of a document's machines.
 pub(crate) fn agent_name(name: &str) -> String {
@@ -107,9 +144,6 @@ pub(crate) fn to_holder(owner: &Owner) -> Holder {
     }
 }
 
-/// The initial comment of a pool's tag.
-pub(crate) const POOL_COMMENT: &str = "These machines belong to a pool, and come back to it";
-
 /// Returns the tag that reserves machines for a `same_machine` pool.
 pub(crate) fn pool_tag(name: &str, pool: &str) -> String {
     format!("palette-maas_{name}_{pool}")
@@ -120,13 +154,6 @@ pub(crate) fn annotated_pool(machine: &Machine) -> String {
     let owner = parse_owner(&machine.workload_annotations);
     owner.and_then(|owner| owner.pool).unwrap_or_default()
 }
-
-/// The repair history, as JSON. The comment of a release repeats it, because that outlives the annotations.
-pub(crate) const REPAIR: &str = "palette-maas.repair";
-/// The reason for marking the machine broken once it has left its pool.
-pub(crate) const BROKEN: &str = "palette-maas.broken";
-/// How long the pools do not allocate a removed machine again.
-pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 
 /// Returns the tag that pauses pools which have no machine to annotate.
 pub(crate) fn pause_tag(name: &str) -> String {
@@ -140,22 +167,6 @@ pub(crate) fn format_comment(annotations: &[(&str, String)]) -> String {
         format!("{key}={value}")
     });
     annotations.collect::<Vec<_>>().join(" ")
-}
-
-impl DeploymentRecord {
-    pub(crate) fn to_comment(&self) -> String {
-        format_comment(&[
-            (NODE_ANNOTATION, self.node.clone()),
-            (REVISION, self.revision.clone()),
-        ])
-    }
-
-    pub(crate) fn from_event(description: &str) -> Option<Self> {
-        Some(Self {
-            node: parse_comment(description, NODE_ANNOTATION)?,
-            revision: parse_comment(description, REVISION)?,
-        })
-    }
 }
 
 /// Reads one annotation from an event description of the form `(user) - comment`.
@@ -173,35 +184,21 @@ pub(crate) struct DeploymentRecord {
     pub(crate) revision: String,
 }
 
-/// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
-const SNAPSHOT_KEYS: &[&str] = &[
-    ADDRESSES,
-    AGREED,
-    BY,
-    COMPLETE,
-    CREATED,
-    DOCUMENT,
-    ERASE,
-    JOINED,
-    LEAVING,
-    MEMORY,
-    NEW,
-    NODE_ANNOTATION,
-    NOTHING_KEPT,
-    PAUSED,
-    READMITTED,
-    REMOVED,
-    RENEWED,
-    RESERVED_ADDRESSES,
-    RESUMED,
-    REVISION,
-    SIZES,
-    STARTED,
-    TESTED,
-    WORKER,
-    BROKEN,
-    REPAIR,
-];
+impl DeploymentRecord {
+    pub(crate) fn to_comment(&self) -> String {
+        format_comment(&[
+            (NODE_ANNOTATION, self.node.clone()),
+            (REVISION, self.revision.clone()),
+        ])
+    }
+
+    pub(crate) fn from_event(description: &str) -> Option<Self> {
+        Some(Self {
+            node: parse_comment(description, NODE_ANNOTATION)?,
+            revision: parse_comment(description, REVISION)?,
+        })
+    }
+}
 
 /// Returns the annotations that a simulated region needs to show the same machine pools.
 ///

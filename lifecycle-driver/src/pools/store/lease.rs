@@ -31,57 +31,14 @@ pub(crate) const LEASE_MS: Millis = 300_000;
 const ANNOTATION_GRACE_MS: Millis = 120_000;
 /// The fingerprint of a controller that deletes the pools.
 pub(crate) const DELETION_FINGERPRINT: &str = "none";
+/// The numbers of this process's running operations.
+static ACTIVE: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
 
 /// Identifies an operation that changes pools, by its start time and `host/process.operation`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ControllerId {
     pub(crate) since_ms: Millis,
     pub(crate) instance: String,
-}
-
-/// The numbers of this process's running operations.
-static ACTIVE: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
-
-/// Keeps an operation in [`ACTIVE`] until it is dropped.
-#[derive(Debug)]
-struct Registration(u32);
-
-impl Drop for Registration {
-    fn drop(&mut self) {
-        let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
-        active.remove(&self.0);
-    }
-}
-
-/// The identity of a running operation of this process.
-#[derive(Clone, Debug)]
-pub(crate) struct ActiveController {
-    pub(crate) id: ControllerId,
-    _registration: Arc<Registration>,
-}
-
-/// Returns the host, the process ID and a random number, because containers can share the first two.
-fn process_name() -> String {
-    static RANDOM: LazyLock<u64> =
-        LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
-    let file = std::fs::read_to_string("/etc/hostname").ok();
-    let host = file.or_else(|| std::env::var("COMPUTERNAME").ok());
-    let host = host.as_deref().map_or("unknown", str::trim);
-    format!("{host}/{}.{}", std::process::id(), *RANDOM)
-}
-
-impl ActiveController {
-    pub(crate) fn register(since_ms: Millis) -> Self {
-        static NUMBER: AtomicU32 = AtomicU32::new(1);
-        let number = NUMBER.fetch_add(1, Ordering::Relaxed);
-        let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
-        active.insert(number);
-        let instance = format!("{}.{number}", process_name());
-        Self {
-            id: ControllerId { since_ms, instance },
-            _registration: Arc::new(Registration(number)),
-        }
-    }
 }
 
 impl ControllerId {
@@ -102,6 +59,48 @@ impl ControllerId {
         let is_active = number.parse().is_ok_and(|number| active.contains(&number));
         instance == process_name() && !is_active
     }
+}
+
+/// Keeps an operation in [`ACTIVE`] until it is dropped.
+#[derive(Debug)]
+struct Registration(u32);
+
+impl Drop for Registration {
+    fn drop(&mut self) {
+        let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        active.remove(&self.0);
+    }
+}
+
+/// The identity of a running operation of this process.
+#[derive(Clone, Debug)]
+pub(crate) struct ActiveController {
+    pub(crate) id: ControllerId,
+    _registration: Arc<Registration>,
+}
+
+impl ActiveController {
+    pub(crate) fn register(since_ms: Millis) -> Self {
+        static NUMBER: AtomicU32 = AtomicU32::new(1);
+        let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+        let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
+        active.insert(number);
+        let instance = format!("{}.{number}", process_name());
+        Self {
+            id: ControllerId { since_ms, instance },
+            _registration: Arc::new(Registration(number)),
+        }
+    }
+}
+
+/// Returns the host, the process ID and a random number, because containers can share the first two.
+fn process_name() -> String {
+    static RANDOM: LazyLock<u64> =
+        LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
+    let file = std::fs::read_to_string("/etc/hostname").ok();
+    let host = file.or_else(|| std::env::var("COMPUTERNAME").ok());
+    let host = host.as_deref().map_or("unknown", str::trim);
+    format!("{host}/{}.{}", std::process::id(), *RANDOM)
 }
 
 /// Formats the ID as an annotation value.

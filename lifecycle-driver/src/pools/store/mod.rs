@@ -14,6 +14,10 @@ use super::context::Context;
 use super::snapshot::Snapshot;
 use crate::problem::{if_found, tolerate};
 
+pub(super) const RELEASE_EVENT: &str = "User releasing node";
+/// The type of the MAAS event that contains the comment of a deployment.
+pub(super) const DEPLOYMENT_EVENT: &str = "User starting deployment";
+
 /// Reads a machine again, and returns it if it is still the same allocation. Other processes may share the API key.
 pub(super) async fn reload_if_owned(
     ctx: &Context,
@@ -107,10 +111,6 @@ pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<
     let found = if_found(ctx.maas.tags().get(tag).await)?;
     Ok(found.map(|tag| tag.comment))
 }
-
-pub(super) const RELEASE_EVENT: &str = "User releasing node";
-/// The type of the MAAS event that contains the comment of a deployment.
-pub(super) const DEPLOYMENT_EVENT: &str = "User starting deployment";
 
 /// Returns a machine's latest event of this type, if the caller caused it.
 pub(super) async fn last_own_event(

@@ -18,25 +18,19 @@ use super::annotations::{
 use crate::Problem;
 use crate::pools::codes::OTHER_USER;
 
+/// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
+pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
+    NodeStatus::Releasing,
+    NodeStatus::DiskErasing,
+    NodeStatus::FailedReleasing,
+    NodeStatus::FailedDiskErasing,
+];
+
 /// Looks up the MAAS user of an API key. Clones share the cached username.
 #[derive(Clone, Debug)]
 pub(crate) struct Identity {
     maas: Client,
     cached: Arc<Mutex<Caller>>,
-}
-
-/// The MAAS user whose API key the driver uses.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Caller {
-    /// `None` until it has been looked up.
-    username: Option<String>,
-}
-
-impl Caller {
-    /// Whether the caller owns this machine. Every membership decision uses this function.
-    pub(crate) fn owns(&self, machine: &Machine) -> bool {
-        machine.owner.is_some() && machine.owner == self.username
-    }
 }
 
 impl Identity {
@@ -81,6 +75,20 @@ impl Identity {
         let caller = Caller { username };
         *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = caller.clone();
         Ok(caller)
+    }
+}
+
+/// The MAAS user whose API key the driver uses.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Caller {
+    /// `None` until it has been looked up.
+    username: Option<String>,
+}
+
+impl Caller {
+    /// Whether the caller owns this machine. Every membership decision uses this function.
+    pub(crate) fn owns(&self, machine: &Machine) -> bool {
+        machine.owner.is_some() && machine.owner == self.username
     }
 }
 
@@ -151,14 +159,6 @@ impl ForeignMachines {
         Error::new(ErrorKind::Forbidden, message).with_hint(hints.join(", or "))
     }
 }
-
-/// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
-pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
-    NodeStatus::Releasing,
-    NodeStatus::DiskErasing,
-    NodeStatus::FailedReleasing,
-    NodeStatus::FailedDiskErasing,
-];
 
 /// Whether the machine is deployed and not powered off.
 pub(crate) fn is_running(machine: &Machine) -> bool {

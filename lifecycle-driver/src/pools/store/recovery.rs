@@ -24,34 +24,6 @@ pub(crate) struct Recovery {
     deployments: BTreeMap<String, Option<DeploymentRecord>>,
 }
 
-/// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.
-fn missing_annotations(
-    machine: &Machine,
-    deployment: Option<&DeploymentRecord>,
-    name: &str,
-    spec: &ClusterSpec,
-) -> Vec<(&'static str, String)> {
-    let annotations = &machine.workload_annotations;
-    let own = format!("{name}/");
-    let deployment = deployment.filter(|it| it.node.starts_with(&own));
-    let mut found = Vec::new();
-    if !annotations.contains_key(NODE_ANNOTATION) {
-        // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
-        let pools = &spec.workers;
-        let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
-        let only = pools.first().filter(|_| is_clear).map(|pool| {
-            let node = node_name(&pool.id, &machine.system_id);
-            format!("{name}/{}/{node}", pool.id)
-        });
-        let node = deployment.map(|it| it.node.clone()).or(only);
-        found.extend(node.map(|node| (NODE_ANNOTATION, node)));
-    }
-    if !annotations.contains_key(REVISION) {
-        found.extend(deployment.map(|it| (REVISION, it.revision.clone())));
-    }
-    found
-}
-
 impl Recovery {
     /// Restores the annotations of in-use machines from their deployment comments, and separates machines whose pool
     /// stays unknown. Updates MAAS too if `writes` is set.
@@ -89,6 +61,34 @@ impl Recovery {
         snapshot.separate_unassigned();
         Ok(())
     }
+}
+
+/// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.
+fn missing_annotations(
+    machine: &Machine,
+    deployment: Option<&DeploymentRecord>,
+    name: &str,
+    spec: &ClusterSpec,
+) -> Vec<(&'static str, String)> {
+    let annotations = &machine.workload_annotations;
+    let own = format!("{name}/");
+    let deployment = deployment.filter(|it| it.node.starts_with(&own));
+    let mut found = Vec::new();
+    if !annotations.contains_key(NODE_ANNOTATION) {
+        // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
+        let pools = &spec.workers;
+        let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
+        let only = pools.first().filter(|_| is_clear).map(|pool| {
+            let node = node_name(&pool.id, &machine.system_id);
+            format!("{name}/{}/{node}", pool.id)
+        });
+        let node = deployment.map(|it| it.node.clone()).or(only);
+        found.extend(node.map(|node| (NODE_ANNOTATION, node)));
+    }
+    if !annotations.contains_key(REVISION) {
+        found.extend(deployment.map(|it| (REVISION, it.revision.clone())));
+    }
+    found
 }
 
 /// Reads the comment of a machine's last deployment, if the driver wrote it.
