@@ -60,7 +60,7 @@ pub(super) fn initial_annotation(machine: &Machine) -> Option<(&'static str, Str
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
 }
 
-/// Records the automatic addresses before a test starts. Members that earlier releases deployed have no record yet.
+/// Records the automatic addresses before a test starts. Members that older versions deployed have no record yet.
 pub(super) async fn track(ctx: &Context, machine: &Machine) -> Result<(), Error> {
     write_annotation(ctx, machine, ADDRESSES, automatic_addresses(machine)).await
 }

@@ -21,7 +21,6 @@ use crate::Problem;
 const MAX_LISTED_NAMES: usize = 5;
 /// An allocated machine is released after this many transient deployment errors.
 const MAX_DEPLOY_REFUSALS: u32 = 3;
-/// How long images and free addresses are cached.
 const FACTS_TTL_MS: Millis = 300_000;
 /// Codes of deployment problems that end when the machine is released.
 const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
@@ -35,7 +34,7 @@ pub(super) struct Candidates {
     unusable: BTreeMap<String, BTreeSet<String>>,
     /// The comments of the tags of pools that preserve disks, by tag.
     tag_comments: BTreeMap<String, String>,
-    /// How often MAAS has refused to deploy a machine, by system ID.
+    /// The number of refused deployments, by system ID.
     refusals: BTreeMap<String, u32>,
 }
 
@@ -85,7 +84,6 @@ impl Candidates {
         refusals.is_some_and(|refusals| *refusals >= MAX_DEPLOY_REFUSALS)
     }
 
-    /// Forgets the refusals of machines that are no longer members.
     pub(super) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
         self.refusals.retain(|id, _| is_member(id));
     }

@@ -13,7 +13,6 @@ use crate::plan::limits::OperationLimits;
 use crate::reconcile::operation::Reporter;
 use crate::{IN_MAINTENANCE, Problem, WatchOptions};
 
-/// Whether an operation ends when the pools are up to date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Mode {
     Once,
@@ -38,7 +37,6 @@ impl Context {
         self.mode == Mode::Continuous
     }
 
-    /// Creates a context with default settings, and the clock of the MAAS client.
     pub(super) fn new(maas: Client) -> Self {
         // Without Kubernetes, a machine is ready as soon as it is deployed.
         let instant = |deadline_s| StepTime {

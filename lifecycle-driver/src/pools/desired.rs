@@ -183,7 +183,6 @@ impl DesiredState {
     }
 }
 
-/// Loads the kubeconfig that a document refers to.
 pub(super) fn load_api_server(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
     let Some(kubernetes) = &file.document.kubernetes else {
         return Ok(None);
@@ -255,7 +254,6 @@ pub(super) fn deployed_fields(machine: &Machine) -> Value {
 /// The disks whose contents a pool preserves across deployments.
 #[derive(Clone, Copy)]
 pub(super) struct PreservedDisks<'a> {
-    /// The pool's tag.
     pub(super) tag: &'a str,
     /// The disk names in `keep_disks`.
     pub(super) disks: &'a [String],

@@ -101,7 +101,6 @@ impl<'a> Guard<'a> {
         Ok(is_off)
     }
 
-    /// Returns a machine from Failed testing to Deployed.
     pub(super) async fn override_failed_testing(
         &self,
         machine: &Machine,
@@ -158,7 +157,6 @@ impl<'a> Guard<'a> {
     }
 }
 
-/// Returns the system IDs of the machines that these actions release.
 pub(super) fn released_ids<'a>(actions: impl IntoIterator<Item = &'a Action>) -> BTreeSet<&'a str> {
     let ids = actions.into_iter().filter_map(|action| match &action.verb {
         Verb::Release { system_id, .. } => Some(&**system_id),

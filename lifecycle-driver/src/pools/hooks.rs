@@ -206,7 +206,6 @@ impl HookRuns {
         matches!(run, Some(HookState::Failed { retry_ms, .. }) if now < *retry_ms)
     }
 
-    /// Whether any hook is running or in its backoff.
     pub(super) fn is_waiting(&self, now: Millis) -> bool {
         self.runs.values().any(|run| match run {
             HookState::Running { .. } => true,
@@ -220,7 +219,6 @@ impl HookRuns {
         self.runs.retain(|(_, id), _| id != system_id);
     }
 
-    /// Forgets the finished hooks of machines that are no longer members.
     pub(super) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
         self.runs.retain(|(_, system_id), run| {
             is_member(system_id) || matches!(run, HookState::Running { .. })

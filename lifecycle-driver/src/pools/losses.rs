@@ -88,7 +88,6 @@ impl Losses {
         self.ignores_document_limit = true;
     }
 
-    /// Why the last call of [`Losses::decide`] stopped the change.
     pub(super) fn take_refusal(&mut self) -> Option<Error> {
         self.refusal.take()
     }
@@ -331,7 +330,6 @@ struct Pending {
     full_pools: BTreeSet<String>,
 }
 
-/// Returns the machine that an action drains or releases.
 fn removal_target<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
     match action.verb {
         Verb::Drain { .. } | Verb::Release { .. } => snapshot.target_of(action),

@@ -224,7 +224,6 @@ pub(super) async fn machines_with_new_events(
 /// Pairs of system ID and hostname.
 pub(super) type Hosts = Vec<(String, String)>;
 
-/// Returns `(percent, done, total)`.
 pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
     let percent = done.saturating_mul(100) / total.max(1);
     (u8::try_from(percent).unwrap_or(100), done, total)
@@ -236,7 +235,6 @@ pub(super) struct Observer {
     last_event_id: Option<i64>,
     /// System IDs of members that were marked fixed. They have no agent name to search for.
     fixed: Option<Vec<String>>,
-    /// The members before the first tick.
     initial_machines: Hosts,
     last_status: Look,
     /// The number of machines that are ready and up to date.
@@ -277,7 +275,6 @@ impl Observer {
         Ok(())
     }
 
-    /// Returns the system IDs of the machines that have new events.
     pub(super) async fn poll_events(&mut self, maas: &Client) -> Result<Vec<String>, Error> {
         machines_with_new_events(maas, &mut self.last_event_id).await
     }

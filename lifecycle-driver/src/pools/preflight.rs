@@ -72,7 +72,6 @@ async fn resolve_image_names<'a>(
     Ok(Cow::Owned(file))
 }
 
-/// Returns a problem for each pool whose image MAAS does not have.
 pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
     let known = list_images(&ctx.maas).await?;
     let pools = file.document.pools.iter().enumerate();

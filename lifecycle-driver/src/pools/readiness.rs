@@ -21,7 +21,6 @@ use crate::NodeSeen;
 
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The results of the last ready checks.
 #[derive(Default)]
 pub(super) struct Readiness {
     /// Deployed machines that are not ready, by system ID.
@@ -139,7 +138,6 @@ async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) 
     }
 }
 
-/// Whether the port accepts a connection at any address of the machine.
 async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
     let port = u16::try_from(port).unwrap_or_default();
     let connect = |address: &String| Box::pin(TcpStream::connect((address.clone(), port)));

@@ -334,7 +334,6 @@ pub(super) struct PoolsReconciler<'a> {
     desired: &'a DesiredState,
     state: ReconcileState,
     last_plan: Option<Box<TickPlan>>,
-    /// The number of consecutive ticks without progress.
     idle_ticks: u32,
 }
 
@@ -368,7 +367,6 @@ impl<'a> PoolsReconciler<'a> {
         Ok(plan)
     }
 
-    /// Runs until no machine needs a repair.
     pub(super) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {
         let ctx = self.ctx;
         Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await?;

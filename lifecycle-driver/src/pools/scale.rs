@@ -54,7 +54,6 @@ fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
     latest
 }
 
-/// Returns the minimum and maximum size of a scalable pool.
 pub(super) fn size_bounds(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
     let entry = size_overrides(snapshot).remove(pool)?;
     Some((entry.min, entry.max))

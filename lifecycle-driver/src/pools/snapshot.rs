@@ -80,7 +80,6 @@ impl Snapshot {
         }
     }
 
-    /// [`Snapshot::check_owner`] as the blocker of a plan.
     pub(super) fn owner_blocker(&self) -> Option<Problem> {
         let refusal = self.check_owner("nothing of these pools can be changed");
         refusal.err().as_ref().map(Problem::from_error)
@@ -203,7 +202,6 @@ impl Snapshot {
         self.member_machines().filter(|it| is_stable_member(it))
     }
 
-    /// Returns the member with this system ID.
     pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
         self.machine(system_id).zip(self.owners.get(system_id))
     }
@@ -214,7 +212,6 @@ impl Snapshot {
             .filter_map(move |it| parse_timestamp(&it.workload_annotations, key))
     }
 
-    /// Returns the machine for one of the engine's node names.
     pub(super) fn machine_for_node(&self, node: &str) -> Option<&Machine> {
         let mut members = self.members();
         let found = members.find(|(_, owner)| owner.node.as_deref() == Some(node));
@@ -375,7 +372,6 @@ impl Snapshot {
         inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
 
-    /// Fails if the pools are paused.
     pub(super) fn check_pause(&self) -> Result<(), Error> {
         let Some(since) = self.timestamps(PAUSED).next() else {
             return Ok(());
@@ -418,12 +414,10 @@ pub(super) fn paused_error(name: &str, since: &str) -> Error {
     Error::refused(Code::Paused.as_str(), message).with_hint("resume it")
 }
 
-/// A deployed machine that is not ready.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Unready {
     pub(super) reason: String,
     pub(super) since_ms: Millis,
-    /// How long the machine may stay unready.
     pub(super) within_ms: Millis,
     /// Applies when that time is over, if the machine was ready before.
     pub(super) on_timeout: TimeoutAction,

@@ -51,7 +51,6 @@ impl ReconcileState {
             || !ctx.is_continuous() && self.repairs.has_pending_work()
     }
 
-    /// Lists the reasons why the operation makes no progress.
     pub(super) fn waiting_reasons(&self, decision: &Decision) -> Vec<String> {
         let waits = decision.explain.iter();
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);

@@ -32,7 +32,6 @@ use super::store::ownership::node_name;
 use super::store::{annotate_if_owned, reload_if_owned, remove_annotations};
 use crate::Problem;
 
-/// Executes the actions of one tick.
 pub(super) struct Executor<'a> {
     tick: Tick<'a>,
     state: &'a mut ReconcileState,
@@ -323,8 +322,8 @@ impl<'a> Executor<'a> {
         ctx.annotate(system_id, updates).await
     }
 
-    /// Deploys an allocated machine. Writes its revision only after MAAS accepts the request, because another
-    /// controller may deploy it from a different document.
+    /// Deploys an allocated machine. Writes its revision only afterwards, because another controller may deploy it
+    /// first.
     async fn deploy(&mut self, machine: &Machine, template: &Template) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         // If the machine is no longer Allocated, another controller has started its deployment.

@@ -58,12 +58,10 @@ impl Releases {
         count(self.released.iter())
     }
 
-    /// Forgets the pending releases of machines that are no longer members.
     pub(crate) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
         self.pending.retain(|id, _| is_member(id));
     }
 
-    /// Whether a release of this machine may be attempted now.
     pub(crate) fn is_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
         let pending = self.pending.get(system_id);
         pending.is_none_or(|it| it.is_due(ctx.is_continuous(), now))
@@ -89,11 +87,9 @@ impl Releases {
 /// A machine that is still a member after a release request.
 struct PendingRelease {
     hostname: String,
-    /// The time of the first attempt.
     since_ms: Millis,
     attempts: u32,
     next_ms: Millis,
-    /// The reason why the last attempt failed.
     refusal: Option<String>,
 }
 
@@ -333,8 +329,7 @@ fn is_releasing(machine: &Machine) -> bool {
     )
 }
 
-/// Releases the machines that this operation allocated while another controller deleted the pools. That controller may
-/// have finished, and no other process would find them.
+/// Releases the machines allocated while another controller deleted the pools, which no other process would find.
 pub(crate) async fn release_own_allocations(
     ctx: &Context,
     desired: &DesiredState,

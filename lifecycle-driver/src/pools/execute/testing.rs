@@ -21,7 +21,6 @@ use crate::pools::store::ownership::is_same_node;
 /// How long another controller may take to start tests after writing the annotation.
 const TEST_START_TIMEOUT_MS: Millis = 120_000;
 
-/// Whether a machine failed its pool's tests before it was deployed.
 pub(super) fn failed_initial_tests(machine: &Machine) -> bool {
     let annotations = &machine.workload_annotations;
     machine.status == NodeStatus::FailedTesting
@@ -109,7 +108,6 @@ pub(crate) async fn list_test_scripts(
     Ok(scripts)
 }
 
-/// Whether a test run that ended at or after `since_ms` passed.
 pub(crate) async fn has_passed_since(
     ctx: &Context,
     system_id: &str,

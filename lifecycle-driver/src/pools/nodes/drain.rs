@@ -43,7 +43,6 @@ impl Drains {
         self.blocked.get(system_id)
     }
 
-    /// Whether a drain is blocked on a Node whose kubelet is unreachable.
     pub(crate) fn has_unreachable_node(&self) -> bool {
         self.blocked.values().any(|blocker| blocker.is_unreachable)
     }
@@ -148,7 +147,6 @@ impl Drains {
 /// The reason why a drain for service is not finished.
 pub(crate) struct DrainWait {
     pub(crate) reason: String,
-    /// Whether the drain deadline has passed.
     pub(crate) is_late: bool,
 }
 

@@ -212,7 +212,6 @@ fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
 
 /// The Nodes of a cluster, split by whether their machine is known.
 struct NodeMatches {
-    /// By system ID.
     by_machine: BTreeMap<String, Node>,
     others: Vec<Node>,
 }

@@ -42,10 +42,8 @@ impl DrainBlocker {
     }
 }
 
-/// The Nodes of one snapshot.
 pub(crate) struct Workers {
     pub(super) api: ApiServer,
-    /// By system ID.
     pub(super) by_machine: BTreeMap<String, Worker>,
     /// Nodes whose machines have been released, in the engine's form and in that of Kubernetes.
     pub(crate) left_over: Vec<(Node, core_v1::Node)>,
@@ -198,7 +196,6 @@ impl Workers {
         self.api.list_blocking_budgets().await
     }
 
-    /// Returns the Node's boot ID, which changes with every restart.
     pub(crate) fn boot_id(&self, system_id: &str) -> Option<String> {
         let worker = self.by_machine.get(system_id)?;
         let boot_id = &worker.node.status.node_info.boot_id;
@@ -349,7 +346,6 @@ pub(super) fn cordon_patch(
     Some(json!({"metadata": {"annotations": annotations}, "spec": spec}))
 }
 
-/// Returns the annotations to patch, if any.
 fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Value> {
     let now = metadata.annotations.get(SCALE_DOWN_DISABLED);
     let now = now.map(String::as_str);

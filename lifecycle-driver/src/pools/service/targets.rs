@@ -90,13 +90,14 @@ impl ServiceTargets {
         &mut self.ctx.hooks
     }
     hook_setters! {
-        /// Sets the hook that runs before a machine is taken out of service. See [`PoolDriver::before_service`].
+        /// Sets the [`before_service`](crate::PoolDriver::before_service) hook, for a machine about to leave service.
         before_service: BeforeService;
 
-        /// Sets the hook that runs after a machine is back in service. See [`PoolDriver::after_service`].
+        /// Sets the [`after_service`](crate::PoolDriver::after_service) hook, for a machine that is back in service.
         after_service: AfterService;
 
-        /// Sets the hook that shuts down a machine if MAAS cannot do so gracefully. See [`PoolDriver::shut_down`].
+        /// Sets the [`shut_down`](crate::PoolDriver::shut_down) hook, for a machine that MAAS cannot shut down
+        /// gracefully.
         shut_down: ShutDown;
     }
 

@@ -23,7 +23,6 @@ use crate::pools::store::annotations::{NOTHING_KEPT, POOL_COMMENT};
 use crate::pools::store::read_tag_comment;
 use crate::problem::{if_found, tolerate};
 
-/// The start of a serialized record.
 const RECORD_PREFIX: &str = "{\"machine\":";
 /// How often to write a record that other controllers overwrite.
 const MAX_WRITE_ATTEMPTS: u32 = 10;
@@ -33,7 +32,6 @@ const MAX_WRITE_ATTEMPTS: u32 = 10;
 pub(crate) struct DiskRecord {
     /// The system ID.
     pub(crate) machine: String,
-    /// The tag of the pool.
     pub(crate) pool: String,
     /// The preserved disks, by their names in the document.
     pub(crate) keeps: BTreeMap<String, DiskId>,
@@ -75,7 +73,6 @@ impl DiskId {
     }
 }
 
-/// Returns the records in a text, with their byte ranges.
 fn locate_records(text: &str) -> Vec<(Range<usize>, DiskRecord)> {
     let starts = text.match_indices(RECORD_PREFIX);
     let records = starts.filter_map(|(start, _)| {
@@ -116,14 +113,12 @@ fn with_record(text: &str, record: &DiskRecord) -> String {
     format!("{rest}{gap}{line}")
 }
 
-/// The disks to preserve on one machine.
 #[derive(Debug)]
 pub(crate) struct DiskSelection {
     /// Preserved disks that MAAS lists, and would therefore wipe.
     pub(crate) listed: Vec<BlockDevice>,
     /// Names that match no disk and no record. They are assumed to be hidden already.
     pub(crate) unknown: Vec<String>,
-    /// The record to store.
     pub(crate) record: DiskRecord,
 }
 
@@ -233,7 +228,6 @@ fn missing_disk_error(machine: &Machine, name: &str) -> Error {
     ))
 }
 
-/// Returns the error for new disks that may or may not be the missing preserved disks.
 fn ambiguous_disks_error(
     machine: &Machine,
     preserved: PreservedDisks<'_>,

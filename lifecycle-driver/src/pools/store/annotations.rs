@@ -10,7 +10,6 @@ use crate::status::resources::Holder;
 
 pub(crate) use crate::status::resources::NODE_ANNOTATION;
 
-/// The prefix of all annotation keys.
 pub(super) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.
 pub(crate) const REVISION: &str = "palette-maas.revision";
@@ -96,7 +95,6 @@ const SNAPSHOT_KEYS: &[&str] = &[
     REPAIR,
 ];
 
-/// Returns the MAAS agent name of a document's machines.
 pub(crate) fn agent_name(name: &str) -> String {
     format!("palette-maas.{name}")
 }

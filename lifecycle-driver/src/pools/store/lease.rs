@@ -23,7 +23,6 @@ use crate::pools::observe::Hosts;
 use crate::pools::snapshot::Snapshot;
 use crate::reconcile::operation::Reporter;
 
-/// How often a controller renews its leases.
 pub(crate) const RENEW_INTERVAL_MS: Millis = 60_000;
 /// A lease expires this long after its last renewal.
 pub(crate) const LEASE_MS: Millis = 300_000;
@@ -191,7 +190,6 @@ pub(crate) async fn find_foreign_releases(
 #[derive(Default)]
 pub(crate) struct Lease {
     controller: Option<ActiveController>,
-    /// The fingerprint of the desired document.
     fingerprint: String,
     /// Other controllers that have been reported.
     known_controllers: BTreeSet<String>,
@@ -210,7 +208,6 @@ impl Lease {
         self.controller = None;
     }
 
-    /// Whether another controller is deleting the pools.
     pub(crate) const fn is_deleted_by_other(&self) -> bool {
         self.is_deleted_by_other
     }

@@ -53,7 +53,6 @@ impl Identity {
         self.fetch_caller().await
     }
 
-    /// Whether the caller owns this machine.
     pub(crate) async fn owns(&self, machine: &Machine) -> Result<bool, Error> {
         let caller = self.caller(std::slice::from_ref(machine)).await?;
         Ok(caller.owns(machine))
@@ -160,7 +159,6 @@ impl ForeignMachines {
     }
 }
 
-/// Whether the machine is deployed and not powered off.
 pub(crate) fn is_running(machine: &Machine) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
 }
