@@ -9,13 +9,11 @@ use std::collections::BTreeMap;
 use lifecycle_core::Millis;
 use lifecycle_core::spec::RepairStep;
 use maas_client::Script;
-use sdk_transport::Error;
 use sdk_transport::redact::{MASK, names_secret};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
 use super::options::ServiceOptions;
-use crate::pools::context::Context;
 
 pub(super) const SERVICE: &str = "palette-maas.service";
 
@@ -83,11 +81,6 @@ impl ServiceRecord {
     pub(super) fn to_annotation(&self) -> (&'static str, String) {
         (SERVICE, serde_json::to_string(self).unwrap_or_default())
     }
-}
-
-pub(super) async fn clear_record(ctx: &Context, system_id: &str) -> Result<(), Error> {
-    let annotations = vec![(SERVICE, String::new())];
-    ctx.annotate(system_id, annotations).await
 }
 
 /// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.

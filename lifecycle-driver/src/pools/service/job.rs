@@ -10,9 +10,9 @@ use maas_client::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerStat
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 use tokio::sync::Mutex;
 
-use super::annotation::{Phase, SERVICE, ServiceRecord, clear_record};
+use super::annotation::{Phase, SERVICE, ServiceRecord};
 use super::preflight::{needs_power_cut, power_cut_error};
-use super::{REPAIR_OFF_S, ServiceRun};
+use super::{REPAIR_OFF_S, ServiceRun, clear_record};
 use crate::Problem;
 use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};

@@ -17,7 +17,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use lifecycle_core::spec::RepairStep;
 use sdk_transport::Error;
 
-use self::annotation::JobSpec;
+use self::annotation::{JobSpec, SERVICE};
 use self::options::ServiceOptions;
 use super::context::Context;
 use super::desired::DesiredState;
@@ -101,3 +101,8 @@ const RESTART_TIMEOUT_S: u32 = 3600;
 const REPAIR_OFF_S: u32 = 600;
 /// Maximum time for a repaired machine to become ready. Firmware alone takes ten minutes on machines with much memory.
 const REPAIR_READY_S: u32 = 1800;
+
+async fn clear_record(ctx: &Context, system_id: &str) -> Result<(), Error> {
+    let annotations = vec![(SERVICE, String::new())];
+    ctx.annotate(system_id, annotations).await
+}

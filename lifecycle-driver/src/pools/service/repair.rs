@@ -7,10 +7,10 @@ use lifecycle_core::spec::RepairStep;
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
-use super::ServiceRun;
-use super::annotation::{JobSpec, ServiceRecord, clear_record};
+use super::annotation::{JobSpec, ServiceRecord};
 use super::job::ServiceJob;
 use super::options::ServiceOptions;
+use super::{ServiceRun, clear_record};
 use crate::pools::addresses;
 use crate::pools::codes::OTHER_PROGRAM;
 use crate::pools::context::Context;

@@ -12,11 +12,11 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, ms_of};
 use sdk_transport::{Error, ErrorKind};
 
-use super::annotation::{ServiceRecord, clear_record, is_being_serviced};
+use super::annotation::{ServiceRecord, is_being_serviced};
 use super::job::ServiceJob;
 use super::options::{ServiceOptions, ServicedPools};
 use super::preflight::{PendingJob, describe_unavailable, plan_service, unavailable_reason};
-use super::{ServiceRun, resume_hint};
+use super::{ServiceRun, clear_record, resume_hint};
 use crate::WatchOptions;
 use crate::plan::agreement::plan_changed_error;
 use crate::pools::codes::NOT_SERVICED;
