@@ -271,14 +271,18 @@ fn exclude_unusable(
 ) -> BTreeMap<String, BTreeSet<String>> {
     let mut reasons: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     let mut unusable: BTreeMap<&str, BTreeMap<String, String>> = BTreeMap::new();
+    // A repair hides some pools from the engine, so pools are matched by name.
+    let spec_of = |name: &str| world.desired.clusters.iter().find_map(|it| it.pool(name));
+    let pools: Vec<_> = requirements
+        .iter()
+        .filter_map(|it| Some((it, spec_of(&it.pool.name)?)))
+        .collect();
     for observed in &world.observed.machines {
         let Some(mut candidate) = machines.remove(&*observed.system_id) else {
             continue;
         };
         let machine = candidate.machine;
-        let specs = world.desired.clusters.iter().flat_map(|it| &it.workers);
-        let fitting = requirements.iter().zip(specs);
-        for (requirements, _) in fitting.filter(|(_, spec)| observed.fits(spec)) {
+        for (requirements, _) in pools.iter().filter(|(_, spec)| observed.fits(spec)) {
             if let Some(reason) = requirements.refusal(&mut candidate) {
                 let of_pool = unusable.entry(&requirements.pool.name).or_default();
                 of_pool.insert(machine.system_id.clone(), reason.clone());

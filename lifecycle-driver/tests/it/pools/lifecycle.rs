@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::{PoolsFile, RepairOptions};
 use maas_client::{CreateResourcePool, MachineFilter, NodeStatus, StorageLayout, UploadOptions};
 use sdk_transport::ErrorKind;
 
@@ -192,6 +192,31 @@ async fn in_memory_pool_needs_no_storage_layout() {
     file.document.pools[0].size = 0;
     driver.apply(&file).await.unwrap();
     assert_eq!(allocated_hostnames(&client).await.len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn repair_checks_spares_against_the_image_of_the_repaired_pool() {
+    let (testbed, driver, client) = start_region().await;
+    let image = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&image, "an image").unwrap();
+    let (images, path) = (client.boot_resources(), image.path().to_str().unwrap());
+    let options = UploadOptions::new();
+    let uploaded = images.upload("custom/for-arm", "arm64/generic", path, &options);
+    uploaded.await.unwrap();
+    // The first pool has no repair policy, so a repair hides it from the engine.
+    let text = "schema_version: 1\nname: lab\npools:
+  - {name: db, size: 0, image: ubuntu/jammy}
+  - {name: web, size: 1, image: ubuntu/jammy, machines: {arch: amd64/generic}, repair: {restart_after_s: 600}}";
+    let mut file = PoolsFile::parse(text, "pools.yaml").unwrap();
+    let member = driver.apply(&file).await.unwrap().look.nodes.remove(0).name;
+    driver.remove("lab", &member).await.unwrap();
+    testbed.history().clear();
+
+    file.document.pools[1].image = "custom/for-arm".to_owned();
+    let mut repair = driver.repair(&file, &RepairOptions::new().watch(true));
+    read_events_until(&mut repair, "no image `custom/for-arm` for amd64").await;
+    let writes = write_summaries(&testbed).join("\n");
+    assert!(!writes.contains("allocate"), "{writes}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -52,9 +52,9 @@ pub(crate) fn maas_client_with_key(testbed: &Testbed, key: &str) -> maas_client:
     client.build().unwrap()
 }
 
-/// Retry delays use real time, so keep them minimal.
+/// The random part of a retry delay would advance the simulated clock, and change the times in snapshots.
 fn immediate_retries() -> RetryPolicy {
-    RetryPolicy::default().base_delay(Duration::from_millis(1))
+    RetryPolicy::default().base_delay(Duration::ZERO)
 }
 
 pub(crate) fn palette_client(testbed: &Testbed) -> palette_client::Client {
