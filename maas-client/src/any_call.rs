@@ -1,6 +1,6 @@
 //! A raw API request as plain data, for the language bindings and for configuration.
 
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 use serde::Deserialize;
 
 use crate::{Body, Fields, UserData};
@@ -36,14 +36,16 @@ impl AnyCall {
                 bytes: body.expose().to_vec().into(),
             }),
             (Some(_), _, _) => {
-                return Err(Error::invalid_input(
-                    "`form` fits with neither `body` nor `content_type`",
-                ));
+                return Err(Error::invalid_input(message![
+                    "`form` fits with neither `body` nor ",
+                    Suggestion::argument("content_type")
+                ]));
             }
             (None, None, Some(_)) => {
-                return Err(Error::invalid_input(
-                    "`content_type` is of no use without `body`",
-                ));
+                return Err(Error::invalid_input(message![
+                    Suggestion::argument("content_type"),
+                    " is of no use without `body`"
+                ]));
             }
         };
         Ok((self.query.unwrap_or_default(), body))

@@ -6,7 +6,9 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, Request, Response, header};
 use oauth1_request as oauth;
-use sdk_transport::{Call, Clock, Error, ErrorKind, Failure, Retryability, Secret, Service};
+use sdk_transport::{
+    Call, Clock, Error, ErrorKind, Failure, Retryability, Secret, Service, Suggestion, message,
+};
 
 use crate::{ApiKey, address, failure, request::Anonymous};
 
@@ -49,8 +51,10 @@ impl Service for Maas {
             return Ok(());
         }
         let key = self.key.as_ref().ok_or_else(|| {
-            Error::invalid_input("the client has no API key")
-                .with_hint("give it one, `consumer:token:secret`, or get one with `log_in()`")
+            Error::invalid_input("the client has no API key").with_hint(message![
+                "give it one, `consumer:token:secret`, or get one with ",
+                Suggestion::LogIn
+            ])
         })?;
         let timestamp = self.now().saturating_add(self.skew.load(Ordering::Relaxed));
         let value = authorization(key, timestamp);

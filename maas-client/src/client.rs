@@ -13,14 +13,15 @@ use std::{
 use bytes::Bytes;
 use http::{Method, Response};
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Redactor,
-    ResponseLog, WaitOptions, Waiter,
+    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Message, Redactor,
+    ResponseLog, Suggestion, WaitOptions, Waiter,
     definition::{
         Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
         Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
     },
     lenient,
     list_size::ListSize,
+    message,
     redact::gives_access,
 };
 use serde::de::DeserializeOwned;
@@ -641,9 +642,9 @@ impl Api for Client {
         self.for_people || record.key != Some(SYSTEM_ID)
     }
 
-    fn where_to_look(operation: &str) -> Option<&'static str> {
-        (operation == "machine.allocate").then_some(
-            "`machines.list()` with the call's `agent_name`, or with yourself as `owner`, shows the machine and its status; by `owner` also those of your other programs",
+    fn where_to_look(operation: &str) -> Option<Message> {
+        (operation == "machine.allocate").then(||
+            message![Suggestion::call_on("machines", "list"), " with the call's ", Suggestion::argument("agent_name"), ", or with yourself as `owner`, shows the machine and its status; by `owner` also those of your other programs"],
         )
     }
 }

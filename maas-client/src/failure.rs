@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use http::{HeaderMap, Method, Response, header};
-use sdk_transport::{Call, Error, ErrorKind, Failure, Retryability, web_page};
+use sdk_transport::{Call, Error, ErrorKind, Failure, Retryability, Suggestion, web_page};
 use serde_json::Value;
 
 use crate::client::ANY_CALL;
@@ -143,7 +143,7 @@ impl Said {
                         if field == "__all__" {
                             messages
                         } else {
-                            format!("`{field}`: {messages}")
+                            format!("{}: {messages}", Suggestion::argument(field))
                         }
                     })
                     .collect();

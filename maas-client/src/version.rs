@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use sdk_transport::{
-    Error, ErrorKind,
+    Error, ErrorKind, Suggestion,
     definition::{Definition, Limit, calls, model},
     warning::warn,
 };
@@ -63,7 +63,8 @@ pub(crate) fn check_several(name: &str, server: (u32, u32)) -> Result<(), Error>
     }
     let (major, minor) = server;
     let message = format!(
-        "several values of `{name}` need MAAS {SEVERAL_VALUES} or newer; the server has {major}.{minor}"
+        "several values of {} need MAAS {SEVERAL_VALUES} or newer; the server has {major}.{minor}",
+        Suggestion::argument(name)
     );
     Err(Error::new(ErrorKind::ServerTooOld, message).with_hint("make one call for each value"))
 }
@@ -73,7 +74,7 @@ pub(crate) fn check(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
     let (major, minor) = server;
     for limit in limits {
         let what = match limit.argument {
-            Some(argument) => format!("`{argument}`"),
+            Some(argument) => Suggestion::argument(argument).to_string(),
             None => "this call".to_owned(),
         };
         if let Some(since) = limit
@@ -109,7 +110,7 @@ pub(crate) fn warn_of_last(call: &str, limits: &[Limit], server: (u32, u32)) {
             continue;
         };
         let what = match limit.argument {
-            Some(argument) => format!("`{argument}` of `{call}`"),
+            Some(argument) => format!("{} of `{call}`", Suggestion::argument(argument)),
             None => format!("`{call}`"),
         };
         let mut warned = WARNED.lock().unwrap_or_else(PoisonError::into_inner);

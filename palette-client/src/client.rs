@@ -8,12 +8,12 @@ use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
 use jiff::Timestamp;
 use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
-    Page, Pager, Redactor, ResponseLog, Secret, Service, WaitOptions, Waiter,
+    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
     definition::{
         Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
         Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
     },
-    lenient,
+    lenient, message,
     url::parse_base,
 };
 use serde_json::Value;
@@ -314,7 +314,11 @@ impl Client {
             let found = Box::pin(projects.find(&project.name_or_uid)).await;
             let found = found.map_err(|error| match (error.kind(), error.status()) {
                 (ErrorKind::NotFound, None) => Error::new(ErrorKind::Scope, error.message())
-                    .with_hint("check the name, or give the project's uid; `GET /v1/dashboard/projects/metadata` lists those that the key may see"),
+                    .with_hint(message![
+                        "check the name, or give the project's uid; ",
+                        Suggestion::GetRequest("/v1/dashboard/projects/metadata"),
+                        " lists those that the key may see"
+                    ]),
                 _ => error,
             })?;
             Ok(found.metadata.uid)

@@ -1,6 +1,6 @@
 //! Waits for a cluster to become healthy or to be deleted.
 
-use sdk_transport::{Error, Observation, WaitOptions, definition::calls};
+use sdk_transport::{Error, Observation, Suggestion, WaitOptions, definition::calls};
 
 use crate::{
     Cluster, ClusterHandle, ClusterOverview, ClusterState, Condition, Health, RepaveState,
@@ -94,8 +94,11 @@ fn not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
         }
         _ if repave == Some(&RepaveState::Pending) => Observation::Failed {
             state: format!("{state}, repave pending"),
-            reason: "a change that replaces nodes waits for approval; look at `repave()` and call `approve_repave()`"
-                .to_owned(),
+            reason: format!(
+                "a change that replaces nodes waits for approval; look at {} and call {}",
+                Suggestion::call("repave"),
+                Suggestion::call("approve_repave")
+            ),
         },
         ClusterState::Running => return None,
         _ => Observation::Pending {

@@ -1,8 +1,9 @@
 //! Private Cloud Gateways (PCGs), which connect Palette to a MAAS region. The Palette API calls them overlords.
 
 use sdk_transport::{
-    Error, ErrorKind, List, Observation, Secret, WaitOptions,
+    Error, ErrorKind, List, Observation, Secret, Suggestion, WaitOptions,
     definition::{calls, model, options},
+    message,
 };
 
 use crate::reading::named;
@@ -374,9 +375,11 @@ impl GatewayHandle {
             ErrorKind::StateConflict,
             format!("clusters need the gateway: {}", names.join(", ")),
         )
-        .with_hint(
-            "hand them to another gateway with `migrate()`; once no cluster needs it, it can go",
-        )
+        .with_hint(message![
+            "hand them to another gateway with ",
+            Suggestion::call("migrate"),
+            "; once no cluster needs it, it can go"
+        ])
         .with_operation("gateway.delete"))
     }
 

@@ -6,8 +6,9 @@ use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use http::{HeaderName, HeaderValue, header};
 use jiff::{SignedDuration, Timestamp};
 use sdk_transport::{
-    Error, ErrorKind, Secret,
+    Error, ErrorKind, Secret, Suggestion,
     definition::{calls, model},
+    message,
 };
 use serde_json::Value;
 use tokio::sync::Mutex;
@@ -95,8 +96,10 @@ impl Credentials {
             return Ok((header::AUTHORIZATION, token.header));
         }
         let key = self.key.clone().ok_or_else(|| {
-            Error::new(ErrorKind::Unauthorized, "the client has no API key")
-                .with_hint("give it one (in Palette under My API Keys), or call `log_in()`")
+            Error::new(ErrorKind::Unauthorized, "the client has no API key").with_hint(message![
+                "give it one (in Palette under My API Keys), or call ",
+                Suggestion::LogIn
+            ])
         })?;
         Ok((KEY_HEADER, key))
     }

@@ -5,6 +5,7 @@ use std::{borrow::Cow, collections::BTreeMap, error::Error as StdError, fmt, tim
 use serde_json::Value;
 
 use crate::text::{OneLine, into_one_line};
+use crate::{Message, Suggestion};
 
 /// Maximum size of the response body stored in an error, in bytes.
 pub const MAX_STORED_BODY: usize = 64 * 1024;
@@ -103,8 +104,8 @@ pub struct Error(Box<Inner>);
 struct Inner {
     kind: ErrorKind,
     code: Option<Cow<'static, str>>,
-    message: String,
-    hint: Option<String>,
+    message: Message,
+    hint: Option<Message>,
     operation: Option<String>,
     server_code: Option<String>,
     reference: Option<String>,
@@ -113,6 +114,7 @@ struct Inner {
     body: Option<String>,
     fields: BTreeMap<String, Vec<String>>,
     details: Option<Value>,
+    detail_messages: Vec<Message>,
     retry_after: Option<Duration>,
     retryable: bool,
     source: Option<Box<dyn StdError + Send + Sync>>,
@@ -122,11 +124,11 @@ impl Error {
     /// Creates an error. The message should be one sentence without a final period.
     ///
     /// Line breaks and control characters are escaped, because messages quote names and server responses.
-    pub fn new(kind: ErrorKind, message: impl Into<String>) -> Self {
+    pub fn new(kind: ErrorKind, message: impl Into<Message>) -> Self {
         Self(Box::new(Inner {
             kind,
             code: None,
-            message: into_one_line(message.into()),
+            message: message.into().into_one_line(),
             hint: None,
             operation: None,
             server_code: None,
@@ -136,6 +138,7 @@ impl Error {
             body: None,
             fields: BTreeMap::new(),
             details: None,
+            detail_messages: Vec::new(),
             retry_after: None,
             retryable: matches!(
                 kind,
@@ -149,17 +152,17 @@ impl Error {
     }
 
     /// Creates an error of kind [`ErrorKind::InvalidInput`].
-    pub fn invalid_input(message: impl Into<String>) -> Self {
+    pub fn invalid_input(message: impl Into<Message>) -> Self {
         Self::new(ErrorKind::InvalidInput, message)
     }
 
     /// Creates an error of kind [`ErrorKind::Decode`].
-    pub fn decode(message: impl Into<String>) -> Self {
+    pub fn decode(message: impl Into<Message>) -> Self {
         Self::new(ErrorKind::Decode, message)
     }
 
     /// Creates an [`ErrorKind::Refused`] error with the code of the lifecycle rule that rejected the request.
-    pub fn refused(code: impl Into<Cow<'static, str>>, message: impl Into<String>) -> Self {
+    pub fn refused(code: impl Into<Cow<'static, str>>, message: impl Into<Message>) -> Self {
         let mut error = Self::new(ErrorKind::Refused, message);
         error.0.code = Some(code.into());
         error
@@ -169,14 +172,14 @@ impl Error {
     #[must_use]
     pub fn with_lines(mut self, lines: impl IntoIterator<Item: fmt::Display>) -> Self {
         let lines = lines.into_iter().map(|line| OneLine(line).to_string());
-        self.0.message = lines.collect::<Vec<_>>().join("\n");
+        self.0.message = lines.collect::<Vec<_>>().join("\n").into();
         self
     }
 
     /// Sets a suggestion for fixing the problem.
     #[must_use]
-    pub fn with_hint(mut self, hint: impl Into<String>) -> Self {
-        self.0.hint = Some(into_one_line(hint.into()));
+    pub fn with_hint(mut self, hint: impl Into<Message>) -> Self {
+        self.0.hint = Some(hint.into().into_one_line());
         self
     }
 
@@ -245,6 +248,20 @@ impl Error {
         self
     }
 
+    /// Sets the messages in the details that contain suggestions, which JSON cannot hold.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_detail_messages(mut self, messages: Vec<Message>) -> Self {
+        self.0.detail_messages = messages;
+        self
+    }
+
+    /// Returns the messages that [`with_detail_messages`](Self::with_detail_messages) set.
+    #[doc(hidden)]
+    pub fn detail_messages(&self) -> &[Message] {
+        &self.0.detail_messages
+    }
+
     /// Sets how long to wait before retrying.
     #[must_use]
     pub fn with_retry_after(mut self, after: Option<Duration>) -> Self {
@@ -279,12 +296,28 @@ impl Error {
 
     /// Returns the description of the problem, without the code or the operation name.
     pub fn message(&self) -> &str {
+        self.0.message.as_str()
+    }
+
+    /// Returns the message with its suggestions. Use it instead of [`message`](Self::message) to build another error.
+    pub fn typed_message(&self) -> &Message {
         &self.0.message
     }
 
     /// Returns a suggestion for fixing the problem.
     pub fn hint(&self) -> Option<&str> {
-        self.0.hint.as_deref()
+        self.0.hint.as_ref().map(Message::as_str)
+    }
+
+    /// Returns the hint with its typed suggestions. Use it instead of [`hint`](Self::hint) to build another error.
+    pub fn hint_message(&self) -> Option<&Message> {
+        self.0.hint.as_ref()
+    }
+
+    /// Returns the calls, options and other actions that the message and the hint refer to.
+    pub fn suggestions(&self) -> impl Iterator<Item = &Suggestion> {
+        let hint = self.0.hint.iter().flat_map(Message::suggestions);
+        self.0.message.suggestions().chain(hint)
     }
 
     /// Returns the name of the operation that failed, such as `machine.deploy`.
@@ -345,7 +378,7 @@ impl fmt::Display for Error {
         if let Some(operation) = &inner.operation {
             write!(f, "{operation}: ")?;
         }
-        f.write_str(&inner.message)?;
+        write!(f, "{}", inner.message)?;
         match (inner.status, inner.attempts) {
             (Some(status), attempts) if attempts > 1 => {
                 write!(f, " (HTTP {status}, {attempts} attempts)")?;

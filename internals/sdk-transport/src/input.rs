@@ -6,7 +6,7 @@ use std::marker::PhantomData;
 
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-use crate::{Error, json_error, text::without_value};
+use crate::{Error, Suggestion, json_error, message, text::without_value};
 
 /// Whether error messages can include the invalid value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,7 +84,10 @@ pub fn refused(
     let error = if place.is_empty() {
         Error::invalid_input(message)
     } else {
-        Error::invalid_input(format!("`{place}`: {message}"))
+        Error::invalid_input(message![
+            Suggestion::argument(place),
+            format!(": {message}")
+        ])
     };
     match hint {
         Some(hint) => error.with_hint(hint),
@@ -109,7 +112,11 @@ pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Err
 }
 
 /// The known name that somebody meant who wrote this one.
-fn meant<'a>(given: &str, known: &[&'a str], others: &[(&str, &'a str)]) -> Option<&'a str> {
+pub(crate) fn meant<'a>(
+    given: &str,
+    known: &[&'a str],
+    others: &[(&str, &'a str)],
+) -> Option<&'a str> {
     let name = snake(given);
     let is_known = |meant: &&str| known.contains(meant);
     let same = known.iter().copied().find(|known| snake(known) == name);

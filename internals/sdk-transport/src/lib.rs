@@ -64,6 +64,7 @@ pub mod retry;
 mod settings;
 #[cfg(feature = "client")]
 mod simulated_clock;
+pub mod suggestion;
 #[cfg(feature = "client")]
 pub mod tls;
 mod tls_options;
@@ -85,6 +86,7 @@ pub use redact::{Redactor, Secret};
 #[cfg(feature = "reqwest")]
 pub use reqwest_transport::ReqwestTransport;
 pub use retry::{Decision, Outcome, RetryPolicy};
+pub use suggestion::{Message, Suggestion};
 pub use tls_options::TlsOptions;
 pub use untrusted_text::{self as text, write_escaped, write_line};
 pub use waiter::{Observation, WaitOptions, WaitProgress, Waiter};

@@ -3,6 +3,7 @@
 use sdk_transport::{
     Error, ErrorKind,
     definition::{ToArg, Value, calls},
+    message,
     warning::warn,
 };
 use serde_json::{Map, json};
@@ -216,10 +217,10 @@ impl MachineHandle {
 
 /// An error that says this, too: before its own hint or behind it.
 fn also(error: Error, what: &str, is_first: bool) -> Error {
-    let hint = match error.hint() {
-        Some(hint) if is_first => format!("{what}; {hint}"),
-        Some(hint) => format!("{hint}; {what}"),
-        None => what.to_owned(),
+    let hint = match error.hint_message().cloned() {
+        Some(hint) if is_first => message![what, "; ", hint],
+        Some(hint) => message![hint, "; ", what],
+        None => what.into(),
     };
     error.with_hint(hint)
 }

@@ -2,8 +2,9 @@
 
 use futures_util::future::join_all;
 use sdk_transport::{
-    Error,
+    Error, Suggestion,
     definition::{Value, calls, model},
+    message,
 };
 use serde_json::Map;
 
@@ -69,7 +70,7 @@ fn check_condition(
         "the description is about {what}, and no condition says which machines it is for"
     ))
     .with_hint(
-        "name them, e.g. by `pool`, `tags` or `hostname`; `status: Ready` means every free machine of the region. `plan_each` shows beforehand what would be done",
+        message!["name them, e.g. by `pool`, `tags` or `hostname`; `status: Ready` means every free machine of the region. ", Suggestion::Method("plan_each"), " shows beforehand what would be done"],
     ))
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ring::digest::{SHA256, digest};
-use sdk_transport::{Error, Patch};
+use sdk_transport::{Error, Patch, Suggestion, message};
 
 use super::{
     MachineDescription,
@@ -175,9 +175,11 @@ fn wanted_tags(
     let mut tags: BTreeSet<String> = machine.tag_names.iter().cloned().collect();
     let given = wanted.tags.as_deref().unwrap_or_default();
     if let Some(tag) = given.iter().find(|tag| wanted.remove_tags.contains(tag)) {
-        return Err(Error::invalid_input(format!(
-            "`tags` and `remove_tags` both name `{tag}`"
-        )));
+        return Err(Error::invalid_input(message![
+            "`tags` and ",
+            Suggestion::argument("remove_tags"),
+            format!(" both name `{tag}`")
+        ]));
     }
     let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG);
     // MAAS gives back the tags that it gives by a definition.

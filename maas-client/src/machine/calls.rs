@@ -6,8 +6,9 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use http::Method;
 use sdk_transport::{
-    Error, ErrorKind, List, Secret, WaitOptions,
+    Error, ErrorKind, List, Secret, Suggestion, WaitOptions,
     definition::{IntoMany, ToArg, calls},
+    message,
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -129,7 +130,7 @@ impl Machines {
                 "list the machines with agent_name `{name}`: one more than before means that it was allocated"
             )),
             (ErrorKind::OutcomeUnknown, None) => error.with_hint(
-                "look for a machine that is Allocated to you; with `agent_name` set, you could list by it",
+                message!["look for a machine that is Allocated to you; with ", Suggestion::argument("agent_name"), " set, you could list by it"],
             ),
             _ => error,
         })

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use sdk_transport::{
-    Error,
+    Error, Suggestion,
     definition::{calls, model},
 };
 
@@ -169,7 +169,10 @@ fn network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
         return problems.add(
             true,
             "network",
-            "no interface is linked to a subnet: link one with `link_subnet`",
+            format!(
+                "no interface is linked to a subnet: link one with {}",
+                Suggestion::Method("link_subnet")
+            ),
         );
     }
     match &machine.boot_interface {

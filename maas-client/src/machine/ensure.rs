@@ -1,8 +1,9 @@
 //! Idempotent enlistment: adds and commissions a machine unless MAAS already has it.
 
 use sdk_transport::{
-    Error, ErrorKind, WaitOptions,
+    Error, ErrorKind, Suggestion, WaitOptions,
     definition::{calls, options},
+    message,
 };
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -215,10 +216,7 @@ impl EnsureMachine {
             "{names} is in use under another `hostname`, and has this power controller or serial number"
         ))
         .with_operation("machine.ensure")
-        .with_hint(format!(
-            "if another server is meant, correct `power_address` or `serial`; to rename `{}`, give its `mac_addresses` as well",
-            found.hostname
-        )))
+        .with_hint(message![format!("if another server is meant, correct `power_address` or `serial`; to rename `{}`, give its ", found.hostname), Suggestion::argument("mac_addresses"), " as well"]))
     }
 
     /// The host name under which a machine is added that has no MAC address yet. A MAC address and a host name belong to one machine
@@ -409,11 +407,10 @@ impl Machines {
         found.dedup_by(|one, other| one.system_id == other.system_id);
         if found.len() > 1 {
             let names: Vec<_> = found.iter().map(|it| it.hostname.as_str()).collect();
-            return Err(Error::invalid_input(format!(
-                "`mac_addresses` belong to {} machines: {}",
-                found.len(),
-                names.join(", ")
-            ))
+            return Err(Error::invalid_input(message![
+                Suggestion::argument("mac_addresses"),
+                format!(" belong to {} machines: {}", found.len(), names.join(", "))
+            ])
             .with_operation("machine.ensure")
             .with_hint("give the MAC addresses of one machine"));
         }
@@ -493,10 +490,7 @@ impl Machines {
                 "`power_address` is that of {names}, which has other MAC addresses"
             ))
             .with_operation("machine.ensure")
-            .with_hint(format!(
-                "if another server is meant, correct `power_address`, or add what names it behind the power controller, e.g. `power_id`; if {0} has a new network card, give `{0}` as `hostname`, or leave out `mac_addresses`",
-                only.hostname
-            )));
+            .with_hint(message![format!("if another server is meant, correct `power_address`, or add what names it behind the power controller, e.g. `power_id`; if {} has a new network card, give `{}` as `hostname`, or leave out ", only.hostname, only.hostname), Suggestion::argument("mac_addresses")]));
         }
         Ok(match (is_certain, found.len()) {
             (_, 0) => Behind::Nobody,

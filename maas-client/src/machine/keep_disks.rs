@@ -3,7 +3,7 @@
 //! Deployment wipes every disk that MAAS knows and no others, so the records of the disks to preserve are deleted
 //! first.
 
-use sdk_transport::{Error, ErrorKind, WaitOptions};
+use sdk_transport::{Error, ErrorKind, Suggestion, WaitOptions, message};
 
 use super::{AllocateOptions, DeployOptions, Machine, MachineHandle, NodeStatus, ReleaseOptions};
 use crate::{BlockDevice, CreateBlockDevice, Filesystem};
@@ -73,9 +73,10 @@ impl MachineHandle {
                 continue;
             };
             let error = match error.kind() {
-                ErrorKind::Forbidden => {
-                    error.with_hint("`keep_disks` needs the API key of an administrator")
-                }
+                ErrorKind::Forbidden => error.with_hint(message![
+                    Suggestion::argument("keep_disks"),
+                    " needs the API key of an administrator"
+                ]),
                 _ => error,
             };
             let forgotten = disks.get(..index).unwrap_or_default();
@@ -89,7 +90,7 @@ impl MachineHandle {
     ///
     /// Returns `error` with a hint that lists the restored disks.
     pub async fn list_disks_again(&self, disks: &[BlockDevice], error: Error) -> Error {
-        let mut said = Vec::from_iter(error.hint().map(str::to_owned));
+        let mut outcomes = Vec::new();
         for disk in disks {
             let mut options = CreateBlockDevice::new();
             // All that tells the disk from others: commissioning has to find it again.
@@ -101,7 +102,7 @@ impl MachineHandle {
             let made = devices
                 .create(&disk.name, disk.size, disk.block_size, &options)
                 .await;
-            said.push(match made {
+            outcomes.push(match made {
                 Ok(_) => format!("MAAS lists `{}` again, without partitions", disk.name),
                 Err(_) => format!(
                     "MAAS no longer lists `{}`: commission the machine, which leaves the disk's content alone",
@@ -109,11 +110,13 @@ impl MachineHandle {
                 ),
             });
         }
-        if said.is_empty() {
-            error
-        } else {
-            error.with_hint(said.join("; "))
+        if outcomes.is_empty() {
+            return error;
         }
+        let previous = error
+            .hint_message()
+            .map(|hint| message![hint.clone(), "; "]);
+        error.with_hint(message![previous.unwrap_or_default(), outcomes.join("; ")])
     }
 }
 
@@ -135,10 +138,11 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
         };
         return Err(Error::new(
             kind,
-            format!(
-                "{} is {}, and `keep_disks` needs a machine that is Ready",
-                machine.hostname, machine.status_name
-            ),
+            message![
+                format!("{} is {}, and ", machine.hostname, machine.status_name),
+                Suggestion::argument("keep_disks"),
+                " needs a machine that is Ready"
+            ],
         )
         .with_hint("deploy it without allocating it first"));
     }
@@ -148,10 +152,10 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
         let Some(disk) = machine.physicalblockdevice_set.iter().find(is_it) else {
             let disks = machine.physicalblockdevice_set.iter();
             let disks: Vec<_> = disks.map(|disk| disk.name.as_str()).collect();
-            return Err(Error::invalid_input(format!(
-                "`keep_disks`: {} has no disk `{name}`",
-                machine.hostname
-            ))
+            return Err(Error::invalid_input(message![
+                Suggestion::argument("keep_disks"),
+                format!(": {} has no disk `{name}`", machine.hostname)
+            ])
             .with_hint(format!("there is {}", disks.join(", "))));
         };
         machine.check_kept_disk(disk)?;
@@ -163,10 +167,7 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
     let cleared = machine.physicalblockdevice_set.iter();
     for cleared in cleared.filter(|disk| !is_kept(disk)) {
         if let Some(disk) = kept.iter().find(|disk| disk.looks_like(cleared)) {
-            return Err(Error::invalid_input(format!(
-                "`keep_disks`: `{}` and `{}` of {} have the same model and serial number, by which the installer finds the disk that it clears",
-                disk.name, cleared.name, machine.hostname
-            ))
+            return Err(Error::invalid_input(message![Suggestion::argument("keep_disks"), format!(": `{}` and `{}` of {} have the same model and serial number, by which the installer finds the disk that it clears", disk.name, cleared.name, machine.hostname)])
             .with_hint("have their controller give each disk a number of its own, and commission the machine"));
         }
     }
@@ -193,17 +194,14 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
         .filter_map(|(filesystem, used_for)| Some((filesystem.as_ref()?, used_for)));
     for (filesystem, used_for) in filesystems {
         if is_for_the_system(filesystem) {
-            return Err(Error::invalid_input(format!(
-                "`keep_disks`: the system is installed on `{}`",
-                disk.name
-            ))
+            return Err(Error::invalid_input(message![
+                Suggestion::argument("keep_disks"),
+                format!(": the system is installed on `{}`", disk.name)
+            ])
             .with_hint("put `/` and `/boot` on another disk first"));
         }
         if is_part_of_more(filesystem) {
-            return Err(Error::invalid_input(format!(
-                "`keep_disks`: `{}` is a part of something else: {used_for}",
-                disk.name
-            ))
+            return Err(Error::invalid_input(message![Suggestion::argument("keep_disks"), format!(": `{}` is a part of something else: {used_for}", disk.name)])
             .with_hint(
                 "take that out of MAAS's configuration first; the content of its disks stays as it is",
             ));
@@ -214,11 +212,14 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
         .as_ref()
         .is_some_and(|boot| boot.id == disk.id)
     {
-        return Err(Error::invalid_input(format!(
-            "`keep_disks`: the machine boots from `{}`",
-            disk.name
-        ))
-        .with_hint("let it boot from another disk first, with `block_devices().set_boot_disk()`"));
+        return Err(Error::invalid_input(message![
+            Suggestion::argument("keep_disks"),
+            format!(": the machine boots from `{}`", disk.name)
+        ])
+        .with_hint(message![
+            "let it boot from another disk first, with ",
+            Suggestion::call_on("block_devices()", "set_boot_disk")
+        ]));
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use std::{
 
 use futures_util::future::try_join_all;
 use jiff::Timestamp;
-use sdk_transport::{Error, definition::Options};
+use sdk_transport::{Error, Suggestion, definition::Options};
 use serde::Deserialize;
 use serde_json::Value;
 use tokio::sync::Mutex;
@@ -84,7 +84,12 @@ fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
     counted.sort_unstable();
     let strictest = match counted[..] {
         [] => return "there is no condition".to_owned(),
-        [(_, name)] => return format!("`{name}` lets no Ready machine through"),
+        [(_, name)] => {
+            return format!(
+                "{} lets no Ready machine through",
+                Suggestion::argument(name)
+            );
+        }
         [(_, name), ..] => name,
     };
     let without = counted.iter().map(|(_, left_out)| {
@@ -93,15 +98,21 @@ fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
     });
     let to_blame: Vec<_> = without
         .filter(|(machines, _)| !machines.is_empty())
-        .map(|(machines, name)| format!("{} without `{name}`", named(&machines)))
+        .map(|(machines, name)| {
+            format!(
+                "{} without {}",
+                named(&machines),
+                Suggestion::argument(name)
+            )
+        })
         .collect();
     let blamed = match &to_blame[..] {
-        [] => format!("`{strictest}` excludes most"),
+        [] => format!("{} excludes most", Suggestion::argument(strictest)),
         some => format!("there would be {}", some.join(", or ")),
     };
     let counts: Vec<_> = counted
         .iter()
-        .map(|(count, name)| format!("`{name}` {count}"))
+        .map(|(count, name)| format!("{} {count}", Suggestion::argument(name)))
         .collect();
     format!(
         "{blamed}; of the Ready machines each condition alone lets through: {}",
@@ -137,9 +148,7 @@ impl Machines {
             .collect();
         (!others.is_empty()).then(|| {
             let others = format_names(others.iter().map(String::as_str));
-            format!(
-                "`agent_name` `{agent_name}` is that of {others}: if an earlier run of this program has taken them, wait for them with `wait_deployed`, or `release` them"
-            )
+            format!("{} `{agent_name}` is that of {others}: if an earlier run of this program has taken them, wait for them with {}, or `release` them", Suggestion::argument("agent_name"), Suggestion::Method("wait_deployed"))
         })
     }
 
@@ -161,7 +170,10 @@ impl Machines {
             };
             let wanted = self.list_as::<Seen>(filter).await?;
             if wanted.is_empty() {
-                return Ok(Some(format!("no machine has this `{name}`")));
+                return Ok(Some(format!(
+                    "no machine has this {}",
+                    Suggestion::argument(name)
+                )));
             }
             if wanted.iter().all(|machine| machine.status_name != "Ready") {
                 let states: Vec<_> = wanted

@@ -4,6 +4,7 @@ use std::fmt;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use sdk_transport::{
+    Suggestion,
     definition::{Described, Problem, ToArg, Type, taken},
     redact::MASK,
     warning::warn,
@@ -33,7 +34,10 @@ pub(super) fn check(given: &Map<String, Value>, _: &mut Map<String, Value>) -> R
     if plain.is_some() && encoded.is_some() {
         return Err(Problem::new(
             "user_data_base64",
-            "is given beside `user_data`: give one of them",
+            format!(
+                "is given beside {}: give one of them",
+                Suggestion::argument("user_data")
+            ),
         ));
     }
     let plain = plain.and_then(|value| UserData::deserialize(value).ok());

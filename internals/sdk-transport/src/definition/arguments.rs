@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
 use super::{Record, model::Set};
-use crate::{Error, Patch, Secret, WaitOptions, WaitProgress};
+use crate::{Error, Patch, Secret, Suggestion, WaitOptions, WaitProgress, message};
 
 /// A callback that runs after each poll of a wait.
 pub type Progress = Arc<dyn Fn(&WaitProgress) + Send + Sync>;
@@ -228,7 +228,9 @@ pub trait FromArg: Sized {
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the argument's name, if the argument is invalid.
     fn take(args: &mut CallArgs, name: &str) -> Result<Self, Error> {
         let value = args.remove(name).unwrap_or_default();
-        Self::taken(value).map_err(|error| Error::invalid_input(format!("`{name}`: {error}")))
+        Self::taken(value).map_err(|error| {
+            Error::invalid_input(message![Suggestion::argument(name), format!(": {error}")])
+        })
     }
 }
 
@@ -301,7 +303,9 @@ fn take_fields(args: &mut CallArgs, record: &Record, set: Set<'_>) -> Result<(),
     let names = record.fields.iter().map(|field| field.name);
     for name in names.chain(["extra"]) {
         if let Some(value) = args.remove(name) {
-            set(name, value).map_err(|error| Error::invalid_input(format!("`{name}`: {error}")))?;
+            set(name, value).map_err(|error| {
+                Error::invalid_input(message![Suggestion::argument(name), format!(": {error}")])
+            })?;
         }
     }
     Ok(())

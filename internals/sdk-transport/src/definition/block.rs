@@ -209,7 +209,7 @@ pub trait Api: Clone + Send + Sync + 'static {
 
     /// Returns a hint on how to find the result of an interrupted operation, such as `machine.allocate`, if a plain
     /// list would not show it.
-    fn where_to_look(_operation: &str) -> Option<&'static str> {
+    fn where_to_look(_operation: &str) -> Option<crate::Message> {
         None
     }
 }

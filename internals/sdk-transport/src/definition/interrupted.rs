@@ -1,7 +1,7 @@
 //! Builds the error for a call that was interrupted before it returned.
 
 use super::block::{Api, find};
-use crate::{ChangeLog, Error};
+use crate::{ChangeLog, Error, Message, Suggestion, message};
 
 /// Interrupts the named call, such as `Machines.allocate`, and returns an error that says what it may have changed and
 /// how to check.
@@ -25,15 +25,15 @@ pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
     sent.extend(changes.carried_out());
     let look = sent.iter().find_map(|sent| A::where_to_look(sent));
     let listed = || sent.iter().find_map(|sent| list_of::<A>(sent));
-    let hint = match look.map(str::to_owned).or_else(listed) {
-        Some(look) => format!("{look}; look there before you repeat it"),
-        None => "read the state back before you repeat it".to_owned(),
+    let hint = match look.or_else(listed) {
+        Some(look) => message![look, "; look there before you repeat it"],
+        None => "read the state back before you repeat it".into(),
     };
     Some(error.with_hint(hint))
 }
 
 /// The call that lists what an operation such as `zone.create` is about.
-fn list_of<A: Api>(operation: &str) -> Option<String> {
+fn list_of<A: Api>(operation: &str) -> Option<Message> {
     let (noun, _) = operation.split_once('.')?;
     let blocks = A::BLOCKS.iter().filter(|block| block.noun == noun);
     let lists = blocks.filter(|block| {
@@ -44,7 +44,8 @@ fn list_of<A: Api>(operation: &str) -> Option<String> {
     accessors
         .map(|(accessor, is_whole)| {
             let keys = if is_whole { "" } else { "(…)" };
-            format!("`{accessor}{keys}.list()` shows what there is")
+            let list = Suggestion::call_on(format!("{accessor}{keys}"), "list");
+            message![list, " shows what there is"]
         })
         .next()
 }

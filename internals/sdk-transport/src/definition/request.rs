@@ -13,7 +13,7 @@ use super::{
     reference::{KIND, keys, kind_of, refer, unmarked},
     schema::{Choices, Field, Input, Record, Type},
 };
-use crate::{Error, Secret, input, redact::gives_access};
+use crate::{Error, Secret, Suggestion, input, message, redact::gives_access};
 
 /// What need not be escaped in a path segment; names like `name:lab` stay readable.
 const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
@@ -62,7 +62,7 @@ impl fmt::Display for Place<'_> {
 
 impl Place<'_> {
     pub(super) fn refuse(&self, what: impl fmt::Display) -> Error {
-        Error::invalid_input(format!("`{self}` {what}"))
+        Error::invalid_input(message![Suggestion::argument(self), format!(" {what}")])
     }
 
     fn expected(&self, what: &str, value: &Value) -> Error {
@@ -105,9 +105,10 @@ impl Definition {
         match writer.empty {
             None => Ok(Some(writer.request)),
             Some(_) if self.answers_a_list() => Ok(None),
-            Some(name) => Err(Error::invalid_input(format!(
-                "`{name}` is an empty list: nothing can match it"
-            ))
+            Some(name) => Err(Error::invalid_input(message![
+                Suggestion::argument(name),
+                " is an empty list: nothing can match it"
+            ])
             .with_hint("leave it out if anything will do")
             .with_operation(self.name)),
         }
@@ -653,7 +654,10 @@ fn encode_record(
     if let Some(name) = given.keys().next() {
         let known: Vec<_> = record.fields.iter().map(|field| field.name).collect();
         let unknown = input::unknown(name, &known);
-        let error = Error::invalid_input(format!("`{place}`: {}", unknown.message()));
+        let error = Error::invalid_input(message![
+            Suggestion::argument(place),
+            format!(": {}", unknown.message())
+        ]);
         return Err(match unknown.hint() {
             Some(hint) => error.with_hint(hint),
             None => error,
@@ -701,17 +705,19 @@ fn choice(choices: &Choices, value: &Value, place: &Place<'_>) -> Result<Value, 
         };
         let error = input::unknown(name, &known);
         let hint = error.hint().unwrap_or_default();
+        let is_near_miss = input::meant(name, &known, &[]).is_some();
         // A newer server may know more names, but hardly one that is almost like a known one.
-        if choices.values.iter().all(|value| value.number.is_none())
-            && !hint.starts_with("did you mean")
-        {
+        if choices.values.iter().all(|value| value.number.is_none()) && !is_near_miss {
             return Ok(name.as_str().into());
         }
         // What is like no name may be a secret in the wrong place.
-        let message = if hint.starts_with("did you mean") {
-            format!("`{place}`: {}", error.message())
+        let message = if is_near_miss {
+            message![
+                Suggestion::argument(place),
+                format!(": {}", error.message())
+            ]
         } else {
-            format!("`{place}` is none of the known names")
+            message![Suggestion::argument(place), " is none of the known names"]
         };
         return Err(Error::invalid_input(message).with_hint(hint));
     };

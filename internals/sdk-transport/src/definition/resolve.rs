@@ -26,7 +26,7 @@ use super::{
     request::{Place, text},
     schema::{Field, Record, RecordOf, Type},
 };
-use crate::{Error, ErrorKind, input};
+use crate::{Error, ErrorKind, Suggestion, input, message};
 
 /// Maximum time to spend listing existing names for an error hint.
 const SUGGESTION_TIMEOUT: Duration = Duration::from_secs(5);
@@ -170,7 +170,10 @@ async fn reject_numeric_names<A: Api>(
     let Some(name) = same.and_then(|object| object_names(object).next()) else {
         return Ok(());
     };
-    let message = format!("`{}` is a number: text is expected", field.name);
+    let message = message![
+        Suggestion::argument(field.name),
+        " is a number: text is expected"
+    ];
     Err(Error::invalid_input(message)
         .with_operation(definition.name)
         .with_hint(format!("{} {number} is called `{name}`", record.name)))

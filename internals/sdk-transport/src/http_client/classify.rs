@@ -6,7 +6,9 @@ use bytes::Bytes;
 use http::{HeaderMap, Response, StatusCode, header};
 
 use super::{Call, HttpClient, Retryability, sending::Attempt};
-use crate::{Clock, Error, ErrorKind, Outcome, TransportError, TransportErrorKind};
+use crate::{
+    Clock, Error, ErrorKind, Message, Outcome, Suggestion, TransportError, TransportErrorKind,
+};
 
 impl HttpClient {
     /// Returns the error unchanged, or only its redacted message if the error or its causes contain a secret.
@@ -49,7 +51,7 @@ impl HttpClient {
             TransportErrorKind::Connect => (
                 ErrorKind::Connect,
                 format!("cannot connect to {origin}: {text}"),
-                Some("check the URL, that the server is up, and any proxy settings"),
+                Some("check the URL, that the server is up, and any proxy settings".into()),
                 Outcome::NotCarriedOut { retry_after: None },
             ),
             TransportErrorKind::Tls => (
@@ -62,7 +64,7 @@ impl HttpClient {
                 ErrorKind::Transport,
                 format!("the connection to {origin} broke: {text}"),
                 (self.shared.origin.scheme() == "http" && is_non_http_response(&text))
-                    .then_some(TLS_HINT),
+                    .then(|| TLS_HINT.into()),
                 unknown,
             ),
             TransportErrorKind::Refused => (ErrorKind::InvalidInput, text, None, Outcome::Final),
@@ -190,15 +192,15 @@ fn unavailable_hint(retry: Retryability) -> &'static str {
 const TLS_HINT: &str = "the server speaks TLS on this port: its URL begins with `https://`";
 
 /// Returns the hint for a failed handshake, based on the error text of rustls.
-fn tls_hint(error: &str) -> &'static str {
+fn tls_hint(error: &str) -> Message {
     if error.contains("InvalidContentType") {
-        "the server does not speak TLS on this port: its URL may begin with `http://`"
+        "the server does not speak TLS on this port: its URL may begin with `http://`".into()
     } else if error.contains("certificate expired") || error.contains("certificate not valid yet") {
-        "renew the server's certificate, or set this machine's clock"
+        "renew the server's certificate, or set this machine's clock".into()
     } else if error.contains("not valid for any names") {
-        "the certificate's common name does not count: make one with the server's name as subjectAltName"
+        "the certificate's common name does not count: make one with the server's name as subjectAltName".into()
     } else {
-        "give the client the server's CA certificate, or the server name that the certificate was made for"
+        Suggestion::TrustCa.into()
     }
 }
 
