@@ -15,9 +15,9 @@ use napi::{
 };
 use napi_derive::napi;
 use sdk_transport::{
-    ChangeLog, Environment, Error, ErrorKind,
+    ChangeLog, Environment, Error, ErrorKind, Suggestion,
     input::{Quoting, from_json},
-    record, warning,
+    record, suggestion, warning,
 };
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
@@ -260,6 +260,7 @@ where
             }
         };
         let call = warning::heard(move |message| warnings.tell("warning", &message), call);
+        let call = suggestion::scope(render_suggestion, call);
         let answer = match records {
             Some(tell) => {
                 let dispatch = record::tell(move |record| tell.tell("record", &record));
@@ -279,13 +280,22 @@ pub(crate) fn envelope(answer: Answer) -> String {
     }
 }
 
+/// Renders a suggestion with the method names of JavaScript.
+fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
+    Some(suggestion.to_javascript_text())
+}
+
 pub(crate) fn error_json(error: &Error) -> Value {
+    let (text, hint) = suggestion::sync_scope(render_suggestion, || {
+        let hint = error.hint_message().map(ToString::to_string);
+        (error.to_string(), hint)
+    });
     json!({
         "kind": error.kind().code(),
         "code": error.code(),
         "message": error.message(),
-        "text": error.to_string(),
-        "hint": error.hint(),
+        "text": text,
+        "hint": hint,
         "operation": error.operation(),
         "serverCode": error.server_code(),
         "reference": error.reference(),

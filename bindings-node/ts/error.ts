@@ -238,11 +238,5 @@ export function invalidInput(message: string, hint?: string): PaletteMaasError {
 
 /** @internal */
 export function toError(info: ErrorInfo): PaletteMaasError {
-  const [text, hint] = [methods(info.text), info.hint === null ? null : methods(info.hint)];
-  return new (classes[info.kind] ?? PaletteMaasError)({ ...info, text, hint });
-}
-
-/** Converts method names in a message to camelCase: `log_in()` becomes `logIn()`. */
-function methods(text: string): string {
-  return text.replace(/[a-z]+(?:_[a-z]+)+(?=(?:\(…\))?(?:\.\w+)?\(\))/g, (name) => name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()));
+  return new (classes[info.kind] ?? PaletteMaasError)(info);
 }

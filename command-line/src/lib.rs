@@ -25,7 +25,7 @@ use std::ffi::OsString;
 
 use clap::Parser;
 use clap::error::ErrorKind;
-use sdk_transport::Error;
+use sdk_transport::{Error, suggestion};
 
 use crate::api::{ApiCall, aliases};
 use crate::args::{Arguments, Command};
@@ -85,7 +85,15 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         output::enable_json_logs();
     }
     let session = Session::new(program, arguments.global_args, log_args.verbose);
-    let code = runtime.block_on(session.run(dispatch(arguments.command, call, &session)));
+    let call_options = call
+        .as_ref()
+        .map(|call| call.options.clone())
+        .unwrap_or_default();
+    // The command runs on this thread, so the renderer applies to everything that it formats.
+    let code = suggestion::sync_scope(
+        move |suggestion| output::hints::render_suggestion(suggestion, &call_options),
+        || runtime.block_on(session.run(dispatch(arguments.command, call, &session))),
+    );
     // Do not wait for blocking tasks.
     runtime.shutdown_background();
     code

@@ -58,6 +58,8 @@ pub use plan::preview::{
 pub use pools::{PoolDriver, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::Problem;
+#[doc(hidden)]
+pub use reconcile::event::NodeEventState;
 pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;

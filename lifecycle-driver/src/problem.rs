@@ -7,7 +7,7 @@ use call_definitions::plain;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
 use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, ErrorKind, Message, message, write_escaped};
 use strsim::normalized_damerau_levenshtein;
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
@@ -30,6 +30,10 @@ pub struct Problem {
     /// The values that the message mentions, by name.
     #[serde(default, skip_serializing_if = "Args::is_empty")]
     pub args: Args,
+    /// Copies of `message` and `hint` with their typed suggestions, if they have any.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub typed_texts: Vec<Message>,
 }
 
 impl Problem {
@@ -39,27 +43,42 @@ impl Problem {
     }
 
     pub(crate) fn from_error(error: &Error) -> Self {
-        let mut message = String::new();
-        if let Some(operation) = error.operation() {
-            message = format!("{operation}: ");
-        }
-        message.push_str(
-            &error
-                .message()
-                .lines()
-                .map(str::trim)
-                .collect::<Vec<_>>()
-                .join("; "),
-        );
-        Self {
+        let prefix = error.operation().map(|operation| format!("{operation}: "));
+        let lines: Vec<&str> = error.message().lines().map(str::trim).collect();
+        let message = match lines.len() {
+            1 => error.typed_message().clone(),
+            _ => lines.join("; ").into(),
+        };
+        let mut problem = Self {
             code: error.code().to_owned(),
             severity: Severity::Error,
             position: None,
             path: String::new(),
-            message,
-            hint: error.hint().unwrap_or_default().to_owned(),
+            message: String::new(),
+            hint: String::new(),
             args: Args::new(),
+            typed_texts: Vec::new(),
+        };
+        problem.message = problem.store(message![prefix.unwrap_or_default(), message]);
+        problem.hint(error.hint_message().cloned().unwrap_or_default())
+    }
+
+    /// Stores the suggestions of a message or hint, and returns its default text.
+    fn store(&mut self, message: Message) -> String {
+        let text = message.as_str().to_owned();
+        if message.suggestions().next().is_some() {
+            self.typed_texts.push(message);
         }
+        text
+    }
+
+    /// Returns `message` or `hint` with its suggestions, unless the field was changed after they were stored.
+    pub(crate) fn typed(&self, text: &str) -> Message {
+        let stored = self
+            .typed_texts
+            .iter()
+            .find(|stored| stored.as_str() == text);
+        stored.cloned().unwrap_or_else(|| text.into())
     }
 
     /// Creates a warning with a code that the engine does not define.
@@ -78,8 +97,8 @@ impl Problem {
         self
     }
 
-    pub(crate) fn hint(mut self, hint: impl Into<String>) -> Self {
-        self.hint = hint.into();
+    pub(crate) fn hint(mut self, hint: impl Into<Message>) -> Self {
+        self.hint = self.store(hint.into());
         self
     }
 
@@ -121,6 +140,7 @@ impl From<Finding> for Problem {
             message: finding.message,
             hint: finding.hint,
             args: finding.args,
+            typed_texts: Vec::new(),
         }
     }
 }
@@ -133,9 +153,9 @@ impl fmt::Display for Problem {
             None if !self.path.is_empty() => write_escaped!(f, "{}: ", self.path)?,
             None => {}
         }
-        write_escaped!(f, "{}: {}", self.code, self.message)?;
+        write_escaped!(f, "{}: {}", self.code, self.typed(&self.message))?;
         if !self.hint.is_empty() {
-            write_escaped!(f, " ({})", self.hint)?;
+            write_escaped!(f, " ({})", self.typed(&self.hint))?;
         }
         Ok(())
     }
@@ -158,9 +178,22 @@ pub(crate) fn refusal_to_error(refusal: Refusal) -> Error {
 /// Returns the problems in the error's details, or else the error itself as a problem.
 pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     let listed = error.details().and_then(|details| details.get("problems"));
-    listed
-        .and_then(|problems| serde_json::from_value(problems.clone()).ok())
-        .unwrap_or_else(|| vec![Problem::from_error(error)])
+    let listed =
+        listed.and_then(|problems| serde_json::from_value::<Vec<Problem>>(problems.clone()).ok());
+    let Some(mut problems) = listed else {
+        return vec![Problem::from_error(error)];
+    };
+    for problem in &mut problems {
+        let is_own =
+            |typed: &&Message| typed.as_str() == problem.message || typed.as_str() == problem.hint;
+        problem.typed_texts = error
+            .detail_messages()
+            .iter()
+            .filter(is_own)
+            .cloned()
+            .collect();
+    }
+    problems
 }
 
 /// Combines problems into one error with the kind and code of the first. The message and `problems` list all of them.
@@ -169,26 +202,23 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     let Some(first) = errors.first() else {
         return Error::refused(Code::Invalid.as_str(), "nothing can be done");
     };
-    let lines = match errors.as_slice() {
-        [_] => vec![first.message.clone()],
-        all => {
-            let lines = all.iter().map(|problem| format!("  {problem}"));
-            let heading = format!("{} findings:", all.len());
-            std::iter::once(heading).chain(lines).collect()
-        }
+    let message = first.typed(&first.message);
+    let error = match ErrorKind::ALL.iter().find(|kind| kind.code() == first.code) {
+        Some(kind) => Error::new(*kind, message),
+        None => Error::refused(first.code.clone(), message),
     };
-    let client_kind = ErrorKind::ALL.iter().find(|kind| kind.code() == first.code);
-    let error = match client_kind {
-        Some(kind) => Error::new(*kind, ""),
-        None => Error::refused(first.code.clone(), ""),
-    };
+    let typed_texts = errors.iter().flat_map(|problem| &problem.typed_texts);
     let error = error
-        .with_lines(lines)
-        .with_details(serde_json::json!({ "problems": errors }));
-    if first.hint.is_empty() || errors.len() > 1 {
+        .with_details(serde_json::json!({ "problems": errors }))
+        .with_detail_messages(typed_texts.cloned().collect());
+    if errors.len() > 1 {
+        let lines = errors.iter().map(|problem| format!("  {problem}"));
+        let heading = format!("{} findings:", errors.len());
+        error.with_lines(std::iter::once(heading).chain(lines))
+    } else if first.hint.is_empty() {
         error
     } else {
-        error.with_hint(first.hint.clone())
+        error.with_hint(first.typed(&first.hint))
     }
 }
 
@@ -251,5 +281,29 @@ pub(crate) fn suggest_name<'a>(
         0 => "there is none yet".to_owned(),
         1..=10 => format!("there is: {}", names.join(", ")),
         n => format!("there are {n}: {}, …", names[..10].join(", ")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use sdk_transport::Suggestion;
+    use sdk_transport::suggestion::sync_scope;
+
+    use super::*;
+
+    #[test]
+    fn suggestions_survive_conversion_to_an_error_and_back() {
+        let error = Error::refused("E_X", message![Suggestion::Option("a"), " is low"])
+            .with_hint(Suggestion::Retry);
+        let problem = Problem::from_error(&error);
+        for problems in [
+            vec![problem.clone()],
+            vec![problem, Problem::new(Code::Invalid, "", "other")],
+        ] {
+            let restored = problems_from_error(&problems_to_error(&problems));
+            assert_eq!(restored, problems);
+            let text = sync_scope(|_| Some("X".to_owned()), || restored[0].to_string());
+            assert_eq!(text, "E_X: X is low (X)");
+        }
     }
 }

@@ -26,8 +26,8 @@ use serde_json::{Map, Value};
 use crate::args::{self, GlobalArgs};
 use crate::context::servers::is_missing_object;
 use crate::output::format::OutputArgs;
+use crate::output::response;
 use crate::output::watch::until_stdout_closed;
-use crate::output::{hints, response};
 use crate::session::{ExitReason, Session};
 use machine_names::MachineNames;
 use partial_failure::{CallRequest, is_deletion};
@@ -45,8 +45,8 @@ pub(crate) use partial_command::PartialCommand;
 pub(crate) struct ApiCall {
     is_maas: bool,
     name: String,
-    /// The names of the fields that are options, for rewriting error messages.
-    options: Vec<&'static str>,
+    /// The names of the fields that are options, which messages show as flags.
+    pub(crate) options: Vec<&'static str>,
     given: Result<Map<String, Value>, Error>,
     pub(crate) global_args: GlobalArgs,
     ignores_not_found: bool,
@@ -72,7 +72,6 @@ impl ApiCall {
     pub(crate) async fn run(mut self, session: &Session) -> Result<(), ExitReason> {
         let changes = ChangeLog::default();
         let servers = session.servers()?;
-        let options = self.options.clone();
         let is_streaming = self.is_streaming;
         let work = async {
             if self.is_maas {
@@ -84,20 +83,9 @@ impl ApiCall {
                 execute(session, client, changes, self, None).await
             }
         };
-        let result = match is_streaming {
+        match is_streaming {
             true => until_stdout_closed(work).await,
             false => work.await,
-        };
-        match result {
-            Err(ExitReason::Failed(error)) => {
-                let text = error.to_string();
-                log_lines!(
-                    "palette-maas: {}",
-                    hints::render_call_hints(&text, &options)
-                );
-                Err(ExitReason::Exit(1))
-            }
-            result => result,
         }
     }
 }
@@ -128,11 +116,7 @@ async fn execute<A: Api>(
     row_filter: Option<RowFilter>,
 ) -> Result<(), ExitReason> {
     let name = call.name.clone();
-    let options = call.options.clone();
-    session.set_interrupt_report(move || {
-        let remainder = interrupted::<A>(&name, &changes)?;
-        Some(hints::render_call_hints(&remainder.to_string(), &options))
-    });
+    session.set_interrupt_report(move || Some(interrupted::<A>(&name, &changes)?.to_string()));
     let (keys, entry) = find::<A>(&call.name)?;
     let column = call.hardware.age_column(&call.name);
     let mut printer = response::ResponsePrinter::new(&session.output, &entry.definition, column)?;

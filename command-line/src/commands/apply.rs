@@ -18,11 +18,11 @@ use crate::input::option_scope::{self, OptionScope};
 use crate::input::plan_file::PlanFileArgs;
 use crate::input::planned_gateways::PlannedGateways;
 use crate::metrics;
+use crate::output::confirm_plan;
 use crate::output::format::Format;
 use crate::output::progress::{LogArgs, run_with_listener};
 use crate::output::results::{self, DocumentResult, document_heading};
 use crate::output::run_report::RunReport;
-use crate::output::{confirm_plan, render_hints};
 use crate::session::{ExitReason, Session};
 
 const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
@@ -139,7 +139,7 @@ async fn apply_all(
         let plan = approval_state.plans.get(index).and_then(Option::as_ref);
         let outcome = job.apply(session, plan, &options, manifest, report).await;
         if let (Err(error), true) = (&outcome, jobs.len() > 1) {
-            log_lines!("palette-maas: {}", render_hints(&error.to_string()));
+            log_lines!("palette-maas: {error}");
         }
         applied.push(DocumentResult::new(&job.document, outcome));
     }

@@ -17,10 +17,11 @@ use crate::context::targets::Targets;
 use crate::input::documents::DocumentArgs;
 use crate::input::planned_gateways::PlannedGateways;
 use crate::input::{option_scope, plan_file};
+use crate::output::escape_control_chars;
 use crate::output::format::Format;
+use crate::output::hints::SHOW_STEPS;
 use crate::output::html::{Section, Timeline, render_page};
 use crate::output::results::{self, DocumentResult, is_human_readable};
-use crate::output::{escape_control_chars, render_hints};
 use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
@@ -187,7 +188,7 @@ impl Display for PreviewWithSteps {
             return Ok(());
         }
         if steps.steps.len() > MAX_LISTED_STEPS && !f.alternate() {
-            return write!(f, "\n  {}{WIDE_OUTPUT_HINT}", steps.steps.len());
+            return write!(f, "\n  {} {SHOW_STEPS}", steps.steps.len());
         }
         f.write_str("\n\nSteps, as they usually go:")?;
         let start = preview.plan().steps.first().map_or(0, |step| step.at_ms);
@@ -201,16 +202,13 @@ impl Display for PreviewWithSteps {
     }
 }
 
-const WIDE_OUTPUT_HINT: &str = " steps: `-o wide` shows them";
-
 /// Formats a preview as text. With `show_all`, lists of names and steps are not abbreviated.
 pub(crate) fn format_preview(preview: &AnyPreview, show_all: bool) -> String {
     let text = match show_all {
         true => format!("{preview:#}"),
         false => preview.to_string(),
     };
-    let text = render_hints(&escape_control_chars(text.trim_end()));
-    text.replace(" steps, which are in `steps`", WIDE_OUTPUT_HINT)
+    escape_control_chars(text.trim_end())
 }
 
 async fn html_section(

@@ -16,7 +16,6 @@ use crate::context::targets::Targets;
 use crate::input::documents::resolve_name_or_file;
 use crate::input::plan_file::PlanFileArgs;
 use crate::output::confirm_plan;
-use crate::output::hints::render_call_hints;
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::results::is_human_readable;
 use crate::session::{ExitReason, Session};
@@ -166,8 +165,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
     loop {
         let text = session.output.format_display(&preview);
         session.record_printed(&preview.warnings);
-        let named = ["max_parallel", "shut_down", "allow_power_cut"];
-        log_lines!("{}", render_call_hints(text.trim_end(), &named));
+        log_lines!("{}", text.trim_end());
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
         }

@@ -1,111 +1,83 @@
-//! Rewrites library messages for the CLI: method names become commands, and field names become options.
+//! Renders the libraries' suggestions and rustdoc for the CLI: calls become commands, and arguments become options.
 
-use clap::{Args, Command};
+use sdk_transport::Suggestion;
 use sdk_transport::definition::{Api, Definition};
 
-use crate::commands::apply::ApplyArguments;
+type Maas = maas_client::Client;
+type Palette = palette_client::Client;
 
-/// Replacements that cannot be derived from the call definitions.
-const PHRASES: [(&str, &str); 13] = [
-    (
-        "maas <profile> dnsresource ",
-        "palette-maas maas dns-resources ",
-    ),
-    ("maas <profile> ", "palette-maas maas "),
-    (
-        "`update` with the same document",
-        "`palette-maas apply` with the same document",
-    ),
-    ("`delete` again", "`palette-maas delete` again"),
-    ("`apply` again", "`palette-maas apply` again"),
-    ("the same call", "the same command"),
-    (
-        "give the client the server's CA certificate, or the server name that the certificate was made for",
-        "let the variable SSL_CERT_FILE name a PEM file with the CA certificate of the server, or write the server's name as its certificate has it",
-    ),
-    ("`log_in()`", "`palette-maas login`"),
-    ("`preview`", "`plan`"),
-    ("()` of the cluster", "()`"),
-    (
-        "see `vendor_installers()`",
-        "Palette's documentation says how to run it",
-    ),
-    ("`None`", "nothing"),
-    ("their `LogRequest`", "their request"),
-];
+/// Follows the number of steps that a plan does not list.
+pub(crate) const SHOW_STEPS: &str = "steps: `-o wide` shows them";
 
-/// Rewrites a library message or hint in terms of CLI commands. `log!` applies this to everything on standard error.
-pub(crate) fn render_hints(text: &str) -> String {
-    let text = &quote_delete_requests(&replace_phrases(text));
-    if !text.contains('`') {
-        return text.clone();
-    }
-    let apply = ApplyArguments::augment_args(Command::new("apply"));
-    let options = apply.get_arguments().map(|option| option.get_id().as_str());
-    replace_code_spans(text, &multiword_options(options), &|code| {
-        let maas_command = || translate_call_reference::<maas_client::Client>("maas", code);
-        let palette_command =
-            || translate_call_reference::<palette_client::Client>("palette", code);
-        maas_command().or_else(palette_command)
-    })
-}
-
-fn replace_phrases(text: &str) -> String {
-    let phrases = PHRASES.iter();
-    phrases.fold(text.to_owned(), |text, (phrase, replacement)| {
-        text.replace(phrase, replacement)
-    })
-}
-
-/// Wraps each `DELETE /v1/…` in backticks, because only code spans are translated to commands.
-fn quote_delete_requests(text: &str) -> String {
-    const BEGIN: &str = "DELETE /v1/";
-    let mut parts = text.split(BEGIN);
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |before, rest| {
-        if before.ends_with('`') {
-            return before + BEGIN + rest;
+/// Returns the CLI's text for a suggestion, or `None` if the libraries' text applies.
+///
+/// `call_options` holds the names of the arguments that the running API command takes as options.
+pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) -> Option<String> {
+    let flag = |name: &str| format!("`--{}`", name.replace('_', "-"));
+    Some(match suggestion {
+        Suggestion::Retry => "the same command".to_owned(),
+        Suggestion::LogIn => "`palette-maas login`".to_owned(),
+        Suggestion::TrustCa => "let the variable SSL_CERT_FILE name a PEM file with the CA certificate of the server, or write the server's name as its certificate has it".to_owned(),
+        Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => "`palette-maas apply`".to_owned(),
+        Suggestion::Delete => "`palette-maas delete`".to_owned(),
+        Suggestion::Preview => "`plan`".to_owned(),
+        Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
+        Suggestion::VendorInstaller => "Palette's documentation says how to run it".to_owned(),
+        Suggestion::Option(name) => flag(name),
+        // A name of one word already reads like its option.
+        Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
+        Suggestion::Call { resource, method } => {
+            let accessor = resource.as_deref().and_then(|resource| resource.split('(').next());
+            call_command(accessor, method)?
         }
-        let is_end = |character: char| character.is_whitespace() || ").,;".contains(character);
-        let (path, after) = rest.split_at(rest.find(is_end).unwrap_or(rest.len()));
-        format!("{before}`{BEGIN}{path}`{after}")
+        Suggestion::ClusterCall(method) => call_command(Some("cluster"), method)?,
+        Suggestion::Method(method) => call_command(None, method)?,
+        Suggestion::GetRequest(path) => format!("`{}`", request_command("GET", |template| template == *path)?),
+        Suggestion::DeleteRequest { collection, uid } => {
+            let is_member = |template: &str| {
+                template.rsplit_once('/').is_some_and(|(parent, last)| parent == *collection && last.starts_with('{'))
+            };
+            format!("`{} {uid}`", request_command("DELETE", is_member)?)
+        }
+        Suggestion::MaasCommand { resource: "dnsresource", action } => format!("palette-maas maas dns-resources {action}"),
+        Suggestion::MaasCommand { resource, action } => format!("palette-maas maas {resource} {action}"),
+        _ => return None,
     })
 }
 
-/// Like [`render_hints`], but also rewrites the field names in `options` as flags.
-pub(crate) fn render_call_hints(text: &str, options: &[&str]) -> String {
-    render_hints(&replace_code_spans(
-        text,
-        &multiword_options(options.iter().copied()),
-        &|_| None,
-    ))
+/// Returns the command for a client's method, in backticks. MAAS is searched before Palette.
+fn call_command(accessor: Option<&str>, method: &str) -> Option<String> {
+    let is_match = |call: &Definition, _: &str, resource: &str| {
+        call.function == method && accessor.is_none_or(|accessor| accessor == resource)
+    };
+    let maas =
+        find_command_path::<Maas>(is_match).map(|path| format!("`palette-maas maas {path}`"));
+    maas.or_else(|| {
+        find_command_path::<Palette>(is_match).map(|path| format!("`palette-maas palette {path}`"))
+    })
 }
 
-/// Drops single-word options. Messages also quote user-chosen names, which could equal such an option.
-fn multiword_options<'a>(options: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
-    options.filter(|option| option.contains('_')).collect()
+/// Returns the command that sends a request to the Palette API.
+fn request_command(method: &str, matches_path: impl Fn(&str) -> bool) -> Option<String> {
+    let path = find_command_path::<Palette>(|call, _, _| {
+        let operation = call.operation.as_ref();
+        operation
+            .is_some_and(|operation| operation.method == method && matches_path(operation.path))
+    })?;
+    Some(format!("palette-maas palette {path}"))
 }
 
-/// Rewrites the rustdoc of a call as help text. `client` is `maas` or `palette`.
+/// Rewrites the rustdoc of a call as help text. `client` is `maas` or `palette`, and names in `options` become flags.
 pub(crate) fn render_help<A: Api>(client: &str, text: &str, options: &[&str]) -> String {
-    replace_code_spans(text, options, &|code| {
-        translate_rust_path::<A>(client, code).or_else(|| resource_command::<A>(client, code))
-    })
-}
-
-/// Rewrites code spans: names in `options` become flags, and other spans go through `translate`.
-fn replace_code_spans(
-    text: &str,
-    options: &[&str],
-    translate: &dyn Fn(&str) -> Option<String>,
-) -> String {
-    let text = replace_phrases(text);
+    let text = text.replace("`None`", "nothing");
     let parts = text.split('`').enumerate().map(|(index, part)| {
         let is_code = index % 2 == 1;
         match part {
             part if !is_code => part.to_owned(),
             part if options.contains(&part) => format!("--{}", part.replace('_', "-")),
-            part => translate(part).unwrap_or_else(|| part.to_owned()),
+            part => translate_rust_path::<A>(client, part)
+                .or_else(|| resource_command::<A>(client, part))
+                .unwrap_or_else(|| part.to_owned()),
         }
     });
     parts.collect::<Vec<_>>().join("`")
@@ -148,52 +120,6 @@ fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
     None
 }
 
-/// Like [`translate_rust_path`], but also translates requests such as `GET /v1/projects`, and bare function names such
-/// as `plan_each` unless an argument has the same name.
-fn translate_call_reference<A: Api>(client: &str, code: &str) -> Option<String> {
-    let bare = || {
-        let place =
-            find_command_path::<A>(|call, _, _| code.contains('_') && call.function == code)?;
-        let calls = A::BLOCKS.iter().flat_map(|block| block.calls);
-        let mut fields = calls.flat_map(|entry| entry.definition.fields());
-        let is_argument = fields.any(|field| field.name == code);
-        (!is_argument).then(|| format!("palette-maas {client} {place}"))
-    };
-    let request = || {
-        let (method, path) = code.split_once(' ')?;
-        let place = find_command_path::<A>(|call, _, _| {
-            let operation = call.operation.as_ref();
-            operation.is_some_and(|operation| {
-                operation.method == method && match_path_template(operation.path, path).is_some()
-            })
-        })?;
-        let all = A::BLOCKS.iter().flat_map(|block| block.calls);
-        let mut operations = all.filter_map(|entry| entry.definition.operation.as_ref());
-        let keys = operations
-            .find_map(|operation| match_path_template(operation.path, path))
-            .unwrap_or_default();
-        let words = [&["palette-maas", client, &place], &*keys].concat();
-        Some(words.join(" "))
-    };
-    translate_rust_path::<A>(client, code)
-        .or_else(bare)
-        .or_else(request)
-}
-
-/// Returns the segments of `path` that fill the placeholders of `template`, or `None` if the path does not match.
-fn match_path_template<'a>(template: &str, path: &'a str) -> Option<Vec<&'a str>> {
-    let mut values = Vec::new();
-    let (mut wanted, mut parts) = (template.split('/'), path.split('/'));
-    loop {
-        match (wanted.next(), parts.next()) {
-            (None, None) => return Some(values),
-            (Some(wanted), Some(part)) if wanted.starts_with('{') => values.push(part),
-            (Some(wanted), Some(part)) if wanted == part => {}
-            _ => return None,
-        }
-    }
-}
-
 /// Returns the command group for an SDK class such as `Interfaces`.
 fn resource_command<A: Api>(client: &str, class: &str) -> Option<String> {
     let block = A::BLOCKS.iter().find(|block| block.class == class)?;
@@ -230,10 +156,11 @@ fn split_camel_case(name: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
-    use std::path::Path;
 
     use clap::error::ErrorKind;
-    use clap::{CommandFactory, Parser};
+    use clap::{Command, CommandFactory, Parser};
+    use sdk_transport::suggestion::sync_scope;
+    use sdk_transport::{Error, message};
 
     use super::*;
     use crate::api::{self, ApiCall};
@@ -318,70 +245,125 @@ mod tests {
         assert!(invalid.is_empty(), "{invalid:#?}");
     }
 
-    /// Returns the string literals of a source file, excluding tests and comments.
-    fn string_literals(code: &str) -> Vec<String> {
-        let code = code.split("#[cfg(test)]").next().unwrap();
-        let lines = code
-            .lines()
-            .filter(|line| !line.trim_start().starts_with("//"));
-        let code = lines.collect::<Vec<_>>().join("\n").replace("'\"'", "' '");
-        let code = code.replace("\\\\", "").replace("\\\"", "'");
-        let texts = code.split('"').skip(1).step_by(2);
-        texts.map(str::to_owned).collect()
+    fn render(suggestion: &Suggestion) -> Option<String> {
+        render_suggestion(suggestion, &["agent_name", "owner"])
     }
 
-    /// Replaces each format placeholder with `…`.
-    fn elide_placeholders(text: &str) -> String {
-        let mut parts = text.split('{');
-        let first = parts.next().unwrap().to_owned();
-        parts.fold(first, |text, part| {
-            let after = part.split_once('}').map_or(part, |(_, after)| after);
-            text + "…" + after
-        })
-    }
-
-    fn collect_rust_files(folder: &Path, found: &mut Vec<std::path::PathBuf>) {
-        for entry in std::fs::read_dir(folder).unwrap() {
-            let path = entry.unwrap().path();
-            if path.is_dir() {
-                collect_rust_files(&path, found);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
-                found.push(path);
-            }
+    #[test]
+    fn suggested_calls_and_requests_become_valid_commands() {
+        for (suggestion, expected) in [
+            (Suggestion::LogIn, "login"),
+            (Suggestion::Update, "apply"),
+            (Suggestion::Delete, "delete"),
+            (
+                Suggestion::call_on("machines", "list"),
+                "maas machines list",
+            ),
+            (
+                Suggestion::call_on("block_devices(…)", "list"),
+                "maas block-devices list",
+            ),
+            (
+                Suggestion::call_on("block_devices()", "set_boot_disk"),
+                "maas block-devices set-boot-disk",
+            ),
+            (Suggestion::Method("plan_each"), "maas machines plan-each"),
+            (
+                Suggestion::Method("link_subnet"),
+                "maas interfaces link-subnet",
+            ),
+            (
+                Suggestion::Method("wait_deployed"),
+                "maas machine wait-deployed",
+            ),
+            (Suggestion::call("repave"), "palette cluster repave"),
+            (
+                Suggestion::call("approve_repave"),
+                "palette cluster approve-repave",
+            ),
+            (Suggestion::call("migrate"), "palette gateways migrate"),
+            (
+                Suggestion::call("publish"),
+                "palette cluster-profile publish",
+            ),
+            (
+                Suggestion::ClusterCall("set_paused"),
+                "palette cluster set-paused",
+            ),
+            (
+                Suggestion::ClusterCall("apply_changes"),
+                "palette cluster apply-changes",
+            ),
+            (
+                Suggestion::GetRequest("/v1/dashboard/projects/metadata"),
+                "palette projects list",
+            ),
+            (
+                Suggestion::delete_request("/v1/spectroclusters", "u1"),
+                "palette cluster delete u1",
+            ),
+            (
+                Suggestion::delete_request("/v1/cloudaccounts/maas", "u1"),
+                "palette cloud-account delete u1",
+            ),
+            (
+                Suggestion::delete_request("/v1/overlords", "u1"),
+                "palette gateway delete-in-use u1",
+            ),
+            (
+                Suggestion::maas("dnsresource", "delete 7"),
+                "maas dns-resources delete 7",
+            ),
+            (
+                Suggestion::maas("machine", "release abc"),
+                "maas machine release abc",
+            ),
+        ] {
+            let text = render(&suggestion).unwrap_or_default();
+            let command = text.trim_matches('`');
+            assert_eq!(command, format!("palette-maas {expected}"));
+            assert!(is_valid_command(command), "{command}");
         }
     }
 
     #[test]
-    fn messages_refer_only_to_valid_commands() {
-        let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
-        let mut invalid = BTreeMap::new();
-        let mut count = 0;
-        for crate_ in [
-            "maas-client",
-            "palette-client",
-            "lifecycle-core",
-            "lifecycle-driver",
-            "internals/sdk-transport",
-            "cluster-api",
-            "command-line",
+    fn suggested_driver_options_become_existing_flags() {
+        let root = Arguments::command();
+        for (command, option) in [
+            ("apply", "approve_repave"),
+            ("apply", "despite_blockers"),
+            ("apply", "max_lost"),
+            ("service", "max_parallel"),
+            ("service", "shut_down"),
+            ("service", "allow_power_cut"),
         ] {
-            let mut sources = Vec::new();
-            collect_rust_files(&workspace.join(crate_).join("src"), &mut sources);
-            for source in sources {
-                for text in string_literals(&std::fs::read_to_string(&source).unwrap()) {
-                    let text = elide_placeholders(&text.replace("\\n", "\n"));
-                    count += usize::from(text.contains('`'));
-                    collect_invalid_references(
-                        &source.display().to_string(),
-                        &render_hints(&text),
-                        &mut invalid,
-                    );
-                }
-            }
+            let arguments = root.find_subcommand(command).unwrap().get_arguments();
+            let mut flags =
+                arguments.filter_map(|argument| Some(format!("`--{}`", argument.get_long()?)));
+            let rendered = render(&Suggestion::Option(option)).unwrap();
+            assert!(flags.any(|flag| flag == rendered), "{rendered}");
         }
-        // `code()` appears only in the published table of error codes.
-        invalid.remove("code()");
-        assert!(count > 300, "{count}");
-        assert!(invalid.is_empty(), "{invalid:#?}");
+    }
+
+    #[test]
+    fn argument_becomes_a_flag_only_if_the_running_command_has_it() {
+        assert_eq!(
+            render(&Suggestion::argument("agent_name")).unwrap(),
+            "`--agent-name`"
+        );
+        assert_eq!(render(&Suggestion::argument("keep_disks")), None);
+    }
+
+    #[test]
+    fn quoted_text_is_printed_unchanged_next_to_a_suggestion() {
+        let quoted =
+            "`power_cycle`, `max_lost`, `None`, `log_in()`, the same call, DELETE /v1/overlords/u1";
+        let error = Error::invalid_input(quoted).with_hint(message!["repeat ", Suggestion::Retry]);
+        let (text, hint) = sync_scope(render, || (error.to_string(), error.hint()));
+        assert_eq!(
+            text,
+            format!("INVALID_INPUT: {quoted}; repeat the same command")
+        );
+        assert_eq!(hint, Some("repeat the same call"));
     }
 }

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
-use lifecycle_driver::{Event, EventKind, Look};
+use lifecycle_driver::{Event, EventKind, Look, NodeEventState};
 
 /// The state of a node during part of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -165,10 +165,10 @@ impl Timeline {
                     ready,
                     ..
                 } => {
-                    let phase = match state.as_str() {
-                        "Gone" => None,
-                        "Deleting" => Some(Phase::Draining),
-                        "Failed" => Some(Phase::Failed),
+                    let phase = match NodeEventState::from_name(state) {
+                        NodeEventState::Gone => None,
+                        NodeEventState::Deleting => Some(Phase::Draining),
+                        NodeEventState::Failed => Some(Phase::Failed),
                         _ if *ready => Some(Phase::Ready),
                         _ => Some(Phase::Provisioning),
                     };
@@ -330,6 +330,7 @@ mod tests {
             at_ms,
             left_s: None,
             kind,
+            is_detail: false,
         }
     }
 

@@ -32,7 +32,6 @@ use tokio::time::timeout;
 use crate::input::secret_arguments;
 use crate::session::ExitReason;
 use format::{Format, OutputArgs};
-pub(crate) use hints::render_hints;
 use secrets::mask_url_passwords;
 use table::{TableWriter, object_name};
 
@@ -110,7 +109,7 @@ impl Output {
     ) -> Result<(), ExitReason> {
         match self.format {
             None | Some(Format::Table | Format::Wide) => {
-                self.print_text(&render_hints(&self.format_display(value)))
+                self.print_text(&self.format_display(value))
             }
             Some(Format::Name) => self.print_text(&one_line(name)),
             Some(format) => self.print_data(format, value),
@@ -161,15 +160,15 @@ pub(crate) fn has_json_logs() -> bool {
     JSON_LOGS.load(Ordering::Relaxed)
 }
 
-/// Writes a message to standard error, with secrets masked and hints rendered. Write errors are ignored.
+/// Writes a message to standard error, with secrets masked. Write errors are ignored.
 pub(crate) fn write_log(text: &str) {
     let text = &secret_arguments::mask(text);
     let shown = mask_url_passwords(text);
-    let shown = render_hints(shown.as_deref().unwrap_or(text));
+    let shown = shown.as_deref().unwrap_or(text);
     let shown = match has_json_logs() {
         true if shown.trim().is_empty() => return,
         true => json!({"time": Timestamp::now(), "message": shown.trim()}).to_string(),
-        false => escape_control_chars(&shown),
+        false => escape_control_chars(shown),
     };
     drop(writeln!(std::io::stderr(), "{shown}"));
 }
@@ -179,7 +178,7 @@ pub(crate) fn log_event(event: &Event) {
     let mut fields = serde_json::to_value(event).unwrap_or_default();
     let at = Timestamp::from_millisecond(event.at_ms).unwrap_or_default();
     fields["time"] = json!(at);
-    fields["message"] = render_hints(&event.kind.to_string()).into();
+    fields["message"] = event.kind.to_string().into();
     drop(writeln!(std::io::stderr(), "{fields}"));
 }
 

@@ -8,12 +8,14 @@ use clap::{Args, ValueEnum};
 use console::style;
 use indicatif::{ProgressBar, ProgressStyle};
 use lifecycle_core::duration_text;
-use lifecycle_driver::{Event, EventKind, Operation, Remainder, Resource, ResourceKind};
+use lifecycle_driver::{
+    Event, EventKind, NodeEventState, Operation, Remainder, Resource, ResourceKind,
+};
 use sdk_transport::text::into_one_line;
 use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
 
-use crate::output::{self, escape_control_chars, render_hints};
+use crate::output::{self, escape_control_chars};
 use crate::session::Session;
 
 /// Options that control logging.
@@ -70,7 +72,7 @@ pub(crate) async fn run_with_listener<T>(
             metrics.record_event(&event);
         }
         match (&bar, &event.kind) {
-            (_, kind) if !session.is_verbose && is_verbose_event(kind) => {}
+            _ if !session.is_verbose && is_verbose_event(&event) => {}
             _ if is_json => output::log_event(&event),
             (_, EventKind::Warning { problem }) if session.take_printed(problem) => {}
             (Some(bar), _) => show_on_bar(bar, &event),
@@ -91,14 +93,13 @@ pub(crate) async fn run_with_listener<T>(
     operation.finish().await
 }
 
-/// Prefixes of steps that concern a single machine, whose result gets its own line.
-const INTERMEDIATE_STEP_PREFIXES: [&str; 3] = ["taking ", "deploying ", "calling "];
-
 /// Whether an event is shown only with `--verbose`, such as an intermediate state of a node.
-fn is_verbose_event(event: &EventKind) -> bool {
-    match event {
+fn is_verbose_event(event: &Event) -> bool {
+    match &event.kind {
         EventKind::Machine { reason, .. } => reason.is_none(),
-        EventKind::Node { state, ready, .. } => !ready && state != "Gone",
+        EventKind::Node { state, ready, .. } => {
+            !ready && NodeEventState::from_name(state) != NodeEventState::Gone
+        }
         EventKind::Created { resource }
         | EventKind::Reused { resource }
         | EventKind::Removed { resource } => resource.kind == ResourceKind::Machine,
@@ -106,14 +107,7 @@ fn is_verbose_event(event: &EventKind) -> bool {
             let severity = severity.to_lowercase();
             !["error", "warning"].contains(&&*severity)
         }
-        EventKind::Step { message } => {
-            let is_return = message.starts_with("giving ") && message.ends_with(" back");
-            is_return
-                || INTERMEDIATE_STEP_PREFIXES
-                    .iter()
-                    .any(|begin| message.starts_with(begin))
-        }
-        _ => false,
+        _ => event.is_detail,
     }
 }
 
@@ -146,7 +140,7 @@ fn show_on_bar(bar: &ProgressBar, event: &Event) {
         });
         return bar.set_message(format!("{done} of {total}{left}"));
     }
-    let text = escape_control_chars(&render_hints(&event.to_string()));
+    let text = escape_control_chars(&event.to_string());
     let Some((time, rest)) = text.split_once(' ') else {
         return bar.println(text);
     };

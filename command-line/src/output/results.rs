@@ -10,8 +10,8 @@ use serde::{Serialize, Serializer};
 use serde_json::json;
 
 use crate::input::documents::kind_name;
+use crate::output::escape_control_chars;
 use crate::output::format::Format;
-use crate::output::{escape_control_chars, render_hints};
 use crate::session::{ExitReason, Session};
 
 /// The result of a command for one document.
@@ -127,7 +127,7 @@ fn print_all<T: Serialize + Display>(
                 }
             }
             let gap = if is_multiline { "\n\n" } else { "\n" };
-            output.print_text(&render_hints(&texts.join(gap)))
+            output.print_text(&texts.join(gap))
         }
         Some(Format::Name) => {
             let done = results.iter().filter(|outcome| outcome.result.is_ok());

@@ -14,7 +14,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Pct, Plan};
 use maas_client::Client;
 use palette_client::Kubeconfig;
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 
 use crate::cluster_api::check_maas_only;
 use crate::manifests::with_addons;
@@ -301,9 +301,11 @@ impl AnyDriver {
             Self::Clusters(driver) => Ok(driver),
             Self::ClusterApi(_) | Self::Pools(_) => {
                 let error = Error::invalid_input(format!("{what} is for clusters in Palette"));
-                Err(error.with_hint(
-                    "`check`, `preview`, `apply`, `status` and `delete` are there without it",
-                ))
+                Err(error.with_hint(message![
+                    "`check`, ",
+                    Suggestion::Preview,
+                    ", `apply`, `status` and `delete` are there without it"
+                ]))
             }
         }
     }

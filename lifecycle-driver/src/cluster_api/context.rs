@@ -274,8 +274,8 @@ fn with_object_context(error: &Error, object: &Object) -> Error {
         let message = format!("{label}: {}", error.message());
 
         let named = Error::new(error.kind(), message).with_retryable(error.is_retryable());
-        return match error.hint() {
-            Some(hint) => named.with_hint(hint),
+        return match error.hint_message() {
+            Some(hint) => named.with_hint(hint.clone()),
             None => named,
         };
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::Code;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::context::{Context, FIELD_MANAGER};
 use super::maintenance::{check_maintenance, clear_remediation_holds};
@@ -80,7 +80,8 @@ async fn delete_cluster(
     report.announce(format!("deleting {name}")).await;
     clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
-        "Cluster API goes on deleting {name}: `delete` again waits for it"
+        "Cluster API goes on deleting {name}: {} again waits for it",
+        Suggestion::Delete
     ));
     let mut backend = ClusterDeletion {
         watch: ClusterWatcher::new(ctx, name, before),

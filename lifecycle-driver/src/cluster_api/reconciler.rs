@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::Millis;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::context::{Context, FIELD_MANAGER};
 use super::object::{
@@ -142,7 +142,8 @@ impl<'a> ApplyReconciler<'a> {
         self.is_control_plane_only = stage.is_control_plane_only;
         self.stages.push(stage.objects);
         report.set_resume_hint(format!(
-            "Cluster API goes on by itself: `apply` again waits for {name}"
+            "Cluster API goes on by itself: {} again waits for {name}",
+            Suggestion::Apply
         ));
         if !exists && !self.uid.is_empty() {
             let cluster = Resource::cluster(name, Some(self.uid.clone()));

@@ -8,7 +8,7 @@ use palette_client::{
     ApplyAction, ApplyStatus, Client, Cluster, ClusterConfig, ClusterProfileTemplate,
     ClusterSummary, Gateway, MaasConfig, NodePool, Pack, ProfileType,
 };
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
 use super::context::Context;
@@ -327,6 +327,11 @@ pub(crate) fn is_deletion_started(look: &Look) -> bool {
     look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
 }
 
-pub(crate) fn warning(code: Code, path: &str, message: String, hint: &str) -> Problem {
+pub(crate) fn warning(
+    code: Code,
+    path: &str,
+    message: String,
+    hint: impl Into<Message>,
+) -> Problem {
     Problem::new(code, path, message).hint(hint).into_warning()
 }

@@ -7,7 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePoolOptions};
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use super::cluster::{find_cluster, find_gateway};
 use super::context::Context;
@@ -252,7 +252,8 @@ async fn send_create_cluster(
     let uid = resolve_created_uid(context, outcome, &resource, report).await?;
     report.record_created(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
-        "Palette goes on creating {name}: `update` with the same document waits for it"
+        "Palette goes on creating {name}: {} with the same document waits for it",
+        Suggestion::Update
     ));
     Ok(uid)
 }

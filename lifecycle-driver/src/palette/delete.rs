@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::{Code, Request, Role, admit};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::cluster::{
     ClusterMatch, ClusterState, StoredCluster, fetch_cluster, find_cluster, is_deletion_started,
@@ -233,7 +233,8 @@ async fn delete_existing_cluster(
     };
     report.announce(message).await;
     report.set_resume_hint(format!(
-        "Palette goes on deleting {name}: `delete` again waits for it and removes what is left"
+        "Palette goes on deleting {name}: {} again waits for it and removes what is left",
+        Suggestion::Delete
     ));
 
     // A forced deletion ends as soon as Palette has removed its record.

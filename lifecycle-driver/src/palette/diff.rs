@@ -7,6 +7,7 @@ use lifecycle_core::spec::{
 };
 use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
 use palette_client::{ClusterHandle, ClusterProfile, Gateway, Pack, PackLayer};
+use sdk_transport::{Message, Suggestion};
 
 use super::cluster::{ClusterDetails, ClusterState, StoredCluster, warning};
 use super::context::Context;
@@ -185,7 +186,7 @@ impl ChangeSet {
         self.problems.push(problem.hint(hint));
     }
 
-    pub(crate) fn warn(&mut self, path: &str, message: String, hint: &str) {
+    pub(crate) fn warn(&mut self, path: &str, message: String, hint: impl Into<Message>) {
         self.problems
             .push(warning(Code::Unsupported, path, message, hint));
     }
@@ -331,8 +332,8 @@ impl UpdateSender<'_> {
         self.report.announce(message).await;
         let name = &self.document.name;
         let call = match is_gateway(self.document) {
-            true => "`install_gateway`",
-            false => "`update`",
+            true => Suggestion::InstallGateway,
+            false => Suggestion::Update,
         };
         self.report.set_resume_hint(format!(
             "Palette goes on changing {name}: {call} with the same document waits for it"

@@ -7,7 +7,7 @@ use call_definitions::plain;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit};
 use palette_client::{ClusterProfile, Gateway, RepaveReason};
-use sdk_transport::{Error, ErrorKind, write_line};
+use sdk_transport::{Error, ErrorKind, Suggestion, message, write_line};
 
 use super::cluster::{ClusterDetails, StoredCluster, fetch_cluster};
 use super::context::Context;
@@ -129,9 +129,11 @@ pub(crate) fn reject_blocked_plan(plan: &Plan) -> Result<(), Error> {
     if blockers.is_empty() {
         return Ok(());
     }
-    Err(problems_to_error(&blockers).with_hint(
-        "nothing was changed; remove the cause, or begin with `despite_blockers` and let Palette wait",
-    ))
+    Err(problems_to_error(&blockers).with_hint(message![
+        "nothing was changed; remove the cause, or begin with ",
+        Suggestion::Option("despite_blockers"),
+        " and let Palette wait"
+    ]))
 }
 
 /// The data from MAAS and Palette about an existing cluster and the resources that its document names.
@@ -389,8 +391,6 @@ pub(crate) fn world_before_creation(
     }))
 }
 
-const NEEDS_APPROVAL: &str = "An approval is needed: give it with `approve_repave`, or in Palette";
-
 /// The changes and the plan for a cluster update.
 #[plain]
 pub struct UpdatePreview {
@@ -416,7 +416,11 @@ impl fmt::Display for UpdatePreview {
             write_line!(f, "{change}")?;
         }
         if self.needs_approval {
-            write_line!(f, "{NEEDS_APPROVAL}")?;
+            let option = Suggestion::Option("approve_repave");
+            write_line!(
+                f,
+                "An approval is needed: give it with {option}, or in Palette"
+            )?;
         }
         for warning in &self.warnings {
             write_line!(f, "! {warning}")?;

@@ -2,7 +2,7 @@
 
 use call_definitions::Setters;
 use palette_client::{RepaveCheck, RepaveState};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
 use super::cluster::APPROVAL_ANNOTATION;
@@ -195,14 +195,17 @@ pub(crate) async fn handle_pending_repave(
     let options = &approval.options;
     if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
         let message = "nodes have to be replaced, and nobody has approved that";
-        return Err(Error::refused(APPROVAL_NEEDED, message).with_hint(
-            "the change is with Palette: apply the document again with `approve_repave`, or approve it in Palette",
-        ));
+        return Err(Error::refused(APPROVAL_NEEDED, message).with_hint(message![
+            "the change is with Palette: apply the document again with ",
+            Suggestion::Option("approve_repave"),
+            ", or approve it in Palette"
+        ]));
     }
     if !options.approve_repave {
-        report.step(
-            "waiting until somebody approves it in Palette, or makes this call with `approve_repave`",
-        );
+        report.step(format!(
+            "waiting until somebody approves it in Palette, or makes this call with {}",
+            Suggestion::Option("approve_repave")
+        ));
         return Ok(true);
     }
     report.announce("approving that nodes are replaced").await;

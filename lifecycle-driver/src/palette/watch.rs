@@ -8,7 +8,7 @@ use futures_util::future::try_join_all;
 use lifecycle_core::{MachineStatus, Millis};
 use maas_client::MachineFilter;
 use palette_client::{ClusterHandle, EventFilter, MachineState, NodePoolHandle};
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 
 use super::cluster::{
     ClusterState, StoredCluster, fetch_cluster, is_palette_not_found, status_from_record,
@@ -255,11 +255,14 @@ impl<'a> ClusterWatch<'a> {
         let passed_ms = self.context.now_ms().saturating_sub(self.started_ms);
         let failures = self.failures.summary();
         let hint = if self.last.repave_pending {
-            "approve it in Palette, or repeat the update with `approve_repave`"
+            message![
+                "approve it in Palette, or repeat the update with ",
+                Suggestion::Option("approve_repave")
+            ]
         } else if !failures.is_empty() {
-            "Palette tries again by itself, also with the same machine: repair it, or take it out of the resource pool"
+            "Palette tries again by itself, also with the same machine: repair it, or take it out of the resource pool".into()
         } else {
-            "Palette goes on by itself: repeat the call to wait for it"
+            "Palette goes on by itself: repeat the call to wait for it".into()
         };
         cluster_timeout_error(&self.name, passed_ms, &progress, &self.last, &failures)
             .with_hint(hint)

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use lifecycle_core::ClusterSpec;
-use sdk_transport::{Error, write_escaped};
+use sdk_transport::{Error, Message, Suggestion, message, write_escaped};
 use serde_json::json;
 
 use crate::{APPROVAL_NEEDED, Problem};
@@ -93,12 +93,18 @@ impl ApprovalPolicy {
     }
 
     /// Returns the hint for a change that is not allowed.
-    pub(crate) const fn hint(self) -> &'static str {
+    pub(crate) fn hint(self) -> Message {
         match self {
             Self::WaitForPalette => {
-                "approve it with `approve_repave`: Palette asks nobody about this change, so there is no answer to wait for"
+                message![
+                    "approve it with ",
+                    Suggestion::Option("approve_repave"),
+                    ": Palette asks nobody about this change, so there is no answer to wait for"
+                ]
             }
-            Self::Proceed | Self::Fail => "approve it with `approve_repave`",
+            Self::Proceed | Self::Fail => {
+                message!["approve it with ", Suggestion::Option("approve_repave")]
+            }
         }
     }
 }
@@ -114,7 +120,7 @@ pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
     }
 }
 
-pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: &str) -> Error {
+pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Message) -> Error {
     let message = format!(
         "nobody has approved that {}",
         describe_replacement(cluster, nodes)

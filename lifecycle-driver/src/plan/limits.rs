@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 
 use super::agreement::{Agreement, Lost, plan_changed_error};
 use crate::Problem;
@@ -64,21 +64,31 @@ impl LossLimit {
         in_use: u32,
         consequence: &str,
     ) -> Result<(), Error> {
-        // A name in backticks is an argument, which the CLI and Node show in their own spelling.
+        let option = Suggestion::Option("max_lost");
         let (limit, source, hint) = match self {
-            Self::Call(limit) => (limit, "`max_lost`", "if this is intended, raise `max_lost`"),
+            Self::Call(limit) => (
+                limit,
+                message![option.clone()],
+                message!["if this is intended, raise ", option],
+            ),
             Self::Document(limit) => (
                 limit,
-                "max_lost in the document",
-                "if this is intended, raise max_lost in the document, or override it with `max_lost` for this call",
+                "max_lost in the document".into(),
+                message![
+                    "if this is intended, raise max_lost in the document, or override it with ",
+                    option,
+                    " for this call"
+                ],
             ),
         };
         if lost <= limit.down(in_use) {
             return Ok(());
         }
-        let message = format!(
-            "{name} would lose {lost} of {in_use} machines in use, and {source} allows {limit}; {consequence}"
-        );
+        let message = message![
+            format!("{name} would lose {lost} of {in_use} machines in use, and "),
+            source,
+            format!(" allows {limit}; {consequence}")
+        ];
         Err(Error::refused(TOO_MANY_LOST, message).with_hint(hint))
     }
 }

@@ -6,7 +6,7 @@ use call_definitions::{Setters, plain};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
 use sdk_transport::text::OneLine;
-use sdk_transport::{write_escaped, write_line};
+use sdk_transport::{Suggestion, write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use super::render::{Notice, Turnover, format_estimate, format_names, format_share, write_notices};
@@ -205,7 +205,8 @@ impl fmt::Display for ClusterPreview {
         }
         write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
         if self.needs_approval {
-            writeln!(f, "  This needs an approval: `approve_repave`")?;
+            let option = Suggestion::Option("approve_repave");
+            writeln!(f, "  This needs an approval: {option}")?;
         }
         write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
         // The engine's warnings are already listed as risks.

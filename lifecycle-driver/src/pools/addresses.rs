@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use maas_client::{IpAddressFilter, Link, LinkMode, Machine, ReleaseIpAddress, ReserveIpAddress};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use super::codes::ADDRESS_RESERVED;
 use super::context::Context;
@@ -125,9 +125,13 @@ async fn reserve(ctx: &Context, machine: &Machine, address: &str) -> Result<(), 
         "{name} cannot return to service: MAAS released its address {address} after a failed test, and it cannot be reserved: {}",
         error.message()
     );
-    let hint = format!(
-        "free {address} in MAAS and repeat the same call, or release the machine with `maas <profile> machine release {id}` so that it is replaced"
-    );
+    let hint = message![
+        format!("free {address} in MAAS and repeat "),
+        Retry,
+        ", or release the machine with `",
+        Suggestion::maas("machine", format!("release {id}")),
+        "` so that it is replaced"
+    ];
     Err(Error::new(ErrorKind::StateConflict, message).with_hint(hint))
 }
 

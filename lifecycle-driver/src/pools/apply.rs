@@ -6,7 +6,7 @@ use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{PreviewOptions, duration_text};
 use sdk_transport::text::OneLine;
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::context::Context;
 use super::desired::{DesiredState, PoolsFile};
@@ -88,7 +88,7 @@ pub(super) async fn run_apply(
     }
     report.set_eta(preview.plan.duration_p50_s);
     report.set_resume_hint(format!(
-        "machines of {name} may be on their way: the same call goes on"
+        "machines of {name} may be on their way: {Retry} goes on"
     ));
     let reconciler = PoolsReconciler::new(ctx, &desired, state);
     let last = reconciler.run(report).await?;

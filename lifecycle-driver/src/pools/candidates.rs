@@ -210,7 +210,7 @@ impl PoolRequirements<'_> {
             disks: &self.pool.keep_disks,
         };
         let error = select_disks(machine, preserved, self.comment.as_deref()?).err()?;
-        Some(match error.hint() {
+        Some(match error.hint_message() {
             Some(hint) => format!("{} ({hint})", error.message()),
             None => error.message().to_owned(),
         })

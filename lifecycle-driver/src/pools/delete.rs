@@ -4,7 +4,7 @@ use std::fmt;
 
 use call_definitions::plain;
 use lifecycle_core::duration_text;
-use sdk_transport::{Error, write_escaped};
+use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
 use super::codes::STUCK;
@@ -120,9 +120,7 @@ pub(super) async fn release_all(
     spec.delete_requested_ms = Some(started);
     let step = format!("giving back the machines of {name}");
     report.announce(step).await;
-    report.set_resume_hint(format!(
-        "machines of {name} may be left: the same call goes on"
-    ));
+    report.set_resume_hint(format!("machines of {name} may be left: {Retry} goes on"));
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
     state.memory.set_provisioned(started);
@@ -172,7 +170,10 @@ async fn drain_and_release(
     let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
         return Ok(ReleasedPools::without_machines(name));
     };
-    let hint = "the same call goes on once what runs on them can move or has ended";
+    let hint = message![
+        Retry,
+        " goes on once what runs on them can move or has ended"
+    ];
     let applied = match run_apply(ctx, file, Purpose::Delete, report).await {
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
         applied => applied?,

@@ -15,7 +15,7 @@ use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
 use crate::cluster_manager::ClusterManager;
 use crate::reconcile::operation::Reporter;
 use crate::status::count;
-use crate::{EventKind, Look};
+use crate::{EventKind, Look, NodeEventState};
 
 /// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
 const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
@@ -119,7 +119,11 @@ async fn read_snapshot_with_fixed(
 pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
     let snapshot = read_snapshot(ctx, name, None).await?;
     for warning in snapshot.foreign_warnings() {
-        warn(&format!("{}: {}", warning.message, warning.hint));
+        warn(&format!(
+            "{}: {}",
+            warning.message,
+            warning.typed(&warning.hint)
+        ));
     }
     Ok(snapshot)
 }
@@ -312,7 +316,9 @@ impl Observer {
     pub(super) fn report_changes(&mut self, status: &Look, report: &Reporter) {
         // Other changes of a node repeat the MAAS status, which the machine's own event has.
         let is_reported = |change: &EventKind| match change {
-            EventKind::Node { state, ready, .. } => *ready || state == "Gone",
+            EventKind::Node { state, ready, .. } => {
+                *ready || NodeEventState::from_name(state) == NodeEventState::Gone
+            }
             _ => true,
         };
         let changes = status.changes(&self.last_status).into_iter();

@@ -8,7 +8,7 @@ use lifecycle_core::{
     Decision, Plan, PreviewOptions, Verdict, decide, duration_text, moment_text, preview,
 };
 use maas_client::Machine;
-use sdk_transport::{Error, ErrorKind, write_escaped, write_line};
+use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped, write_line};
 
 use super::codes::LEFT_ALONE;
 use super::context::Context;
@@ -130,7 +130,7 @@ impl fmt::Display for PoolsPreview {
             return Ok(());
         }
         if self.steps.len() > MAX_LISTED_STEPS && !f.alternate() {
-            return write_line!(f, "  {} steps, which are in `steps`", self.steps.len());
+            return write_line!(f, "  {} {}", self.steps.len(), Suggestion::ShowSteps);
         }
         for (after, actions) in &self.steps {
             write_line!(f, "  after {:<10} {actions}", duration_text(*after))?;

@@ -4,7 +4,7 @@
 
 use lifecycle_core::{Decision, Millis, State, World, decide, ms_of};
 use maas_client::NodeStatus;
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use super::codes::STUCK;
 use super::context::{Context, may_succeed_later};
@@ -461,7 +461,7 @@ impl Reconciler for PoolsReconciler<'_> {
 
     fn timeout_error(&self) -> Error {
         let message = format!("{} is not as described yet", self.desired.spec.id);
-        Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
+        Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
     }
 }
 
@@ -485,8 +485,8 @@ fn stuck_error(name: &str, decision: &Decision, state: &ReconcileState) -> Error
     let error = Error::refused(STUCK, message);
     if state.drains.has_unreachable_node() {
         return error.with_hint(
-            "nobody confirms that pods on a dead server have ended: `on_drain_deadline: force` of its pool has them deleted; the same call goes on then",
+            message!["nobody confirms that pods on a dead server have ended: `on_drain_deadline: force` of its pool has them deleted; ", Retry, " goes on then"],
         );
     }
-    error.with_hint("the same call goes on once that has changed")
+    error.with_hint(message![Retry, " goes on once that has changed"])
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Action, ClusterSpec, Code, Millis, Owner, PoolSpec, Rev, Verb, moment_text};
 use maas_client::Machine;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::addresses;
 use super::codes::UNCLEAR_MACHINE;
@@ -328,10 +328,7 @@ impl Snapshot {
             let message = format!(
                 "{hostname} is in use and was taken for {name}, but nothing says for which pool: it is left as it is"
             );
-            let hint = format!(
-                "to keep it, write its pool on it: `maas <profile> machine set-workload-annotations {id} {NODE_ANNOTATION}={name}/POOL/{hostname}`; \
-                 if nobody needs it, `maas <profile> machine release {id}`"
-            );
+            let hint = message!["to keep it, write its pool on it: `", Suggestion::maas("machine", format!("set-workload-annotations {id} {NODE_ANNOTATION}={name}/POOL/{hostname}")), "`; if nobody needs it, `", Suggestion::maas("machine", format!("release {id}")), "`"];
             Problem::warning(UNCLEAR_MACHINE, message).hint(hint)
         })
     }

@@ -28,6 +28,10 @@ pub struct Event {
     /// The kind of event and its data.
     #[serde(flatten)]
     pub kind: EventKind,
+    /// Whether this is a step for one machine whose result gets its own event. The CLI shows it only with `--verbose`.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_detail: bool,
 }
 
 /// The kind of an event and its data.
@@ -152,6 +156,34 @@ pub enum EventKind {
     },
 }
 
+/// The states in [`EventKind::Node`] that have a meaning to the driver and the CLI.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NodeEventState {
+    /// The node has joined the cluster.
+    Running,
+    /// The node is being removed.
+    Deleting,
+    /// Provisioning of the node has failed.
+    Failed,
+    /// The node is no longer listed.
+    Gone,
+    /// Any other state.
+    Other,
+}
+
+impl NodeEventState {
+    /// Parses the `state` of a node event.
+    pub fn from_name(name: &str) -> Self {
+        match name {
+            "Running" => Self::Running,
+            "Deleting" => Self::Deleting,
+            "Failed" => Self::Failed,
+            "Gone" => Self::Gone,
+            _ => Self::Other,
+        }
+    }
+}
+
 /// One line: the local time with its UTC offset, a symbol and a description.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -216,10 +248,14 @@ impl fmt::Display for EventKind {
                 state,
                 ready,
                 ..
-            } => match state.as_str() {
-                "Running" if *ready => write_escaped!(f, "● node {node} of {pool} is ready"),
-                "Deleting" => write_escaped!(f, "◌ node {node} of {pool} is on its way out"),
-                "Gone" => write_escaped!(f, "○ node {node} of {pool} is gone"),
+            } => match NodeEventState::from_name(state) {
+                NodeEventState::Running if *ready => {
+                    write_escaped!(f, "● node {node} of {pool} is ready")
+                }
+                NodeEventState::Deleting => {
+                    write_escaped!(f, "◌ node {node} of {pool} is on its way out")
+                }
+                NodeEventState::Gone => write_escaped!(f, "○ node {node} of {pool} is gone"),
                 _ => write_escaped!(f, "· node {node} of {pool}: {state}"),
             },
             Self::Machine {

@@ -328,6 +328,10 @@ impl Reporter {
     }
 
     pub(crate) fn emit(&self, kind: EventKind) {
+        self.send(kind, false);
+    }
+
+    fn send(&self, kind: EventKind, is_detail: bool) {
         let at_ms = self.now_ms();
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
@@ -339,6 +343,7 @@ impl Reporter {
                 .filter(|left_ms| *left_ms > 0)
                 .and_then(|left_ms| u32::try_from(left_ms / 1000).ok()),
             kind,
+            is_detail,
         });
     }
 
@@ -380,6 +385,17 @@ impl Reporter {
     /// Reports a step and yields, so that the consumer receives the event before the change is made.
     pub(crate) async fn announce(&self, message: impl Into<String>) {
         self.step(message);
+        tokio::task::yield_now().await;
+    }
+
+    /// Like [`Reporter::step`], for a step whose result gets its own event.
+    pub(crate) fn detail(&self, message: String) {
+        self.send(EventKind::Step { message }, true);
+    }
+
+    /// Like [`Reporter::announce`], for a step whose result gets its own event.
+    pub(crate) async fn announce_detail(&self, message: String) {
+        self.detail(message);
         tokio::task::yield_now().await;
     }
 

@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::ops::ControlFlow;
 
 use lifecycle_core::Millis;
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use super::operation::Reporter;
 use super::options::is_transient;
@@ -92,7 +92,7 @@ where
 
     fn timeout_error(&self) -> Error {
         let message = format!("the time is over: {}", self.reason);
-        Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
+        Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
     }
 }
 

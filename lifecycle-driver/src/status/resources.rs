@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use call_definitions::plain;
+use sdk_transport::Suggestion;
 use sdk_transport::write_escaped;
 use serde::Serialize;
 
@@ -142,14 +143,16 @@ impl Resource {
         }
         match (self.kind, &self.uid) {
             (ResourceKind::Cluster, Some(uid)) => format!(
-                "`delete` gives it back with its machines, or `abort` while it is being provisioned; in Palette: DELETE /v1/spectroclusters/{uid}"
+                "`delete` gives it back with its machines, or `abort` while it is being provisioned; in Palette: {}",
+                Suggestion::delete_request("/v1/spectroclusters", uid)
             ),
             (ResourceKind::Cluster, None) => format!(
                 "look for {:?} among Palette's clusters and delete it if it is there",
                 self.name
             ),
             (ResourceKind::CloudAccount, Some(uid)) => format!(
-                "delete it in Palette once no cluster uses it (DELETE /v1/cloudaccounts/maas/{uid})"
+                "delete it in Palette once no cluster uses it ({})",
+                Suggestion::delete_request("/v1/cloudaccounts/maas", uid)
             ),
             (ResourceKind::CloudAccount, None) => format!(
                 "look for {:?} among Palette's MAAS cloud accounts and delete it if it is there",
@@ -157,7 +160,8 @@ impl Resource {
             ),
             (ResourceKind::Gateway, Some(uid)) => {
                 format!(
-                    "delete it in Palette once no cluster needs it (DELETE /v1/overlords/{uid})"
+                    "delete it in Palette once no cluster needs it ({})",
+                    Suggestion::delete_request("/v1/overlords", uid)
                 )
             }
             (ResourceKind::Gateway, None) => format!(
@@ -165,7 +169,10 @@ impl Resource {
                 self.name
             ),
             (ResourceKind::DnsName, Some(id)) => {
-                format!("if nothing else uses it: maas <profile> dnsresource delete {id}")
+                format!(
+                    "if nothing else uses it: {}",
+                    Suggestion::maas("dnsresource", format!("delete {id}"))
+                )
             }
             (ResourceKind::Object, _) => "delete it with kubectl".to_owned(),
             (ResourceKind::DnsName, None) => "remove it in MAAS if nothing else uses it".to_owned(),
@@ -179,7 +186,10 @@ impl Resource {
     pub(crate) fn how_to_remove_leftover(&self) -> String {
         match (self.kind, &self.uid) {
             (ResourceKind::Machine, Some(id)) => {
-                format!("if nothing uses it by now: maas <profile> machine release {id}")
+                format!(
+                    "if nothing uses it by now: {}",
+                    Suggestion::maas("machine", format!("release {id}"))
+                )
             }
             _ => self.how_to_remove(),
         }

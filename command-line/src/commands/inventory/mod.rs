@@ -16,7 +16,6 @@ use sdk_transport::List;
 use serde_json::{Map, Value, json};
 
 use crate::output::format::Format;
-use crate::output::render_hints;
 use crate::session::{ExitReason, Session};
 use clusters::Clusters;
 use groups::GroupNamer;
@@ -222,7 +221,7 @@ fn build_inventory(
 
 /// Logs a one-line warning about data that is missing from the inventory.
 fn warn(message: &str) {
-    log!("Warning: {}", render_hints(message).replace('\n', " "));
+    log!("Warning: {}", message.replace('\n', " "));
 }
 
 #[cfg(test)]

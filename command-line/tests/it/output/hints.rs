@@ -40,3 +40,34 @@ async fn hints_name_cli_commands_instead_of_sdk_methods() {
         );
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unknown_document_field_is_quoted_as_written() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let example = include_str!("../../../../examples/pools.yaml");
+    // These are the names of a call, an option of `apply`, a driver operation and a Python value.
+    for field in ["power_cycle", "approve_repave", "preview", "None"] {
+        std::fs::write(
+            folder.path().join("pools.yaml"),
+            format!("{example}\n{field}: 1\n"),
+        )
+        .unwrap();
+        let (code, _, err) = run(cli_for(&testbed, folder.path(), &["check", "pools.yaml"])).await;
+        assert_eq!(code, 1, "{err}");
+        assert!(err.contains(&format!("unknown field `{field}`")), "{err}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unknown_hostname_is_quoted_as_typed() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let arguments = ["maas", "machine", "get", "`power_cycle`"];
+    let (code, _, err) = run(cli_for(&testbed, folder.path(), &arguments)).await;
+    assert_eq!(code, 1, "{err}");
+    assert!(
+        err.contains("`power_cycle`") && !err.contains("power-cycle"),
+        "{err}"
+    );
+}

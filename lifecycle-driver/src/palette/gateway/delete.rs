@@ -1,7 +1,7 @@
 //! Gateway deletion, including the release of its machines.
 
 use palette_client::Gateway;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use crate::deletion::{DeletedCluster, leftover_machines};
 use crate::palette::cluster::fetch_cluster;
@@ -49,9 +49,11 @@ async fn plan_gateway_deletion(
     let clusters: Vec<String> = clusters.map(|cluster| cluster.metadata.name).collect();
     if !clusters.is_empty() {
         let message = format!("clusters need the gateway: {}", clusters.join(", "));
-        let error = Error::new(ErrorKind::StateConflict, message).with_hint(
-            "hand them to another gateway with `migrate()`; once no cluster needs it, it can go",
-        );
+        let error = Error::new(ErrorKind::StateConflict, message).with_hint(message![
+            "hand them to another gateway with ",
+            Suggestion::call("migrate"),
+            "; once no cluster needs it, it can go"
+        ]);
         return Ok((required.seal(), Some(error)));
     }
     let stored = fetch_cluster(context, cluster_uid).await?;
@@ -93,7 +95,7 @@ async fn run_gateway_deletion(
             .announce(format!("giving back the machines of {name}"))
             .await;
         report.set_resume_hint(format!(
-            "Palette goes on giving back the machines of {name}: the same call waits for it"
+            "Palette goes on giving back the machines of {name}: {Retry} waits for it"
         ));
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;

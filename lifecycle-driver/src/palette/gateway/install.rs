@@ -12,7 +12,9 @@ use palette_client::{
     Gateway, GatewayAccountOptions, GatewayConfigOptions, PackOptions, ProfileOptions,
 };
 use sdk_transport::text::OneLine;
-use sdk_transport::{Error, ErrorKind, Secret, write_escaped};
+use sdk_transport::{
+    Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, message, write_escaped,
+};
 
 use super::preflight::{gateway_node_count, preflight_gateway};
 use super::{
@@ -173,7 +175,7 @@ async fn run_gateway_install(
         let config = gateway_config_options(document, profile);
         let result = permit.install_gateway(&handle, &config).await;
         report.set_resume_hint(format!(
-            "Palette goes on installing {}: the same call waits for it",
+            "Palette goes on installing {}: {Retry} waits for it",
             document.name
         ));
         gateway = handle.get().await?;
@@ -273,7 +275,10 @@ fn network_pack_overrides(
             "the gateway's profile has no place for {}",
             unset.join(", ")
         );
-        let hint = "the vendor's own installer sets it: see `vendor_installers()`";
+        let hint = message![
+            "the vendor's own installer sets it: ",
+            Suggestion::VendorInstaller
+        ];
         warning(Code::Unsupported, "/proxy", message, hint)
     });
     (changed, problem)
@@ -312,9 +317,9 @@ async fn register_gateway(
     report.emit(EventKind::ApplyManifest {
         file: manifest.display().to_string(),
     });
-    report.set_resume_hint(
-        "the manifest can still be applied: the same call goes on with the gateway that registers",
-    );
+    report.set_resume_hint(format!(
+        "the manifest can still be applied: {Retry} goes on with the gateway that registers"
+    ));
     let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
     let check = async || {
         let all = gateways.list().await?.complete()?;

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, rebuilds};
 use palette_client::{Client, ClusterProfile, RepaveReason};
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
@@ -164,7 +164,10 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
     }
     if stored.is_paused && !changes.steps.is_empty() {
         let message = format!("Palette leaves {} alone: it is paused", stored.name);
-        let hint = "take that back first, with `set_paused()` of the cluster";
+        let hint = message![
+            "take that back first, with ",
+            Suggestion::ClusterCall("set_paused")
+        ];
         changes
             .problems
             .push(Problem::new(Code::Unsupported, "", message).hint(hint));

@@ -6,6 +6,7 @@ use lifecycle_core::spec::{
 };
 use lifecycle_core::{Code, Version};
 use palette_client::{ClusterProfile, Pack, PackLayer};
+use sdk_transport::{Message, Suggestion, message};
 use serde_json::Value;
 
 use crate::Problem;
@@ -34,21 +35,21 @@ pub(crate) fn profile_mismatches(
         }
     }
     let kubernetes = find_pack_by_layer(packs, &PackLayer::Kubernetes);
-    let unfit = |message: &str, hint: &str| {
-        Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
-    };
     let published = profile.spec.published.as_ref();
     match published.map_or("", |published| published.cloud_type.as_str()) {
-        _ if packs.is_empty() => problems.push(unfit(
+        _ if packs.is_empty() => problems.push(unusable_profile(
             "the profile has no published packs",
-            "publish it in Palette, or with `publish()`",
+            message![
+                "publish it in Palette, or with ",
+                Suggestion::call("publish")
+            ],
         )),
         "" | "all" | "maas" if kubernetes.is_some() => {}
-        "" | "all" | "maas" => problems.push(unfit(
+        "" | "all" | "maas" => problems.push(unusable_profile(
             "the profile brings no Kubernetes: it only adds to others",
             "name one of the type cluster or infra",
         )),
-        cloud => problems.push(unfit(
+        cloud => problems.push(unusable_profile(
             &format!("the profile is for the cloud {cloud}, not for MAAS"),
             "name one for maas",
         )),
@@ -65,6 +66,10 @@ pub(crate) fn profile_mismatches(
         );
     }
     problems
+}
+
+fn unusable_profile(message: &str, hint: impl Into<Message>) -> Problem {
+    Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
 }
 
 /// Returns true only if the OS pack is known to provide the image.

@@ -11,7 +11,7 @@ use palette_client::{
     ProfileOptions, ProfileValuesOptions, ProfilesOptions, RepaveReason,
     Variable as VariableOptions,
 };
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde_json::Value;
 
 use super::packs::{
@@ -58,7 +58,10 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
         // A profile change is applied immediately, and discards a deferred change.
         if profile_diff.is_none() && sources.stored.has_deferred_profile_change {
             let message = "somebody had a change of the cluster's profile downloaded to be applied later, and Palette waits for that";
-            let hint = "apply it in Palette, or with `apply_changes()` of the cluster";
+            let hint = message![
+                "apply it in Palette, or with ",
+                Suggestion::ClusterCall("apply_changes")
+            ];
             changes.warn("/cluster_profile", message.to_owned(), hint);
         }
     }

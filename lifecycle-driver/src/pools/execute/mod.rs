@@ -125,7 +125,12 @@ impl<'a> Executor<'a> {
                 }
             }
             if let Some(message) = describe_action(snapshot, action) {
-                report.announce(message).await;
+                match action.verb {
+                    Verb::Allocate { .. } | Verb::Release { .. } => {
+                        report.announce_detail(message).await;
+                    }
+                    _ => report.announce(message).await,
+                }
                 self.state.overrun.record_action();
                 acted = true;
             }
@@ -336,7 +341,7 @@ impl<'a> Executor<'a> {
             return Ok(());
         }
         let step = format!("deploying {}", now.hostname);
-        self.tick.report.announce(step).await;
+        self.tick.report.announce_detail(step).await;
         // The event consumer may block, so check ownership again.
         let now = reload_if_owned(ctx, snapshot, machine).await?;
         let Some(now) = now.filter(is_allocated) else {

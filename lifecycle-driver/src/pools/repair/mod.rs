@@ -15,7 +15,7 @@ use std::convert::Infallible;
 
 use lifecycle_core::duration_text;
 use maas_client::Machine;
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use self::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
 use self::policy::{RepairHistory, RepairPolicy};
@@ -302,6 +302,6 @@ impl Reconciler for RepairReconciler<'_> {
 
     fn timeout_error(&self) -> Error {
         let message = format!("not all servers of {} answer yet", self.desired.spec.id);
-        Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
+        Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 use lifecycle_core::{Millis, duration_text, ms_of};
 use maas_client::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerState, TestOptions};
-use sdk_transport::{Error, ErrorKind, WaitOptions};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry, WaitOptions, message};
 use tokio::sync::Mutex;
 
 use super::annotation::{Phase, SERVICE, ServiceRecord};
@@ -84,7 +84,7 @@ impl<'a> ServiceJob<'a> {
             Some(record) => record,
             None => {
                 let message = format!("taking {name} out of service");
-                self.report.announce(message).await;
+                self.report.announce_detail(message).await;
                 self.call_hook(Hook::BeforeService).await?;
                 self.service.set_out_of_service(name, true);
                 self.save_phase(Phase::Draining, None).await?;
@@ -301,10 +301,11 @@ impl<'a> ServiceJob<'a> {
             self.report.warn(Problem::from_error(&error));
         }
         tested.map(drop).map_err(|error| match error.kind() {
-            ErrorKind::FailedState => error.with_hint(format!(
-                "{} stays out of service; the same call tests it again and goes on once it is mended",
-                self.hostname
-            )),
+            ErrorKind::FailedState => error.with_hint(message![
+                format!("{} stays out of service; ", self.hostname),
+                Retry,
+                " tests it again and goes on once it is mended"
+            ]),
             _ => error,
         })
     }
@@ -320,8 +321,13 @@ impl<'a> ServiceJob<'a> {
             }
             let time = duration_text(within_s);
             let message = format!("{name} is not back after {time}: {reason}");
-            Err(Error::new(ErrorKind::FailedState, message)
-                .with_hint("it stays out of service; the same call goes on once it is ready"))
+            Err(
+                Error::new(ErrorKind::FailedState, message).with_hint(message![
+                    "it stays out of service; ",
+                    Retry,
+                    " goes on once it is ready"
+                ]),
+            )
         };
         loop {
             let poll = async || match self.poll_ready(record).await? {
@@ -451,9 +457,11 @@ impl<'a> ServiceJob<'a> {
             ErrorKind::Timeout => {
                 let time = duration_text(SHUTDOWN_TIMEOUT_S);
                 let message = format!("{name} has not shut down within {time}");
-                Error::new(ErrorKind::FailedState, message).with_hint(
-                    "it stays out of service and keeps its power: look at its console; the same call goes on",
-                )
+                Error::new(ErrorKind::FailedState, message).with_hint(message![
+                    "it stays out of service and keeps its power: look at its console; ",
+                    Retry,
+                    " goes on"
+                ])
             }
             _ => error,
         })
@@ -493,7 +501,7 @@ impl<'a> ServiceJob<'a> {
         let message = format!(
             "{cluster} has replaced {name} while it was out of service, and no further server leaves{limit}"
         );
-        Error::refused(NOT_SERVICED, message).with_hint("the same call goes on with the others")
+        Error::refused(NOT_SERVICED, message).with_hint(message![Retry, " goes on with the others"])
     }
 
     /// Fails a repair job if another controller has overwritten its annotation.

@@ -15,7 +15,7 @@ use std::ops::ControlFlow;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lifecycle_core::spec::RepairStep;
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion::Retry};
 
 use self::annotation::{JobSpec, SERVICE};
 use self::options::ServiceOptions;
@@ -92,7 +92,7 @@ impl ServiceRun<'_> {
 /// Tells the user how to continue after an interrupted service or repair operation.
 pub(super) fn resume_hint(desired: &DesiredState) -> String {
     let name = &desired.spec.id;
-    format!("a server of {name} may be out of service: the same call goes on")
+    format!("a server of {name} may be out of service: {Retry} goes on")
 }
 
 /// Maximum time for a machine to power off, and again to become ready, in a rolling restart.

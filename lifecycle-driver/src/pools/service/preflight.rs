@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use lifecycle_core::spec::{PoolsDocument, fingerprint};
 use lifecycle_core::{Owner, ms_of};
 use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
 use super::annotation::{
     JobSpec, Phase, ServiceRecord, is_being_serviced, mask_parameters, secret_parameters,
@@ -287,7 +287,7 @@ fn is_for_other_hardware(script: &Script, tests: &[String], sets: &[ScriptSet]) 
         && sets.iter().any(|set| set.started > created)
 }
 
-fn blocker(message: String, hint: impl Into<String>) -> Problem {
+fn blocker(message: String, hint: impl Into<Message>) -> Problem {
     Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
@@ -368,7 +368,10 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
     let message = format!(
         "no server can leave: {parallelism} may be away at a time, and away already: {unavailable}"
     );
-    let hint = format!("end that first, or let {needed} be away with `max_parallel`");
+    let hint = message![
+        format!("end that first, or let {needed} be away with "),
+        Suggestion::Option("max_parallel")
+    ];
     Some(blocker(message, hint))
 }
 
@@ -451,15 +454,20 @@ pub(super) fn needs_power_cut(machine: &Machine) -> bool {
 
 pub(super) fn power_cut_error(names: &str) -> Error {
     let message = format!("MAAS would cut the power of {names}: {POWER_CUT_REASON}");
-    Error::refused(NOT_SERVICED, message).with_hint(
-        "`shut_down` can have their systems shut down, for example by `ssh … poweroff`; `allow_power_cut` allows it",
-    )
+    Error::refused(NOT_SERVICED, message).with_hint(message![
+        Suggestion::Option("shut_down"),
+        " can have their systems shut down, for example by `ssh … poweroff`; ",
+        Suggestion::Option("allow_power_cut"),
+        " allows it"
+    ])
 }
 
 fn power_cut_warning(names: &str) -> Problem {
     let message = format!("MAAS cuts the power of {names}: {POWER_CUT_REASON}");
-    Problem::warning(POWER_CUT, message)
-        .hint("`shut_down` can have their systems shut down, for example by `ssh … poweroff`")
+    Problem::warning(POWER_CUT, message).hint(message![
+        Suggestion::Option("shut_down"),
+        " can have their systems shut down, for example by `ssh … poweroff`"
+    ])
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use futures_util::future::join_all;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, ms_of};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use super::annotation::{ServiceRecord, is_being_serviced};
 use super::job::ServiceJob;
@@ -132,7 +132,7 @@ fn timeout_error(service: &ServiceRun<'_>) -> Error {
     };
     let name = &service.desired.spec.id;
     let message = format!("the time is over before all servers of {name} had their turn: {now}");
-    Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
+    Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
 }
 
 async fn schedule_jobs(
@@ -230,7 +230,7 @@ fn late_skip_reason(
     };
     let is_claimed = is_being_serviced(&machine.workload_annotations);
     let reason = unavailable_reason(snapshot, machine, owner, service.options);
-    reason.or_else(|| is_claimed.then(|| "the same call of another program has it".to_owned()))
+    reason.or_else(|| is_claimed.then(|| format!("{Retry} of another program has it")))
 }
 
 /// Waits until a slot is free and the other machines are ready. Returns a reason if `next` must be skipped.
@@ -259,8 +259,13 @@ async fn wait_for_others(
         let within_s = ready.unwrap_or(&ReadyCheck::default()).within_s;
         if now_ms.saturating_sub(since_ms.load(Ordering::Relaxed)) >= ms_of(within_s) {
             let message = format!("no further server is taken out of service: {reason}");
-            return Err(Error::refused(NOT_SERVICED, message)
-                .with_hint("mend that, or put the server into maintenance and let one more be away with `max_parallel`; the same call goes on"));
+            return Err(Error::refused(NOT_SERVICED, message).with_hint(message![
+                "mend that, or put the server into maintenance and let one more be away with ",
+                Suggestion::Option("max_parallel"),
+                "; ",
+                Retry,
+                " goes on"
+            ]));
         }
         let reason = format!("waiting before the next server: {reason}");
         Ok(ControlFlow::Continue(reason))

@@ -231,8 +231,8 @@ pub(super) async fn check_redeployable(
     selection.map(drop).map_err(|error| {
         let blocked = format!("{} stays as it is: {}", machine.hostname, error.message());
         let blocked = Error::new(ErrorKind::StateConflict, blocked);
-        match error.hint() {
-            Some(hint) => blocked.with_hint(hint.to_owned()),
+        match error.hint_message() {
+            Some(hint) => blocked.with_hint(hint.clone()),
             None => blocked,
         }
     })

@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use lifecycle_core::Owner;
 use maas_client::{Client, Event, Machine, NodeStatus, PowerState};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::annotations::{
     CREATED, LEAVING, NODE_ANNOTATION, REMOVED, STARTED, agent_name, parse_owner, parse_timestamp,
@@ -259,9 +259,11 @@ pub(crate) fn check_unlocked<'a>(
     };
     let names: Vec<&str> = locked.iter().map(|machine| &*machine.hostname).collect();
     let message = format!("{} {are} locked in MAAS: {consequence}", names.join(", "));
-    let command = |it: &&Machine| format!("`maas <profile> machine unlock {}`", it.system_id);
-    let commands: Vec<String> = locked.iter().map(command).collect();
-    let hint = format!("unlock with {}", commands.join(", "));
+    let mut hint = message!["unlock with "];
+    for (index, machine) in locked.iter().enumerate() {
+        let unlock = Suggestion::maas("machine", format!("unlock {}", machine.system_id));
+        hint = message![hint, if index == 0 { "`" } else { ", `" }, unlock, "`"];
+    }
     Err(Error::new(ErrorKind::Forbidden, message).with_hint(hint))
 }
 
