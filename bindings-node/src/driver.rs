@@ -4,7 +4,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lifecycle_driver::{
     Driver, Left, ManagementCluster, WatchOptions, document,
-    plain::{self, AnyDriver, Limits},
+    ffi::{self, AnyDriver, Limits},
     pools::{Answers, Asking, PoolDriver, Told},
 };
 use napi::{
@@ -271,7 +271,7 @@ impl NativeOperation {
     reason = "Node hands text over by value"
 )]
 pub fn read_document(kind: String, text: String, file: String) -> String {
-    envelope(plain::read_document(&kind, &text, &file))
+    envelope(ffi::read_document(&kind, &text, &file))
 }
 
 /// Decodes the bytes of a document file, detecting common text encodings. Returns the text in a JSON envelope.
@@ -291,18 +291,18 @@ pub fn document_text(bytes: Buffer, file: String) -> String {
     reason = "Node hands text over by value"
 )]
 pub fn write_document(kind: String, fields: String) -> String {
-    let text = read::<Value>(&fields).and_then(|fields| plain::write_document(&kind, &fields));
+    let text = read::<Value>(&fields).and_then(|fields| ffi::write_document(&kind, &fields));
     envelope(text.map(|text| Value::String(text).to_string()))
 }
 
-/// Converts a document to Cluster API manifests, or the reverse. Returns a JSON envelope. See [`plain::cluster_api`].
+/// Converts a document to Cluster API manifests, or the reverse. Returns a JSON envelope. See [`ffi::cluster_api`].
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
     reason = "Node hands text over by value"
 )]
 pub fn cluster_api(name: String, arguments: String) -> String {
-    envelope(read::<Value>(&arguments).and_then(|given| plain::cluster_api(&name, given)))
+    envelope(read::<Value>(&arguments).and_then(|given| ffi::cluster_api(&name, given)))
 }
 
 /// Formats a JSON value of the named type for display, as Rust does. Returns the text in a JSON envelope.
@@ -312,6 +312,6 @@ pub fn cluster_api(name: String, arguments: String) -> String {
     reason = "Node hands text over by value"
 )]
 pub fn in_words(kind: String, value: String) -> String {
-    let words = read::<Value>(&value).and_then(|value| plain::in_words(&kind, value));
+    let words = read::<Value>(&value).and_then(|value| ffi::format_value(&kind, value));
     envelope(words.and_then(|words| answer(&words)))
 }

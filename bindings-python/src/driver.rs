@@ -5,7 +5,7 @@ use std::{pin::pin, sync::Arc};
 use futures_util::future::{Either, select};
 use lifecycle_driver::{
     Left, ManagementCluster, WatchOptions, document,
-    plain::{self as driver_plain, AnyDriver, Limits},
+    ffi::{self, AnyDriver, Limits},
     pools::{Answers, Asking, PoolDriver, Told},
 };
 use pyo3::prelude::*;
@@ -302,7 +302,7 @@ pub(crate) fn read_document<'py>(
 ) -> PyResult<Bound<'py, PyAny>> {
     let source = text("text", source)?;
     let read = py
-        .detach(|| driver_plain::read_document(kind, &source, file))
+        .detach(|| ffi::read_document(kind, &source, file))
         .map_err(|error| raise(&error))?;
     Json(read).into_python(py)
 }
@@ -310,7 +310,7 @@ pub(crate) fn read_document<'py>(
 /// Serializes the fields of a document to YAML.
 #[pyfunction]
 pub(crate) fn write_document(kind: &str, fields: &Bound<'_, PyAny>) -> PyResult<String> {
-    driver_plain::write_document(kind, &plain_data(fields, "")?).map_err(|error| raise(&error))
+    ffi::write_document(kind, &plain_data(fields, "")?).map_err(|error| raise(&error))
 }
 
 /// Converts a document to Cluster API manifests, or manifests to a document. The result includes warnings.
@@ -322,7 +322,7 @@ pub(crate) fn cluster_api<'py>(
 ) -> PyResult<Bound<'py, PyAny>> {
     let given = plain_data(given, "")?;
     let answer = py
-        .detach(|| driver_plain::cluster_api(name, given))
+        .detach(|| ffi::cluster_api(name, given))
         .map_err(|error| raise(&error))?;
     Json(answer).into_python(py)
 }
@@ -330,5 +330,5 @@ pub(crate) fn cluster_api<'py>(
 /// Formats a value of the named type for display, as Rust does. Returns `None` if the type has no text form.
 #[pyfunction]
 pub(crate) fn in_words(kind: &str, value: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
-    driver_plain::in_words(kind, plain_data(value, "")?).map_err(|error| raise(&error))
+    ffi::format_value(kind, plain_data(value, "")?).map_err(|error| raise(&error))
 }

@@ -9,7 +9,7 @@ pub(crate) use alloc::{
     vec,
     vec::Vec,
 };
-pub(crate) use call_definitions::plain;
+pub(crate) use call_definitions::data;
 
 /// Converts a number to `u32`, returning `u32::MAX` if it is out of range.
 pub(crate) fn to_u32(n: impl TryInto<u32>) -> u32 {

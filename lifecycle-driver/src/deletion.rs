@@ -4,7 +4,7 @@
 use std::fmt;
 use std::future::Future;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, duration_text};
 use maas_client::DnsResource;
 use sdk_transport::text::OneLine;
@@ -24,7 +24,7 @@ const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
 pub(crate) const ERASE_ON_RELEASE_SETTING: &str = "enable_disk_erasing_on_release";
 
 /// The effects of deleting a cluster, a gateway or machine pools.
-#[plain]
+#[data]
 pub struct DeletionPreview {
     /// The name of the cluster, gateway or machine pools.
     pub name: String,
@@ -81,7 +81,7 @@ impl fmt::Display for DeletionPreview {
 }
 
 /// The result of deleting a cluster or a gateway.
-#[plain]
+#[data]
 pub struct DeletedCluster {
     /// The name of the cluster or gateway.
     pub name: String,
@@ -128,7 +128,7 @@ impl fmt::Display for DeletedCluster {
 }
 
 /// A resource that still exists after a deletion.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Leftover {
     /// The remaining resource.
     pub resource: Resource,

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::Path;
 
-use call_definitions::plain;
+use call_definitions::data;
 use cluster_api::Refused;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::{Node, Positions};
@@ -18,7 +18,7 @@ use crate::Problem;
 use crate::document::{ReferencedFiles, read_trees};
 
 /// The Cluster API manifests of a cluster.
-#[plain]
+#[data]
 pub struct Manifests {
     /// The YAML text for `kubectl apply -f`, Argo or Flux.
     pub yaml: String,

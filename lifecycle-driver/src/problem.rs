@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
 use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind, Message, message, write_escaped};
 use strsim::normalized_damerau_levenshtein;
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Problem {
     /// The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`.
     pub code: String,

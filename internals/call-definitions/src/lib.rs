@@ -10,11 +10,11 @@
 //! to `crate::Client`.
 
 mod calls;
+mod data;
 mod document;
 mod example;
 mod fields;
 mod open_enum;
-mod plain;
 mod read;
 
 use proc_macro::TokenStream;
@@ -139,13 +139,14 @@ pub fn setters(item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Makes a struct or an enum one of the lifecycle engine's values: plain data with one shape in JSON, described by a JSON Schema if the crate's feature
-/// `schema` is on. The arguments are what is derived beside the usual.
+/// Marks a data type of the engine or the driver. Derives `Clone`, `Debug`, `PartialEq`, `Serialize` and `Deserialize`,
+/// and `JsonSchema` if the crate's `schema` feature is enabled. The arguments are further traits to derive.
 ///
-/// `None` is left out of the JSON, and so is the default of a field marked `#[or_default]`; names of enums are in snake case.
+/// The JSON omits `None`, and the default value of a field that is marked `#[or_default]`. Enum variants are in snake
+/// case.
 #[proc_macro_attribute]
-pub fn plain(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    plain::plain(&arguments.into(), item.into())
+pub fn data(arguments: TokenStream, item: TokenStream) -> TokenStream {
+    data::data(&arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_driver::plain::WORDED;
+use lifecycle_driver::ffi::WORDED;
 use schemars::Schema;
 use serde_json::Value;
 

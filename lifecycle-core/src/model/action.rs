@@ -11,7 +11,7 @@ use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev};
 /// Execute the action only if no pending action has the same `id` and its [`Guard`] holds at that moment. An action is
 /// safe to repeat as long as its guard holds.
 // An answer, and read again as a pending action: there, what a host has not kept is taken for its default.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Action {
     /// Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
     /// without a node, the node part is the MAAS system ID.
@@ -125,7 +125,7 @@ impl fmt::Display for Action {
 }
 
 /// The operation that an action performs, with its parameters.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(tag = "verb", rename_all = "snake_case")]
 pub enum Verb {
     /// Allocate a machine in MAAS, and record its owner, node name, zone and creation time on it.
@@ -305,7 +305,7 @@ impl Verb {
 }
 
 /// How a newly deployed node enters its cluster.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum DeployMode {
     /// The first control-plane node, which initializes the cluster.
     Init,
@@ -316,7 +316,7 @@ pub enum DeployMode {
 }
 
 /// Identifies which timestamp a `Record` action stores.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum RecordField {
     /// Time at which a new node had joined and stayed Ready for the policy's `settle_s`.
     JoinedMs,
@@ -344,7 +344,7 @@ impl RecordField {
 }
 
 /// Whether an etcd member is a voter or a learner.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum MemberKind {
     /// A voting member, which counts toward quorum.
     Voter,
@@ -355,7 +355,7 @@ pub enum MemberKind {
 /// Preconditions of an action, which the caller checks against the current state immediately before executing it.
 ///
 /// Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Guard {
     /// The MAAS status that the machine must have for the action to run.
     pub status: Option<MachineStatus>,
@@ -408,7 +408,7 @@ pub struct Guard {
 }
 
 /// The owner that a guard requires a machine to have.
-#[plain(Eq)]
+#[data(Eq)]
 pub enum OwnerRule {
     /// The machine must have no owner.
     None,
@@ -417,7 +417,7 @@ pub enum OwnerRule {
 }
 
 /// An action that the caller has started, and whose effect may not be visible in the observed state yet.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct PendingAction {
     /// The action that was started.
     pub action: Action,

@@ -10,7 +10,7 @@ use crate::{Action, Args, Id, Memory, Millis, moment_text};
 ///
 /// Execute `actions` in order, and keep `memory` for the next call. Call `decide` again when the observed state
 /// changes, or at `next_wakeup_ms` at the latest.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Decision {
     /// Actions to execute now, in this order.
     pub actions: Vec<Action>,
@@ -85,7 +85,7 @@ impl fmt::Display for Decision {
 }
 
 /// Status of all clusters and gateways.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct FleetStatus {
     /// Status of each cluster, keyed by name.
     pub clusters: BTreeMap<Id, Status>,
@@ -136,7 +136,7 @@ impl fmt::Display for FleetStatus {
 }
 
 /// Status of one cluster or gateway.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Status {
     /// Lifecycle state of the cluster or gateway, such as `running` or `updating`.
     pub state: State,
@@ -161,7 +161,7 @@ impl Status {
 }
 
 /// Lifecycle state of a cluster or gateway. `Installing`, `Upgrading` and `Resizing` apply only to gateways.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum State {
     /// The cluster was accepted, but provisioning has not started.
     #[default]
@@ -213,7 +213,7 @@ impl fmt::Display for State {
 }
 
 /// Progress of a cluster, gateway or pool toward its desired state.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Progress {
     /// Number of nodes that are in the desired state. During a deletion, the number of released machines.
     pub done: u32,
@@ -225,7 +225,7 @@ pub struct Progress {
 }
 
 /// A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Condition {
     /// Code that identifies the status condition.
     pub code: ConditionCode,
@@ -234,7 +234,7 @@ pub struct Condition {
 }
 
 /// Types of status conditions for clusters and gateways.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 #[serde(rename_all = "PascalCase")]
 pub enum ConditionCode {
     /// The cluster or gateway is running, but has unhealthy nodes or, for a gateway, a suspended upgrade.
@@ -286,7 +286,7 @@ pub enum ConditionCode {
 }
 
 /// Node counts and rolling update status of one pool.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct PoolStatus {
     /// Desired number of nodes in the pool.
     pub size: u32,
@@ -306,7 +306,7 @@ pub struct PoolStatus {
 }
 
 /// State of a pool's rolling update.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub enum Rollout {
     /// No rolling update is in progress.
     #[default]
@@ -345,7 +345,7 @@ impl fmt::Display for Rollout {
 }
 
 /// Explains why the engine acted on a cluster, pool or node, or why it did not.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Explain {
     /// Path of the cluster, pool or node, such as `c1`, `c1/cp` or `c1/cp/cp-1`.
     pub subject: String,
@@ -390,7 +390,7 @@ impl fmt::Display for Explain {
 }
 
 /// Outcome of a rule for a cluster, pool or node.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum Verdict {
     /// The engine acted in this decision.
     Did,
@@ -415,7 +415,7 @@ impl fmt::Display for Verdict {
 }
 
 /// An event or operator action that would end a wait.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Unblock {
     /// What the engine is waiting for, such as a machine or an approval.
     pub kind: UnblockKind,
@@ -460,7 +460,7 @@ impl fmt::Display for Unblock {
 }
 
 /// What the engine is waiting for.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum UnblockKind {
     /// Waiting until a specific time.
     Time,
@@ -481,7 +481,7 @@ pub enum UnblockKind {
 }
 
 /// An inconsistency that the engine found in its input, such as a duplicate ID.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Diagnostic {
     /// Code that identifies the inconsistency that the engine found.
     pub code: DiagnosticCode,
@@ -496,7 +496,7 @@ impl Diagnostic {
 }
 
 /// Types of inconsistency in the engine's input.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 #[serde(rename_all = "PascalCase")]
 pub enum DiagnosticCode {
     /// `now_ms` is earlier than in a previous call. Argument: `by_ms`.

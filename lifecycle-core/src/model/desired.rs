@@ -8,7 +8,7 @@ use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
 
 /// Desired state of all clusters and gateways. Change it only through [`admit`](crate::admit), which validates each
 /// request.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Desired {
     /// Version of the desired state's format, which must be 1.
@@ -36,7 +36,7 @@ impl Desired {
 }
 
 /// Selects MAAS machines by system ID, zone or tag.
-#[plain(Eq, PartialOrd, Ord)]
+#[data(Eq, PartialOrd, Ord)]
 pub enum MachineSet {
     /// The machine with this MAAS system ID.
     Machine(String),
@@ -81,7 +81,7 @@ impl Default for Desired {
 }
 
 /// Desired state of a Private Cloud Gateway. The engine treats a gateway as a cluster with only a control-plane pool.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PcgSpec {
     /// Name of the gateway. The name must be unique among clusters and gateways.
@@ -136,7 +136,7 @@ impl PcgSpec {
 ///
 /// A spec contains the cluster's pools and network, and records requests such as a pause or a deletion. Build one in
 /// code, or convert a cluster document with its `plan` method.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterSpec {
     /// Name of the cluster. The name must be unique among clusters and gateways.
@@ -307,7 +307,7 @@ impl ClusterSpec {
 }
 
 /// The back end that creates and updates a cluster or gateway.
-#[plain(Copy, Default, Eq, PartialOrd, Ord, Read)]
+#[data(Copy, Default, Eq, PartialOrd, Ord, Read)]
 pub enum ManagedBy {
     /// Your own code manages the nodes, by running the actions that the palette-maas lifecycle engine returns against
     /// MAAS.
@@ -327,7 +327,7 @@ impl ManagedBy {
 }
 
 /// Where a cluster's etcd runs, and whether its members are observable.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Etcd {
     /// etcd runs on the control-plane nodes, and the caller reports its members.
     #[default]
@@ -340,7 +340,7 @@ pub enum Etcd {
 }
 
 /// Approval state of a repave, which is a change that replaces nodes.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Repave {
     /// The change is approved, and nodes are replaced.
     #[default]
@@ -352,7 +352,7 @@ pub enum Repave {
 }
 
 /// Palette role of the user who makes a request. Only admins can force-delete a cluster.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Role {
     /// A Palette tenant administrator.
     TenantAdmin,
@@ -364,7 +364,7 @@ pub enum Role {
 }
 
 /// Record of an accepted force delete request.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ForceDelete {
     /// Time at which the request was accepted, in milliseconds since the Unix epoch.
@@ -377,7 +377,7 @@ pub struct ForceDelete {
 }
 
 /// Whether a pool contains control-plane nodes or worker nodes.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum PoolRole {
     /// Control-plane nodes. `master` is accepted as an alias on input.
     #[serde(alias = "master")]
@@ -390,7 +390,7 @@ pub enum PoolRole {
 ///
 /// A spec sets the pool's size, its machine constraints and its rolling update strategy. Changing `revision` replaces
 /// the nodes, whereas changing `inplace_revision` updates them in place.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PoolSpec {
     /// Name of the pool. Must be unique in the cluster.
@@ -680,7 +680,7 @@ impl PoolSpec {
 pub(crate) type Place<'m> = (&'m str, Option<&'m str>);
 
 /// Rolling update strategy for replacing outdated nodes.
-#[plain(Copy, Default, Eq)]
+#[data(Copy, Default, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Strategy {
     /// Expand First: create a new node on a spare machine, then remove an old node.
@@ -701,7 +701,7 @@ pub enum Strategy {
 }
 
 /// Action to take if an Expand First rolling update finds no free machine for the new node.
-#[plain(Copy, Default, Eq, Read)]
+#[data(Copy, Default, Eq, Read)]
 pub enum OnNoSpare {
     /// Wait until a spare machine is available.
     #[default]
@@ -714,7 +714,7 @@ pub enum OnNoSpare {
 }
 
 /// Action to take if draining a node takes longer than the pool's drain deadline.
-#[plain(Copy, Default, Eq, Read)]
+#[data(Copy, Default, Eq, Read)]
 pub enum OnDrainDeadline {
     /// Keep waiting until the drain completes.
     #[default]
@@ -724,7 +724,7 @@ pub enum OnDrainDeadline {
 }
 
 /// How MAAS erases a machine's disks when it is released.
-#[plain(Copy, Default, Eq, PartialOrd, Ord, Read)]
+#[data(Copy, Default, Eq, PartialOrd, Ord, Read)]
 pub enum Erase {
     /// Do not erase the disks.
     #[default]
@@ -736,7 +736,7 @@ pub enum Erase {
 }
 
 /// A Kubernetes node taint.
-#[plain(Eq, PartialOrd, Ord, Read)]
+#[data(Eq, PartialOrd, Ord, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Taint {
     /// Key of the taint, such as `example.com/gpu`.

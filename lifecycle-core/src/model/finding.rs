@@ -153,7 +153,7 @@ impl schemars::JsonSchema for Code {
 }
 
 /// Whether a finding is an error or a warning.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// A problem that you must fix before you can proceed.
     Error,
@@ -162,7 +162,7 @@ pub enum Severity {
 }
 
 /// An error or warning about a document, request or plan.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Finding {
     /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
@@ -274,7 +274,7 @@ impl fmt::Display for Finding {
 }
 
 /// Error that explains why the engine rejected a request or could not parse its input.
-#[plain(Eq, thiserror::Error)]
+#[data(Eq, thiserror::Error)]
 pub struct Refusal {
     /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
@@ -327,7 +327,7 @@ impl fmt::Display for Refusal {
 }
 
 /// The result of an accepted request: the new desired state and any warnings.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Admission {
     /// The desired state with the request applied. Store it as `World.desired`.
     pub desired: Desired,

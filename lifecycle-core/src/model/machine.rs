@@ -6,7 +6,7 @@ use crate::prelude::*;
 use crate::{Id, MachineStatus, Millis, PoolSpec, Power};
 
 /// Observed state of a MAAS machine: its status, hardware, location and owner.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Machine {
     /// MAAS system ID of the machine.
     pub system_id: String,
@@ -56,7 +56,7 @@ pub struct Machine {
 }
 
 /// A temporary ban on allocating a machine, set by the caller.
-#[plain(Eq, PartialOrd, Ord)]
+#[data(Eq, PartialOrd, Ord)]
 pub struct Exclusion {
     /// Reason for the exclusion, as a clause for use in messages, such as `an operator has removed it`.
     pub why: String,
@@ -134,7 +134,7 @@ impl Machine {
 }
 
 /// A reason why a machine cannot be allocated to a pool.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum Constraint {
     /// The machine is not Ready in MAAS.
     Status,
@@ -319,7 +319,7 @@ impl PoolSpec {
 }
 
 /// The cluster, pool and node that a machine is allocated to.
-#[plain(Eq, PartialOrd, Ord)]
+#[data(Eq, PartialOrd, Ord)]
 pub struct Owner {
     /// Name of the cluster or gateway that uses the machine.
     pub cluster: Id,

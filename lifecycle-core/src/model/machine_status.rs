@@ -4,7 +4,7 @@ use crate::prelude::*;
 
 /// Status of a machine in MAAS. Serialized in snake case (`failed_deployment`). MAAS display names
 /// (`Failed deployment`) are also accepted on input.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum MachineStatus {
     /// The machine is enlisted, but not commissioned yet.
     #[serde(alias = "New")]
@@ -125,7 +125,7 @@ impl MachineStatus {
 }
 
 /// A machine's power state.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Power {
     /// The machine is powered on.
     On,

@@ -9,7 +9,7 @@ use crate::prelude::*;
 use crate::{Id, Machine, Millis, PendingAction, Rev, Subnet, Tri, Version};
 
 /// A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Observed {
     /// Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read.
     pub as_of_ms: Millis,
@@ -71,7 +71,7 @@ impl Observed {
 
 /// Observed state of a node. For the engine, a node exists as soon as its machine is allocated, before it joins
 /// Kubernetes.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Node {
     /// Name of the node in the form `{pool}-{k}`, unique in its cluster.
     pub id: Id,
@@ -146,7 +146,7 @@ impl Node {
 }
 
 /// A maintenance state that an operator sets on a node, which limits what the engine does with the node.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Maintenance {
     /// No operator has set a maintenance state for the node.
     #[default]
@@ -159,7 +159,7 @@ pub enum Maintenance {
 }
 
 /// Observed state of a node's drain.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Drain {
     /// Whether the engine or an operator started the drain.
     #[or_default]
@@ -180,7 +180,7 @@ pub struct Drain {
 }
 
 /// The party that started draining a node.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum DrainBy {
     /// The node is not being drained.
     #[default]
@@ -193,7 +193,7 @@ pub enum DrainBy {
 }
 
 /// Progress of a node's drain.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum DrainState {
     /// All pods have been evicted from the node.
     Done,
@@ -206,7 +206,7 @@ pub enum DrainState {
 }
 
 /// Observed membership and health of a cluster's etcd.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct EtcdView {
     /// Time at which etcd was queried, in milliseconds since the Unix epoch.
     pub as_of_ms: Millis,
@@ -219,7 +219,7 @@ pub struct EtcdView {
 }
 
 /// Observed state of one etcd member.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct EtcdMember {
     /// etcd's ID for the member.
     pub member_id: String,
@@ -262,7 +262,7 @@ fn addresses<'de, D: serde::Deserializer<'de>>(d: D) -> Result<Vec<IpAddr>, D::E
 }
 
 /// Stored record of a cluster or gateway: its reported state and lifecycle timestamps.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct ClusterObs {
     /// State that Palette reports. For an engine-managed cluster, the only value is `deleted`.
     pub state: Option<String>,
@@ -310,7 +310,7 @@ pub(crate) fn is_deleted(state: Option<&str>) -> bool {
 }
 
 /// State of a Palette-managed gateway, as reported by Palette.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct PcgObs {
     /// State that Palette reports for the gateway, such as `running`.
     pub state: Option<String>,

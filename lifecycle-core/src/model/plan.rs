@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::{Action, Explain, Finding, Id, Millis, Verb, duration_text};
 
 /// The set of rules that a preview or decision follows.
-#[plain(Copy, Default, Eq, PartialOrd, Ord)]
+#[data(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Planner {
     /// Plan by the rules of the palette-maas lifecycle engine.
     #[default]
@@ -18,7 +18,7 @@ pub enum Planner {
 }
 
 /// Options for `preview`, which plans a change without applying it.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewOptions {
     /// Rules to simulate. Default: Cluster API's rules for clusters that Palette or Cluster API manages, and the
@@ -47,7 +47,7 @@ impl Default for PreviewOptions {
 /// The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
 ///
 /// Check `feasible` first. If it is false, `blockers` explains why the change cannot finish.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Plan {
     /// The rules that were simulated: the engine's or Cluster API's.
     pub planner: Planner,
@@ -80,7 +80,7 @@ pub struct Plan {
 }
 
 /// One step of a plan: the actions that start at the same simulated time.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Step {
     /// Simulated time of the step, in milliseconds since the Unix epoch.
     pub at_ms: Millis,
@@ -91,7 +91,7 @@ pub struct Step {
 }
 
 /// How an alternative plan differs from the requested one.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 pub enum Change {
     /// Use Contract First instead of Expand First, or the reverse.
     OtherStrategy,
@@ -100,7 +100,7 @@ pub enum Change {
 }
 
 /// Summary of a preview of the same request with a different strategy or one more spare machine.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Alternative {
     /// How this alternative differs from the requested plan.
     pub change: Change,

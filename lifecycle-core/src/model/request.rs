@@ -6,7 +6,7 @@ use crate::{ClusterSpec, Id, MachineSet, PcgSpec, Rev, Role, Version};
 ///
 /// Pass it to [`preview`](crate::preview()) to simulate it, or to [`admit`](crate::admit) to validate it and get the
 /// new desired state.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Request {
     /// Create a cluster.

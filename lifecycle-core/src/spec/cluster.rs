@@ -22,7 +22,7 @@ pub(super) const fn this_version() -> u32 {
 /// The document defines a control plane, worker pools and network ranges. Its `managed_by` field selects Palette or
 /// Cluster API to create and update the cluster. It contains no credentials. See `examples/cluster.yaml` for a
 /// commented example.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_cluster)]
 pub struct ClusterDocument {
@@ -98,7 +98,7 @@ pub struct ClusterDocument {
 }
 
 /// Reference to a Palette cluster profile by name or UID, with optional overrides.
-#[plain(Default, Eq, New, Read)]
+#[data(Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = named)]
 pub struct ClusterProfile {
@@ -118,7 +118,7 @@ pub struct ClusterProfile {
 }
 
 /// Overrides the values of one pack in the cluster profile.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct PackOverride {
     /// Name of the pack in the cluster profile.
@@ -132,7 +132,7 @@ pub struct PackOverride {
 
 /// Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
 /// document.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = without_key)]
 pub struct CloudAccount {

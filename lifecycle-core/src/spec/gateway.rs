@@ -18,7 +18,7 @@ use crate::{Code, Desired, Finding, ManagedBy, OnNoSpare, PcgSpec, Version};
 ///
 /// A gateway is a cluster of 1 or 3 nodes inside your network. Palette uses it to create and delete clusters on a MAAS
 /// that is behind a firewall. The document says where to read each secret from, and never contains one.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_gateway)]
 pub struct GatewayDocument {

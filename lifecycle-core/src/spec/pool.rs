@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::{Code, Erase, Finding, ManagedBy, OnDrainDeadline, OnNoSpare, Pct, Strategy, Taint};
 
 /// Constraints for the MAAS machines of a node pool. A machine must meet all of them.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = in_mib)]
 pub struct MachineRequirements {
@@ -107,7 +107,7 @@ pub fn reserved_for(pool: &str, on_vm_hosts: bool) -> Option<String> {
 }
 
 /// CPU architecture of a pool's machines.
-#[plain(Copy, Default, Eq, Read)]
+#[data(Copy, Default, Eq, Read)]
 pub enum Arch {
     /// The 64-bit x86 architecture.
     #[default]
@@ -128,7 +128,7 @@ impl Arch {
 }
 
 /// The `control_plane` section of a cluster document: size, machine constraints and update settings.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_control_plane)]
 pub struct ControlPlaneDocument {
@@ -196,7 +196,7 @@ pub struct ControlPlaneDocument {
 }
 
 /// One entry of `workers` in a cluster document: a pool of identically configured worker nodes.
-#[plain(Eq, New, Read)]
+#[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_workers)]
 pub struct WorkerPoolDocument {

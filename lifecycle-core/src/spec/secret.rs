@@ -5,7 +5,7 @@ use super::tree::{Node, Value};
 use crate::prelude::*;
 
 /// Where to read a secret from: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`.
-#[plain(Eq)]
+#[data(Eq)]
 pub enum SecretSource {
     /// Read the secret from the environment variable with this name.
     Env(String),

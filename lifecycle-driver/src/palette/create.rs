@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
@@ -34,7 +34,7 @@ use crate::{ClusterPreview, Created, EventKind, Preflight, Problem, Resource, Re
 pub(crate) const CREATED_FOR_LABEL: &str = "palette-maas-created-for";
 
 /// The result of creating a cluster.
-#[plain]
+#[data]
 pub struct CreatedCluster {
     /// The gateway name.
     pub name: String,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit};
 use palette_client::{ClusterProfile, Gateway, RepaveReason};
@@ -392,7 +392,7 @@ pub(crate) fn world_before_creation(
 }
 
 /// The changes and the plan for a cluster update.
-#[plain]
+#[data]
 pub struct UpdatePreview {
     /// The differences between the cluster and the document.
     pub changes: Vec<Change>,

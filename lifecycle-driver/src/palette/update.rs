@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
@@ -246,7 +246,7 @@ async fn apply_to_existing(
 }
 
 /// The result of updating a cluster.
-#[plain]
+#[data]
 pub struct UpdatedCluster {
     /// The cluster name.
     pub name: String,

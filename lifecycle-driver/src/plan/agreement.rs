@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::Millis;
 use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use sdk_transport::Error;
@@ -20,7 +20,7 @@ pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
 const VERSION: u32 = 1;
 
 /// The operation that a saved plan is for.
-#[plain(Copy, Eq)]
+#[data(Copy, Eq)]
 #[non_exhaustive]
 pub enum Purpose {
     /// Applying a document.
@@ -32,7 +32,7 @@ pub enum Purpose {
 }
 
 /// The endpoints that a saved plan is valid for.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Place {
     /// The MAAS URL.
     pub maas: String,
@@ -54,7 +54,7 @@ impl Place {
 }
 
 /// A resource in use that an operation may release, redeploy or delete.
-#[plain(Eq, PartialOrd, Ord)]
+#[data(Eq, PartialOrd, Ord)]
 pub struct Lost {
     /// The kind of resource.
     pub kind: ResourceKind,
@@ -107,7 +107,7 @@ impl Lost {
 
 /// A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
 /// restricts an operation to it.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Agreement {
     /// The format version, currently 1.
     pub version: u32,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, Plan, Verb, cluster_pool_key};
 
 use crate::inventory::is_free;
@@ -10,7 +10,7 @@ use crate::reconcile::event::{Difference, Figure};
 use crate::status::{Look, count};
 
 /// The measurable figures of an operation, either planned or observed.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Figures {
     /// The duration in seconds.
     pub duration_s: u32,
@@ -33,7 +33,7 @@ impl Figures {
 }
 
 /// The planned and observed figures of an operation.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Comparison {
     /// The planned figures, with median durations.
     pub planned: Figures,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::{fmt, slice};
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::Code;
 use lifecycle_core::spec::CLUSTER_FIELDS;
 use sdk_transport::{Error, ErrorKind, write_escaped};
@@ -14,7 +14,7 @@ use crate::Problem;
 pub use lifecycle_core::spec::Edit;
 
 /// One difference between a cluster and its document.
-#[plain(Eq)]
+#[data(Eq)]
 #[serde(tag = "kind")]
 #[non_exhaustive]
 #[cfg_attr(feature = "schema", schemars(rename = "ClusterChange"))]

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::{Setters, plain};
+use call_definitions::{Setters, data};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
 use sdk_transport::text::OneLine;
@@ -14,7 +14,7 @@ use crate::status::Look;
 use crate::{Agreement, Change, NodeSeen, Problem};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
-#[plain(Default)]
+#[data(Default)]
 pub struct ClusterPreview {
     /// The cluster's name.
     pub name: String,
@@ -182,7 +182,7 @@ impl ClusterPreview {
 }
 
 /// An operation on a cluster that is still in progress.
-#[plain(Copy, Eq)]
+#[data(Copy, Eq)]
 #[non_exhaustive]
 pub enum Unfinished {
     /// The creation of the cluster.
@@ -269,7 +269,7 @@ pub struct ApplyOptions {
 }
 
 /// The result of applying a cluster document.
-#[plain]
+#[data]
 pub struct AppliedCluster {
     /// The cluster's name.
     pub name: String,

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{PreviewOptions, duration_text};
 use sdk_transport::text::OneLine;
@@ -27,7 +27,7 @@ use crate::status::Look;
 use crate::{Problem, Purpose, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
-#[plain]
+#[data]
 pub struct AppliedPools {
     /// The name of the document.
     pub name: String,

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::duration_text;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
@@ -27,7 +27,7 @@ use crate::{Agreement, Problem, Purpose};
 const NOT_RELEASED: &str = "nothing is given back";
 
 /// The result of deleting machine pools.
-#[plain]
+#[data]
 pub struct ReleasedPools {
     /// The name of the document.
     pub name: String,

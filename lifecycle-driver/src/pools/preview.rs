@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{
     Decision, Plan, PreviewOptions, Verdict, decide, duration_text, moment_text, preview,
@@ -40,7 +40,7 @@ use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
 const MAX_LISTED_STEPS: usize = 16;
 
 /// The plan for applying a machine pools document.
-#[plain]
+#[data]
 pub struct PoolsPreview {
     /// The name of the document.
     pub name: String,

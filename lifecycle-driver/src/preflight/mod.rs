@@ -4,7 +4,7 @@ pub(crate) mod maas;
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Code, NetworkOwner, Severity};
 use sdk_transport::{Error, ErrorKind, write_line};
@@ -12,7 +12,7 @@ use sdk_transport::{Error, ErrorKind, write_line};
 use crate::{ClusterPreview, Problem};
 
 /// The subject of a preflight check.
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum CheckName {
     /// Whether the document is valid by itself.
@@ -84,7 +84,7 @@ impl CheckName {
 }
 
 /// The outcome of a preflight check.
-#[plain(Copy, Eq)]
+#[data(Copy, Eq)]
 pub enum CheckOutcome {
     /// The check found no problem.
     Passed,
@@ -97,7 +97,7 @@ pub enum CheckOutcome {
 }
 
 /// The result of one preflight check.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Check {
     /// The subject of the check.
     pub name: CheckName,
@@ -150,7 +150,7 @@ impl Check {
 }
 
 /// The results of [`Driver::check`](crate::Driver::check) or [`Driver::preflight`](crate::Driver::preflight).
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct Preflight {
     /// Whether no check found an error.
     pub ok: bool,

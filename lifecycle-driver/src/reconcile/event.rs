@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use lifecycle_core::{Millis, duration_text};
@@ -19,7 +19,7 @@ pub(crate) const SCRIPT_OUTPUT_LINE: &str = "\n    ";
 /// The JSON form is one flat object:
 /// `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
 /// skip kinds that they do not know.
-#[plain]
+#[data]
 pub struct Event {
     /// Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time.
     pub at_ms: Millis,
@@ -35,7 +35,7 @@ pub struct Event {
 }
 
 /// The kind of an event and its data.
-#[plain]
+#[data]
 #[serde(tag = "kind")]
 #[non_exhaustive]
 pub enum EventKind {
@@ -299,7 +299,7 @@ impl fmt::Display for EventKind {
 }
 
 /// A figure of an operation that can differ from the plan.
-#[plain(Copy, Eq)]
+#[data(Copy, Eq)]
 #[non_exhaustive]
 pub enum Figure {
     /// The maximum number of machines allocated at once.
@@ -313,7 +313,7 @@ pub enum Figure {
 }
 
 /// A figure whose observed value differs from the plan.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Difference {
     /// The figure that differs.
     pub figure: Figure,

@@ -6,7 +6,7 @@ pub(crate) mod resources;
 
 use std::collections::BTreeMap;
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, Timings, ms_of};
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ pub struct Look {
 }
 
 /// A provisioning condition.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct ConditionSeen {
     /// The type of the condition.
     pub name: String,
@@ -76,7 +76,7 @@ pub struct NodeSeen {
 }
 
 /// The observed state of a MAAS machine.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 pub struct MachineSeen {
     /// The MAAS system ID.
     pub system_id: String,

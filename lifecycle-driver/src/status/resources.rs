@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use call_definitions::plain;
+use call_definitions::data;
 use sdk_transport::Suggestion;
 use sdk_transport::write_escaped;
 use serde::Serialize;
 
 /// The kind of a [`Resource`].
-#[plain(Copy, Eq, PartialOrd, Ord)]
+#[data(Copy, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum ResourceKind {
     /// A cluster in Palette.
@@ -40,7 +40,7 @@ impl fmt::Display for ResourceKind {
 }
 
 /// A resource in Palette, MAAS or a management cluster.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct Resource {
     /// The kind of resource.
     pub kind: ResourceKind,
@@ -271,7 +271,7 @@ pub(crate) const NODE_ANNOTATION: &str = "palette-maas.node";
 ///
 /// Each part can be missing, because clusters can share a MAAS user and not every client writes annotations. Only
 /// contradicting values show that a machine has a new owner.
-#[plain(Default, Eq)]
+#[data(Default, Eq)]
 #[serde(default)]
 pub struct Holder {
     /// The MAAS user.

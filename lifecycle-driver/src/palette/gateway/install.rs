@@ -4,7 +4,7 @@ use std::fmt;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
 use lifecycle_core::{Code, duration_text};
@@ -40,7 +40,7 @@ use crate::stored_file::Readers;
 use crate::{Change, Created, EventKind, Problem, Resource, stored_file};
 
 /// The result of installing or updating a gateway.
-#[plain(Eq)]
+#[data(Eq)]
 pub struct InstalledGateway {
     /// The gateway name.
     pub name: String,

@@ -2,7 +2,7 @@
 //!
 //! It is stateless: the answers determine the next question, so a caller can go back by removing an answer.
 
-use call_definitions::plain;
+use call_definitions::data;
 use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
 use lifecycle_core::{Finding, Machine, Severity};
@@ -323,7 +323,7 @@ fn validate_draft(document: &Value) -> Vec<Finding> {
 pub type GatewayAnswers = Map<String, Value>;
 
 /// A question of the gateway wizard.
-#[plain]
+#[data]
 pub struct GatewayQuestion {
     /// The JSON pointer of the document field, which is also the key of the answer.
     pub path: String,
@@ -347,7 +347,7 @@ pub struct GatewayQuestion {
 }
 
 /// The type of answer that a wizard question expects.
-#[plain(Copy, Eq)]
+#[data(Copy, Eq)]
 pub enum AnswerKind {
     /// A string.
     Text,
@@ -364,7 +364,7 @@ pub enum AnswerKind {
 }
 
 /// One possible answer to a wizard question.
-#[plain]
+#[data]
 pub struct Choice {
     /// The value to submit as the answer.
     pub value: Value,
@@ -374,7 +374,7 @@ pub struct Choice {
 }
 
 /// The next step of the gateway wizard.
-#[plain]
+#[data]
 pub enum GatewayStep {
     /// The question to ask next.
     Ask(Box<GatewayQuestion>),

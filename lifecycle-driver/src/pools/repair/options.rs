@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use call_definitions::{Setters, plain};
+use call_definitions::{Setters, data};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Pct, duration_text, moment_text};
 use sdk_transport::{write_escaped, write_line};
@@ -39,7 +39,7 @@ impl RepairOptions {
 }
 
 /// A machine that is unhealthy, or whose repair was requested by hostname.
-#[plain]
+#[data]
 pub struct SilentServer {
     /// The machine's hostname.
     pub name: String,
@@ -56,7 +56,7 @@ pub struct SilentServer {
 }
 
 /// The planned steps of [`ServiceTargets::repair`](crate::pools::ServiceTargets::repair).
-#[plain]
+#[data]
 pub struct RepairPreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -98,7 +98,7 @@ impl fmt::Display for RepairPreview {
 }
 
 /// The result of a repair.
-#[plain]
+#[data]
 pub struct RepairedServers {
     /// The name of the cluster or machine pools document.
     pub name: String,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use call_definitions::{Setters, plain};
+use call_definitions::{Setters, data};
 use lifecycle_core::{Owner, duration_text};
 use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
@@ -49,7 +49,7 @@ impl ServiceOptions {
 }
 
 /// The plan of [`ServiceTargets::service`](crate::pools::ServiceTargets::service).
-#[plain]
+#[data]
 pub struct ServicePreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -103,7 +103,7 @@ impl fmt::Display for ServicePreview {
 }
 
 /// The result of a rolling restart or rolling hardware tests.
-#[plain]
+#[data]
 pub struct ServicedPools {
     /// The name of the cluster or machine pools document.
     pub name: String,

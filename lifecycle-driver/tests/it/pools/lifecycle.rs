@@ -215,8 +215,8 @@ async fn repair_checks_spares_against_the_image_of_the_repaired_pool() {
     file.document.pools[1].image = "custom/for-arm".to_owned();
     let mut repair = driver.repair(&file, &RepairOptions::new().watch(true));
     read_events_until(&mut repair, "no image `custom/for-arm` for amd64").await;
-    let writes = write_summaries(&testbed).join("\n");
-    assert!(!writes.contains("allocate"), "{writes}");
+    let mut requests = testbed.history().requests().into_iter();
+    assert!(!requests.any(|request| request.query == "op=allocate"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
