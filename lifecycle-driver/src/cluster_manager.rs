@@ -24,25 +24,20 @@ pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
         run: Option<&str>,
     ) -> Result<(), Error>;
 
-    /// Requests that the machine be released and replaced.
     async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error>;
 }
 
-/// The current workers of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ManagedWorkers {
     /// The drain deadline of each pool, in seconds.
     pub(crate) pools: BTreeMap<String, u32>,
     pub(crate) workers: Vec<ManagedWorker>,
-    /// The reason why no machine may be taken out of service now.
     pub(crate) busy_reason: Option<String>,
     /// Describes how the cluster remediates an unavailable machine, if remediation cannot be suspended.
     pub(crate) remediation_warning: Option<String>,
     /// Seconds after which the cluster replaces an unreachable machine, if known.
     pub(crate) remediation_timeout_s: Option<u32>,
-    /// The reason why hardware tests cannot run on these machines.
     pub(crate) tests_unsupported_reason: Option<String>,
-    /// The reason why the drain rules could not be read.
     pub(crate) drain_rules_error: Option<String>,
 }
 
@@ -62,7 +57,6 @@ pub(crate) struct ManagedWorker {
     pub(crate) pool: String,
     /// Whether an earlier run suspended its remediation and the cluster is now releasing it.
     pub(crate) is_stranded: bool,
-    /// The reason to skip this worker.
     pub(crate) skip_reason: Option<String>,
     /// The rules for draining its node, sorted by name.
     pub(crate) drain_rules: Vec<DrainRule>,

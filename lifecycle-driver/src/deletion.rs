@@ -247,7 +247,6 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
         }
     }
 
-    /// Skips the request and only waits.
     pub(crate) fn already_requested(mut self) -> Self {
         self.is_requested = true;
         self

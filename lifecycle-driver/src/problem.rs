@@ -249,12 +249,10 @@ pub(crate) fn tolerate<T>(
     }
 }
 
-/// Converts a `NotFound` error to `None`.
 pub(crate) fn if_found<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
     tolerate(&[ErrorKind::NotFound], result)
 }
 
-/// Returns the known name that is most similar to `wrong`, if any is similar enough.
 pub(crate) fn nearest_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str>,

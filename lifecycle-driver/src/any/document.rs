@@ -96,7 +96,6 @@ kinds! {
     Pools = PoolsDocument, "a document of machine pools", read_checked_pools, pools_of;
 }
 
-/// Top-level fields that only a gateway document has.
 const GATEWAY_FIELDS: [&str; 5] = [
     "maas",
     "machines",
@@ -106,7 +105,6 @@ const GATEWAY_FIELDS: [&str; 5] = [
 ];
 
 impl DocumentKind {
-    /// Detects the kind of a document from its top-level fields.
     pub(crate) fn detect(has: impl Fn(&str) -> bool) -> Self {
         if has("pools") {
             Self::Pools

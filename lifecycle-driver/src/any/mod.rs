@@ -338,7 +338,6 @@ pub async fn check_without_management(
     Ok(check_maas_only(maas, (&cluster).into(), why).await)
 }
 
-/// Returns the cluster with its addon files inlined.
 fn cluster_with_addons(document: &AnyDocument) -> Result<ClusterFile, Error> {
     let mut cluster = document.cluster()?;
     cluster.document = with_addons(&cluster, &document.file)?;

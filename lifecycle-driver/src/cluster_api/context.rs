@@ -24,13 +24,11 @@ const WEBHOOK_RETRIES: u32 = 30;
 
 /// The operation name of a server-side apply.
 const APPLY: &str = "kubernetes.apply";
-/// The field manager for server-side apply.
 pub(super) const FIELD_MANAGER: &str = "palette-maas";
 
 /// The label that ties an object to its cluster. Cluster API reads it too.
 pub(super) const CLUSTER_NAME_LABEL: &str = "cluster.x-k8s.io/cluster-name";
 
-/// The clients and settings that every operation of this back end reads.
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
     pub(super) maas: maas_client::Client,
@@ -100,7 +98,6 @@ impl Context {
         Ok(found)
     }
 
-    /// Lists a cluster's objects of several kinds, concurrently.
     pub(super) async fn list_kinds(
         &self,
         kinds: &[&Kind],

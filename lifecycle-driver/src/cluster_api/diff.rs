@@ -12,7 +12,6 @@ use super::observe::{is_on_delete, pool_name};
 use crate::Change;
 use crate::plan::diff::{diff_fields, unescape_pointer};
 
-/// Templates by name.
 pub(super) type Templates = BTreeMap<String, Object>;
 
 /// An object before and after a dry run.
@@ -271,7 +270,6 @@ pub(super) fn list_changes(
 /// Addons may contain secrets.
 const REDACTED_PATH: &str = "/addons";
 
-/// The changed fields of each pool and of the whole cluster.
 #[derive(Default)]
 struct DocumentDiff {
     pools: BTreeMap<String, Vec<String>>,

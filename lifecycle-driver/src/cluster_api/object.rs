@@ -208,7 +208,6 @@ impl Kind {
         self.name
     }
 
-    /// Returns the URL path of this kind's collection in a namespace.
     pub(super) fn path(&self, namespace: &str) -> String {
         format!("{}/namespaces/{namespace}/{}", self.api, self.plural)
     }
@@ -225,7 +224,6 @@ pub(super) const CONTROL_PLANE_TEMPLATE_REF: &str =
 pub(super) const WORKER_TEMPLATE_REF: &str = "/spec/template/spec/infrastructureRef/name";
 const WORKER_BOOTSTRAP_REF: &str = "/spec/template/spec/bootstrap/configRef/name";
 
-/// Returns the name and kind of each template that an object refers to.
 pub(super) fn template_refs(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
     let names = TEMPLATE_REFS.map(|(kind, pointer)| (owner.text(pointer), kind));
     names.into_iter().filter(|(name, _)| !name.is_empty())

@@ -27,7 +27,6 @@ const REPORTED_CONDITIONS: [&str; 4] = [
     "WorkersAvailable",
 ];
 
-/// The lifecycle state of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ClusterState {
     Provisioning,
@@ -50,7 +49,6 @@ impl ClusterState {
     }
 }
 
-/// The objects of a cluster at one moment.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Snapshot {
     /// The management cluster's time.
@@ -81,7 +79,6 @@ pub(super) fn is_on_delete(owner: &Object) -> bool {
     owner.text("/spec/rollout/strategy/type") == "OnDelete"
 }
 
-/// Returns the document's name for the pool of a machine or a pool object.
 pub(super) fn pool_name(object: &Object) -> &str {
     let is_member = object.label("cluster.x-k8s.io/control-plane").is_some();
     let control_plane = (is_member || is_control_plane(object)).then_some("control-plane");
@@ -303,7 +300,6 @@ impl Snapshot {
         }
     }
 
-    /// Returns the names of the nodes that are being replaced, or will be.
     pub(super) fn outdated_nodes(&self) -> BTreeSet<String> {
         let is_replaced = |machine: &&Object| {
             let mut owners = self.pool_objects();
@@ -363,14 +359,12 @@ impl Snapshot {
         observed
     }
 
-    /// Returns the nodes that have a MAAS machine.
     pub(super) fn nodes_in_use(&self) -> Vec<NodeSeen> {
         let mut nodes = self.nodes();
         nodes.retain(|node| self.has_machine(&node.uid));
         nodes
     }
 
-    /// Returns the Machine and the MaasMachine of a MAAS machine.
     pub(super) fn find_by_system_id(&self, system_id: &str) -> Option<(&Object, &Object)> {
         let machines = self.machines.iter();
         let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
@@ -425,7 +419,6 @@ pub(super) async fn read_status(
     })
 }
 
-/// Returns a cluster's objects and its `Cluster`, or fails with `NotFound`.
 pub(super) async fn observe_existing(
     ctx: &Context,
     name: &str,

@@ -132,7 +132,6 @@ pub(super) async fn simulate_rollout(
     Ok(plan)
 }
 
-/// Returns the engine's spec for the cluster's current objects.
 fn observed_spec(
     target: &ClusterSpec,
     replaced: &BTreeSet<&str>,

@@ -42,7 +42,6 @@ struct ApplyReconciler<'a> {
     first: Option<Snapshot>,
     /// The remaining changes, if this iteration has computed them.
     staged: Option<StagedChanges>,
-    /// Whether to wait only for the control plane to settle.
     is_control_plane_only: bool,
     /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,

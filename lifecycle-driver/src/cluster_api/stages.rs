@@ -14,7 +14,6 @@ use crate::plan::limits::PoolSize;
 use crate::status::NodeSeen;
 use crate::{Change, Problem};
 
-/// The changes that bring a cluster to the state in its document.
 #[derive(Default)]
 pub(super) struct StagedChanges {
     pub(super) observed: Snapshot,
@@ -316,7 +315,6 @@ fn find_image(
 pub(super) struct ScaleDownTarget {
     pub(super) pool: String,
     node: String,
-    /// The name of the Machine object.
     pub(super) machine: String,
 }
 

@@ -19,7 +19,6 @@ const SLOW_DEPLOYMENT_MS: Millis = 60 * MINUTE_MS;
 const NO_MACHINE_HINT: &str = "give such a machine free in MAAS or add one, or ask for less in the document; it then goes on by itself, at the latest after 17 minutes";
 const NO_SPARE_HINT: &str = "give such a machine free in MAAS or add one, and it goes on by itself after 17 minutes at the latest; `rolling_update: contract_first` needs no spare one";
 
-/// One reason why a cluster makes no progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Stall {
     /// The display name of the affected pool or cluster.

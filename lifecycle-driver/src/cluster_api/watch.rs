@@ -67,7 +67,6 @@ pub(super) struct ClusterWatcher<'a> {
     allocations: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
-    /// The desired Kubernetes version of the nodes.
     pub(super) version: String,
 }
 

@@ -165,7 +165,6 @@ impl<'a> ReferencedFiles<'a> {
         }
     }
 
-    /// Reads the file `name`, which is the value of `field`.
     pub(crate) fn read(&mut self, name: &str, field: &str) -> Result<String, Error> {
         let default_hint = "name a file beside the document, or write the text with `|`";
         let path = self.folder.join(name.trim());

@@ -26,7 +26,6 @@ pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
     Cow::Owned(lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// Detects one common mistake in a line.
 type Detector = fn(Line<'_>) -> Option<Cause>;
 
 /// Replaces the error for an invalid value with its likely cause, if one is detected.
@@ -138,7 +137,6 @@ fn detect_space_lookalike((index, line): Line<'_>) -> Option<Cause> {
     Some((index, column, message, hint))
 }
 
-/// Detects a key that stands alone on its line without a colon.
 fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     let name = line.trim();
     let is_name = |character: char| character.is_ascii_lowercase() || character == '_';

@@ -7,7 +7,6 @@ use lifecycle_core::spec::tree::Position;
 use lifecycle_core::{Code, Finding};
 use saphyr_parser::{Event, Marker, Parser};
 
-/// The maximum size of a YAML text.
 #[derive(Clone, Copy)]
 pub(super) struct Limits {
     pub(super) bytes: usize,
@@ -16,7 +15,6 @@ pub(super) struct Limits {
     pub(super) values: usize,
     pub(super) alias_copies: usize,
     pub(super) documents: usize,
-    /// The hint for a text that exceeds a limit.
     pub(super) hint: &'static str,
 }
 
@@ -67,7 +65,6 @@ pub(super) fn marker_position(marker: &Marker) -> Position {
     }
 }
 
-/// The size of a value after its aliases are expanded.
 #[derive(Clone, Copy)]
 struct ExpandedSize {
     values: usize,

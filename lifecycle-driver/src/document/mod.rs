@@ -259,7 +259,6 @@ fn read_checked<D>(
     }
 }
 
-/// Returns all findings for a tree, even if only part of it is readable.
 pub(crate) fn collect_findings<D>(
     root: &Node,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,

@@ -59,7 +59,6 @@ enum Content {
 struct TreeBuilder {
     limits: Limits,
     open: Vec<OpenCollection>,
-    /// The values that aliases refer to.
     anchors: HashMap<usize, Node>,
     /// The number of values that an alias of each anchor copies. Computed at the first anchor.
     alias_copies: Option<HashMap<usize, usize>>,
@@ -67,12 +66,10 @@ struct TreeBuilder {
     roots: Vec<Node>,
 }
 
-/// Parses a single cluster, gateway or machine pools document.
 pub(super) fn read_document(text: &str) -> Result<Node, SyntaxError> {
     read_one(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
 }
 
-/// Parses a single document of any content.
 pub(super) fn read(text: &str) -> Result<Node, SyntaxError> {
     read_one(text, GENERATED_FILE_LIMITS, "")
 }
@@ -87,7 +84,6 @@ fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, Syn
     })
 }
 
-/// Parses all documents of a stream.
 pub(super) fn read_all(text: &str) -> Result<Vec<Node>, SyntaxError> {
     read_with_limits(text, MANIFEST_LIMITS)
 }
@@ -350,7 +346,6 @@ fn has_anchor(event: &Event<'_>) -> bool {
     }
 }
 
-/// Maximum number of documents in one file.
 const MAX_DOCUMENTS: usize = 1_000;
 
 /// Maximum size of a file with several documents.

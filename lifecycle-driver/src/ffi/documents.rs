@@ -14,7 +14,6 @@ use crate::any::{AnyDocument, AnyDriver, DocumentKind};
 use crate::document::{read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
 
-/// A document as a binding passes it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct DocumentArg {
@@ -107,7 +106,6 @@ pub fn write_document(kind: &str, fields: &Value) -> Result<String, Error> {
     write(&document.described)
 }
 
-/// The manifest options as a binding passes them.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ManifestsOptions {

@@ -55,7 +55,6 @@ fn reject_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     T::deserialize(arguments).map(Some)
 }
 
-/// Parses a saved plan, given directly or inside a preview.
 fn parse_agreement(arguments: &Value) -> Result<Agreement, Error> {
     let nested = arguments.get("agreement").filter(|it| !it.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
@@ -185,7 +184,6 @@ fn dispatch(
     })
 }
 
-/// Starts the operation called `name` on a driver that has no hooks.
 pub(crate) fn start_without_hooks(
     driver: &AnyDriver,
     name: &str,

@@ -55,7 +55,6 @@ impl Image {
 }
 
 impl MaasInventory {
-    /// Describes the owner of the API key.
     pub(crate) fn describe_user(&self) -> String {
         let role = if self.user.is_superuser {
             "administrator"
@@ -457,7 +456,6 @@ pub(crate) fn reject_machines_in_maintenance(
     ))
 }
 
-/// Returns the system IDs of all machines in maintenance.
 pub(crate) async fn list_ids_in_maintenance(
     maas: &Client,
     policy: &Policy,

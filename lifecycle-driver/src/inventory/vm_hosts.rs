@@ -14,7 +14,6 @@ use crate::problem::tolerate;
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
 const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
 
-/// The remaining capacity of a VM host.
 struct HostCapacity<'h> {
     host: &'h VmHost,
     cores: u64,
@@ -89,7 +88,6 @@ pub(crate) async fn list_visible_vm_hosts(
     Ok(hosts.unwrap_or_default())
 }
 
-/// Returns the hosts whose machines are deployed, powered on and not in maintenance.
 pub(crate) async fn usable_vm_hosts(
     maas: &maas_client::Client,
     hosts: &[VmHost],

@@ -32,7 +32,6 @@ pub(super) enum Credentials {
     ExecPlugin(ExecPlugin, ClientIdentity),
 }
 
-/// The user of a context.
 pub(super) struct User {
     /// The path of the kubeconfig that defines the user, for messages.
     pub(super) file: String,
@@ -40,7 +39,6 @@ pub(super) struct User {
     pub(super) impersonation: HeaderMap,
 }
 
-/// Provides and caches the credentials of a user.
 pub(super) struct Authenticator {
     pub(super) user: User,
     redactor: Redactor,
@@ -157,7 +155,6 @@ struct EnvVar {
     value: String,
 }
 
-/// The output of a plugin.
 #[derive(Deserialize)]
 struct ExecCredential {
     status: ExecCredentialStatus,
@@ -198,7 +195,6 @@ impl IssuedCredentials {
 }
 
 impl ExecPlugin {
-    /// Parses the `exec` entry of a user.
     pub(super) fn read(exec: &Value, user: Entry<'_>, test_command: String) -> Result<Self, Error> {
         let file = user.file();
         // `args` and `env` often hold secrets, which serde's own message would repeat.

@@ -86,7 +86,6 @@ pub(crate) struct Address {
     pub(crate) address: String,
 }
 
-/// The response to an eviction.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct EvictionStatus {

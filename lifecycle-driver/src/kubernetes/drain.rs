@@ -14,7 +14,6 @@ use super::core_v1::{Metadata, Node, Pod};
 const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
 const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
-/// The treatment of a pod during a drain.
 pub(crate) enum PodAction {
     Skip,
     /// Wait until the pod completes. Holds a description of the label or rule that requires it.
@@ -38,7 +37,6 @@ impl PodAction {
 pub(crate) struct PodRules {
     /// Sorted by name.
     rules: Vec<DrainRule>,
-    /// The labels of each namespace.
     namespaces: BTreeMap<String, Labels>,
 }
 

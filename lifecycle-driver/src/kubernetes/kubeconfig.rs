@@ -9,7 +9,6 @@ use super::loader::{Entry, Environment, KubeconfigFiles};
 use super::proxy::select_proxy;
 
 pub(super) struct Kubeconfig {
-    /// The path of the kubeconfig, for messages.
     pub(super) file: String,
     pub(super) server: Url,
     pub(super) tls: TlsOptions,

@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 
 use crate::document::{decode, read_trees};
 
-/// The mount path of a pod's service account.
 const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /// Reads an environment variable.
@@ -92,7 +91,6 @@ impl KubeconfigFiles {
         })
     }
 
-    /// Returns the paths of the files, for messages.
     pub(super) fn name(&self) -> String {
         let paths: Vec<_> = self
             .files
@@ -102,7 +100,6 @@ impl KubeconfigFiles {
         paths.join(":")
     }
 
-    /// Returns a command with which the user can test these files and this context.
     pub(super) fn test_command(&self, context: Option<&str>) -> String {
         let context = context.map(|name| format!(" --context {name}"));
         format!("{}{} version", self.kubectl, context.unwrap_or_default())
@@ -196,7 +193,6 @@ impl<'a> Entry<'a> {
         Self { value, path }
     }
 
-    /// Returns the path of the file, for messages.
     pub(super) fn file(self) -> String {
         self.path.display().to_string()
     }

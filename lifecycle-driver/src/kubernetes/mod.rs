@@ -62,9 +62,7 @@ struct AccessReviewStatus {
 pub(crate) struct ApiServer {
     client: HttpClient,
     base: String,
-    /// The kubeconfig's path, for messages.
     pub(crate) file: String,
-    /// The namespace of the kubeconfig's context.
     pub(crate) namespace: Option<String>,
 }
 
@@ -200,7 +198,6 @@ impl ApiServer {
         self.build_call_with_content_type(operation, method, path, kind, body)
     }
 
-    /// Builds a server-side apply request.
     pub(crate) fn build_apply_call(
         &self,
         operation: &'static str,
@@ -236,7 +233,6 @@ impl ApiServer {
         self.client.execute(call).await
     }
 
-    /// Sends a request and decodes the JSON response.
     pub(crate) async fn json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
         self.client.json(call).await
     }
@@ -245,7 +241,6 @@ impl ApiServer {
 /// The `Status` cause of an eviction that a disruption budget rejects.
 pub(crate) const DISRUPTION_BUDGET: &str = "DisruptionBudget";
 
-/// The body of an error response.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Status {

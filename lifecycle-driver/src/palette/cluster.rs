@@ -20,7 +20,6 @@ use crate::status::{ConditionSeen, Look};
 /// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
 
-/// The cluster states that the driver tells apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ClusterState {
     /// Pending, Provisioning or Importing.
@@ -49,7 +48,6 @@ impl ClusterState {
     }
 }
 
-/// The result of a cluster search by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClusterMatch {
     pub(crate) uid: String,
@@ -93,7 +91,6 @@ fn optional_search_result<T>(found: Result<T, Error>) -> Result<Option<T>, Error
     }
 }
 
-/// The current configuration of a cluster in Palette.
 #[derive(Clone, Debug)]
 pub(crate) struct StoredCluster {
     pub(crate) uid: String,
@@ -114,7 +111,6 @@ pub(crate) struct StoredCluster {
     pub(crate) pools: Vec<NodePool>,
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
-    /// Whether Palette's reconciliation of the cluster is paused.
     pub(crate) is_paused: bool,
     /// Whether a profile change was downloaded with "apply later" and is still unapplied.
     pub(crate) has_deferred_profile_change: bool,
@@ -275,14 +271,12 @@ impl ClusterDetails {
     }
 }
 
-/// The backup and scan schedules, in document format.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Schedules {
     pub(crate) backup_policy: Value,
     pub(crate) scan_policy: Value,
 }
 
-/// A profile variable and its value on a cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct Variable {
     pub(crate) name: String,

@@ -10,7 +10,6 @@ use crate::plan::limits::OperationLimits;
 use crate::plan::preview::describe_project;
 use crate::status::engine_input::EngineInput;
 
-/// The Palette project that a context is scoped to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Project {
     /// The scope of the client, whose project name may be unknown.
@@ -49,7 +48,6 @@ impl Project {
     }
 }
 
-/// The clients, clock and settings that every function of this back end reads.
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
     pub(crate) maas: maas_client::Client,

@@ -59,7 +59,6 @@ impl fmt::Display for CreatedCluster {
     }
 }
 
-/// The preflight results and the plan for a new cluster.
 pub(crate) struct CreationPlan {
     pub(crate) preflight: Preflight,
     /// The engine's rejection (if any), its plan and the Palette inventory. An error if MAAS or Palette could not be

@@ -425,7 +425,6 @@ async fn find_leftover_cluster(context: &Context, name: &str) -> Result<Option<L
     }))
 }
 
-/// The Palette side of the shared deletion reconciler.
 struct ClusterDeletion<'w, 'a> {
     watch: &'w mut ClusterWatch<'a>,
     is_forced: bool,

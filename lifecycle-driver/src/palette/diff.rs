@@ -21,7 +21,6 @@ use crate::reconcile::operation::Reporter;
 use crate::status::{Look, count};
 use crate::{Change, Edit, Problem};
 
-/// An existing cluster, its desired state, and the changes between them.
 pub(crate) struct ClusterDiff {
     pub(crate) world: World,
     pub(crate) stored: StoredCluster,
@@ -255,7 +254,6 @@ impl ChangeSet {
     }
 }
 
-/// The Palette request that makes a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum UpdateRequest {
     Metadata,
@@ -286,7 +284,6 @@ pub(crate) struct DiffSources<'a> {
     pub(crate) look: &'a Look,
 }
 
-/// The field-level differences between a document and its cluster.
 pub(crate) struct FieldComparison<'a> {
     pub(crate) sources: &'a DiffSources<'a>,
     pub(crate) document: &'a ClusterDocument,
@@ -313,7 +310,6 @@ impl FieldComparison<'_> {
     }
 }
 
-/// The inputs that every section needs to send its requests.
 pub(crate) struct UpdateSender<'a> {
     pub(crate) context: &'a Context,
     pub(crate) document: &'a ClusterDocument,

@@ -44,7 +44,6 @@ pub(crate) struct BackupLocation {
     pub(crate) kind: String,
 }
 
-/// The result of looking up the document's cluster profile.
 #[derive(Debug)]
 pub(crate) enum ProfileLookup {
     Profile(Box<ClusterProfile>),

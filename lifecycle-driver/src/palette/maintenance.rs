@@ -112,7 +112,6 @@ impl<'l> OutgoingMachines<'l> {
         Some(Problem::from_error(&refusal.err()?).into_warning())
     }
 
-    /// Reports the effect on virtual machines that the outgoing machines host.
     pub(crate) fn check_vm_guests(
         &self,
         guests: &Guests,

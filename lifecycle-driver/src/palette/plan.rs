@@ -38,7 +38,6 @@ use crate::{Change, DocumentRef, Problem};
 /// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;
 
-/// A cluster diff, split into stages and validated by the engine.
 pub(crate) struct UpdatePlan {
     pub(crate) diff: ClusterDiff,
     /// The stages that run before `diff`, in order. See [`intermediate_documents`].
@@ -205,7 +204,6 @@ async fn observe_cluster(
     })
 }
 
-/// Compares an observed cluster with a document, and builds the engine's input.
 fn diff_cluster(
     context: &Context,
     observed: ObservedCluster,

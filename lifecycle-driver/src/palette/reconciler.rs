@@ -35,7 +35,6 @@ const MAX_DRIFT_CHECKS: u32 = 2;
 /// Blockers can be temporary, such as a gateway restart. The update fails after this many consecutive blocked checks.
 const MAX_BLOCKED_CHECKS: u32 = 4;
 
-/// Drives a cluster to the state in its document.
 pub(crate) struct UpdateReconciler<'a> {
     context: &'a Context,
     source: DocumentRef<'a>,
@@ -107,7 +106,6 @@ impl<'a> UpdateReconciler<'a> {
         }
     }
 
-    /// Creates a reconciler that only waits for Palette to finish creating the cluster.
     pub(crate) fn until_created(
         context: &'a Context,
         source: DocumentRef<'a>,
@@ -119,7 +117,6 @@ impl<'a> UpdateReconciler<'a> {
         reconciler
     }
 
-    /// Creates a reconciler for a cluster that this operation has just submitted.
     pub(crate) fn for_new_cluster(
         context: &'a Context,
         source: DocumentRef<'a>,
@@ -462,7 +459,6 @@ impl Reconciler for UpdateReconciler<'_> {
 /// If Palette may have nothing to do, the cluster counts as settled once its nodes are unchanged for this long.
 const SETTLE_TIME_MS: Millis = 10 * 60_000;
 
-/// The completion criteria of an update.
 #[derive(Default)]
 struct UpdateGoal {
     sizes: BTreeMap<String, u32>,
@@ -480,7 +476,6 @@ struct UpdateGoal {
 }
 
 impl UpdateGoal {
-    /// Creates an empty goal for a cluster with this initial status.
     fn new(before: &Look) -> Self {
         Self {
             since_ms: before.at_ms,
@@ -493,7 +488,6 @@ impl UpdateGoal {
         self.sizes = sizes.collect();
     }
 
-    /// Adds the expected effects of the changes in `diff`.
     fn expect_changes(&mut self, diff: &ClusterDiff) {
         self.expect_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);

@@ -17,7 +17,6 @@ use crate::plan::limits::Permit;
 use crate::reconcile::operation::Reporter;
 use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 
-/// The approval state of an operation, and the nodes that it replaces.
 #[derive(Default)]
 pub(crate) struct Approval {
     /// The effective options, including an earlier operation's approval of the same replacement.
@@ -233,7 +232,6 @@ pub struct UpdateOptions {
     pub approve_repave: bool,
     /// Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is removed.
     pub despite_blockers: bool,
-    /// The behaviour when a node replacement is not approved.
     #[serde(skip)]
     pub(crate) unapproved: ApprovalPolicy,
 }

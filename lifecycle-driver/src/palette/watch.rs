@@ -83,7 +83,6 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    /// Reads the current status, and reports changes if `report` is set.
     pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
         let at_ms = self.context.now_ms();
         let mut look = match self.cluster().get().await {
@@ -156,7 +155,6 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    /// Converts an observed machine to a resource, with its recorded owner.
     pub(crate) fn resource_for(&self, machine: &MachineSeen) -> Resource {
         let holder = self
             .ownership
@@ -268,7 +266,6 @@ impl<'a> ClusterWatch<'a> {
             .with_hint(hint)
     }
 
-    /// Returns the error for an operation that can no longer succeed.
     pub(crate) fn failure_error(&self, reason: &str) -> Error {
         let message = format!(
             "cluster {}: the state is {}: {reason}{}",
@@ -327,7 +324,6 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     }
 }
 
-/// The owner and release progress of a machine that belongs or belonged to the cluster.
 #[derive(Default)]
 struct MachineOwnership {
     holder: Holder,
@@ -437,7 +433,6 @@ impl Reconciler for StatusFollower<'_> {
     }
 }
 
-/// Reads the status of a cluster without reporting events.
 pub(crate) async fn poll_once(
     context: &Context,
     name: &str,

@@ -156,7 +156,6 @@ impl Agreement {
         }
     }
 
-    /// Creates an empty plan for applying a cluster document.
     pub(crate) fn for_apply(document: &ClusterDocument, place: Place) -> Self {
         // `max_lost` is a limit and not desired state, so it is not part of the fingerprint.
         let mut wanted = document.clone();

@@ -69,7 +69,6 @@ pub(crate) enum ApprovalPolicy {
     Fail,
 }
 
-/// The properties of a change that determine whether it needs approval.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ApprovalNeeds {
     pub(crate) replaces_nodes: bool,
@@ -79,7 +78,6 @@ pub(crate) struct ApprovalNeeds {
 }
 
 impl ApprovalPolicy {
-    /// Returns whether the change may be sent.
     pub(crate) const fn allows(self, needs: ApprovalNeeds) -> bool {
         match self {
             Self::Proceed => true,

@@ -43,7 +43,6 @@ pub struct Comparison {
     pub differences: Vec<Difference>,
 }
 
-/// Collects the figures of an operation from its status snapshots.
 #[derive(Clone, Debug)]
 pub(crate) struct FiguresRecorder {
     cluster: String,

@@ -109,7 +109,6 @@ impl fmt::Display for Change {
     }
 }
 
-/// A field whose desired value differs from its current value.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct FieldDiff {
     /// The JSON pointer of the field.
@@ -179,12 +178,10 @@ impl FieldDiff {
         Problem::new(Code::Unsupported, &self.path, message).into_warning()
     }
 
-    /// Returns the field's path for display.
     pub(crate) fn name(&self) -> String {
         unescape_pointer(self.path.trim_start_matches('/'))
     }
 
-    /// Formats the current and the desired value.
     fn format_values(&self) -> (String, String) {
         // Defaults that a document omits.
         let default = match self.path.rsplit('/').next() {
@@ -238,7 +235,6 @@ impl fmt::Display for FieldDiff {
     }
 }
 
-/// Escapes a field name as a JSON pointer token.
 pub(crate) fn escape_pointer(name: &str) -> String {
     name.replace('~', "~0").replace('/', "~1")
 }

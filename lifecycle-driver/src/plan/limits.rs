@@ -23,7 +23,6 @@ pub(crate) struct PoolSize {
 }
 
 impl PoolSize {
-    /// Describes how the removal of nodes would exceed the saved plan.
     fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
         let is_in_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
@@ -43,7 +42,6 @@ impl PoolSize {
     }
 }
 
-/// A limit, with where it was set.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum LossLimit {
     /// An argument of the call, or a flag of the command.
@@ -167,13 +165,11 @@ impl OperationLimits {
         self.check_limit(needed, in_use, document_limit)
     }
 
-    /// The part of [`OperationLimits::check`] that concerns the saved plan.
     pub(crate) fn check_saved_plan(&self, needed: &Agreement) -> Result<(), Error> {
         let agreed = self.agreement.as_ref();
         agreed.map_or(Ok(()), |agreed| agreed.check_matches(needed))
     }
 
-    /// The part of [`OperationLimits::check`] that concerns `max_lost`.
     pub(crate) fn check_limit(
         &self,
         needed: &Agreement,
@@ -282,7 +278,6 @@ impl OperationLimits {
         }
     }
 
-    /// Returns whether the saved plan approves replacing nodes.
     pub(crate) fn approves_replacement(&self) -> bool {
         let agreed = self.agreement.as_ref();
         agreed.is_some_and(|agreed| !agreed.lost.is_empty())

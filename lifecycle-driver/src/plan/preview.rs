@@ -101,7 +101,6 @@ impl ClusterPreview {
         self.project.as_deref().map(describe_project)
     }
 
-    /// Summarizes the preview in one sentence.
     pub(crate) fn headline(&self) -> String {
         let name = &self.name;
         match (self.feasible, self.is_new, &*self.replaces) {
@@ -140,7 +139,6 @@ impl ClusterPreview {
         )
     }
 
-    /// Describes the nodes that are removed without replacement.
     fn describe_removed(&self) -> Option<String> {
         let turnover = Turnover::from_plan(&self.plan);
         let count = turnover.shrinking_pools().map(|(_, count)| count).sum();

@@ -12,7 +12,6 @@ use crate::Problem;
 use crate::inventory::list_machines_by;
 
 const MAX_LISTED_NAMES: usize = 10;
-/// Maximum number of machines that get a line each for the same notice.
 const MAX_SIMILAR_NOTICES: usize = 3;
 
 const HOUR_S: u32 = 3600;
@@ -29,7 +28,6 @@ pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
     )
 }
 
-/// Joins up to `limit` items with commas, followed by `and N more` for the rest.
 pub(crate) fn join_at_most(items: &[String], limit: usize) -> String {
     match items.split_at(limit.min(items.len())) {
         (all, []) => all.join(", "),
@@ -96,7 +94,6 @@ impl<'a> Notice<'a> {
         }
     }
 
-    /// Returns whether both notices are equal apart from the machine.
     fn is_similar(&self, other: &Self) -> bool {
         (self.code, self.path, self.rest_of_message)
             == (other.code, other.path, other.rest_of_message)
@@ -180,7 +177,6 @@ impl PoolTurnover {
     }
 }
 
-/// The machines that a plan replaces, adds and removes, by pool name.
 pub(crate) struct Turnover(BTreeMap<String, PoolTurnover>);
 
 impl Turnover {

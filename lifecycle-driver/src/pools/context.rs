@@ -94,7 +94,6 @@ impl Context {
     }
 }
 
-/// Suppresses repeated warnings and progress messages.
 #[derive(Default)]
 pub(super) struct ReportOnce {
     messages: BTreeSet<String>,

@@ -119,7 +119,6 @@ impl From<PoolsDocument> for PoolsFile {
     }
 }
 
-/// The state that an operation reconciles towards.
 #[derive(Clone)]
 pub(super) struct DesiredState {
     pub(super) spec: ClusterSpec,

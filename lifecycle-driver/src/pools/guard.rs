@@ -230,7 +230,6 @@ pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreeme
     agreement
 }
 
-/// The changes that an operation needs beyond its saved plan.
 #[derive(Default)]
 pub(super) struct AgreementOverrun {
     /// According to the initial preview.
@@ -240,7 +239,6 @@ pub(super) struct AgreementOverrun {
     has_acted: bool,
 }
 
-/// The machines of one pool, compared with a saved plan.
 #[derive(Clone, Copy, Default)]
 struct PoolCounts {
     /// The number of machines that the saved plan may release.
@@ -268,7 +266,6 @@ impl PoolCounts {
 }
 
 impl AgreementOverrun {
-    /// Compares the saved plan, if there is one, with the plan that is needed now.
     pub(super) fn compare(
         agreed: Option<&Agreement>,
         needed: &Agreement,

@@ -29,7 +29,6 @@ use crate::reconcile::options::without_timeout;
 use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
 use crate::{Look, WatchOptions};
 
-/// The statuses that a member can have.
 const MEMBER_STATUSES: [NodeStatus; 11] = [
     NodeStatus::Allocated,
     NodeStatus::Deploying,

@@ -68,7 +68,6 @@ struct Member<'a> {
     is_leaving: bool,
 }
 
-/// The losses of the current change.
 #[derive(Default)]
 pub(super) struct Losses {
     ignores_document_limit: bool,

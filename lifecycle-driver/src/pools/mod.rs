@@ -457,7 +457,6 @@ impl PoolDriver {
         ServiceTargets::for_pools(&self.context, file)
     }
 
-    /// Forwards the named hooks to a channel, for the language bindings.
     pub(crate) fn asking(
         mut self,
         hooks: &[String],

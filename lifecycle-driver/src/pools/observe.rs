@@ -22,7 +22,6 @@ const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
 /// The number of event polls after which the machines are read anyway, because some changes produce no event.
 pub(super) const FULL_POLL_INTERVAL: u32 = 10;
 
-/// The read-only inputs of one tick of the reconcile loop.
 #[derive(Clone, Copy)]
 pub(super) struct Tick<'a> {
     pub(super) ctx: &'a Context,
@@ -271,7 +270,6 @@ impl Observer {
         Ok(snapshot)
     }
 
-    /// Reads the ID of the latest MAAS event, unless one is known already.
     pub(super) async fn init_event_cursor(&mut self, maas: &Client) -> Result<(), Error> {
         if self.last_event_id.is_none() {
             self.poll_events(maas).await?;
@@ -312,7 +310,6 @@ impl Observer {
         &self.last_status
     }
 
-    /// Emits the changes since the last tick.
     pub(super) fn report_changes(&mut self, status: &Look, report: &Reporter) {
         // Other changes of a node repeat the MAAS status, which the machine's own event has.
         let is_reported = |change: &EventKind| match change {

@@ -101,7 +101,6 @@ pub(super) async fn check_region(ctx: &Context, document: &PoolsDocument) -> Res
     check_admin_rights(ctx, document).await
 }
 
-/// Returns the first field of a pool that requires an administrator's API key.
 fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
     let has_repair_tests = pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty());
     let fields = [

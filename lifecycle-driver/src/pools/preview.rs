@@ -69,7 +69,6 @@ pub struct PoolsPreview {
 }
 
 impl PoolsPreview {
-    /// Summarizes the plan in one sentence.
     pub(super) fn headline(&self) -> String {
         let name = &self.name;
         match (self.feasible, self.steps.is_empty()) {

@@ -37,14 +37,12 @@ const EVENT_CHECKS_PER_INTERVAL: u32 = 20;
 /// MAAS is read again if the ready checks take longer than this.
 const STALE_SNAPSHOT_MS: Millis = 60_000;
 
-/// The engine's decision for one snapshot.
 pub(super) struct TickPlan {
     snapshot: Snapshot,
     world: World,
     pub(super) decision: Decision,
     pub(super) status: Look,
     pub(super) is_done: bool,
-    /// Whether anything has changed or is in progress.
     pub(super) is_progressing: bool,
     /// Whether pods are leaving a node. MAAS has no events for that.
     is_draining: bool,

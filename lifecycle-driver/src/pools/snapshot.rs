@@ -85,7 +85,6 @@ impl Snapshot {
         refusal.err().as_ref().map(Problem::from_error)
     }
 
-    /// Warnings about foreign machines that are ignored in favour of the caller's own.
     pub(super) fn foreign_warnings(&self) -> Vec<Problem> {
         match self.is_foreign() {
             true => Vec::new(),
@@ -218,7 +217,6 @@ impl Snapshot {
         found.map(|(machine, _)| machine)
     }
 
-    /// Returns the machine that an action applies to.
     pub(super) fn target_of(&self, action: &Action) -> Option<&Machine> {
         match &action.verb {
             Verb::Allocate { system_id, .. }

@@ -16,13 +16,11 @@ use crate::inventory::vm_hosts::{is_virtual, matches_pool};
 use crate::problem::suggest_name;
 use crate::status::engine_input::EngineInput;
 
-/// Returns the checks that are skipped when MAAS is unreachable.
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};
     [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, "MAAS could not be asked"))
 }
 
-/// Checks that MAAS has the document's domain, image, zones and resource pools.
 pub(crate) fn check_named_resources(
     document: &ClusterDocument,
     inventory: &MaasInventory,
@@ -110,7 +108,6 @@ pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInvent
     Check::passed(NAME, summary)
 }
 
-/// Returns each pool with its JSON pointer in the document.
 pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
     let control_plane = plan
         .control_plane
@@ -209,7 +206,6 @@ pub(crate) fn check_machines(
     Check::new(NAME, pools.join(", "), problems)
 }
 
-/// Warns about free machines whose deployment would fail.
 pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<Item = Problem> {
     inventory.undeployable.iter().map(|(hostname, reasons)| {
         let message = format!("{hostname} is free, but {reasons}");
@@ -358,7 +354,6 @@ fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -
     format!("{} {reason}", host.name)
 }
 
-/// Returns a problem if the VM hosts lack capacity for the VMs of a pool.
 pub(crate) fn check_vm_host_capacity(
     pool: &PoolSpec,
     found: &PoolCapacity,

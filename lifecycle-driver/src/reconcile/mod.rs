@@ -26,7 +26,6 @@ pub(crate) enum Next<S> {
     Done,
 }
 
-/// When to observe again after a step was executed.
 pub(crate) enum Requeue {
     Now,
     AfterInterval,
@@ -92,7 +91,6 @@ pub(crate) trait Reconciler: Send {
         is_transient(error)
     }
 
-    /// Sleeps between two iterations.
     fn sleep(
         &mut self,
         clock: &Clock,

@@ -175,7 +175,6 @@ fn lock(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
     remainder.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Adds the created resources to the details of an error.
 fn attach_created(error: Error, created: &Created) -> Error {
     if created.is_empty() {
         return error;
@@ -201,7 +200,6 @@ impl<T: 'static> Operation<T> {
         }
     }
 
-    /// Serializes the result as JSON, for the bindings.
     pub(crate) fn into_json(self) -> Operation<String>
     where
         T: serde::Serialize,
@@ -296,12 +294,10 @@ impl Reporter {
         u64::try_from(elapsed_ms).unwrap_or(0)
     }
 
-    /// Returns the elapsed time in seconds.
     pub(crate) fn duration_s(&self) -> u32 {
         u32::try_from(self.elapsed_ms() / 1000).unwrap_or(u32::MAX)
     }
 
-    /// Sets the estimated remaining time.
     pub(crate) fn set_eta(&self, seconds: u32) {
         let end_ms = self.now_ms().saturating_add(ms_of(seconds));
         *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner) = Some(end_ms);

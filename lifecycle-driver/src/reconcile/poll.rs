@@ -115,7 +115,6 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     .await
 }
 
-/// Like [`retry`], with a custom maximum number of retries.
 pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
     max_retries: u32,
     clock: &Clock,

@@ -35,7 +35,6 @@ pub(crate) fn current_spec(
     current
 }
 
-/// The observations from which a `World` is built.
 #[derive(Default)]
 pub(crate) struct EngineInput<'a> {
     /// The cluster's current specification. `None` if the cluster does not exist.

@@ -202,7 +202,6 @@ async fn run_gateway_install(
     Ok((gateway, updated.changes))
 }
 
-/// Waits until the gateway itself, not only its cluster, reports that it is running.
 async fn wait_until_gateway_running(
     context: &Context,
     uid: &str,
@@ -374,7 +373,6 @@ fn gateways_without_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
     gateways
 }
 
-/// The error for a manifest that does not identify its gateway.
 fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
     let uids = uids.join(", ");
@@ -396,7 +394,6 @@ fn gateway_claimed_error(name: &str, gateway: &Gateway) -> Error {
         .with_hint("repeat the call to install another one")
 }
 
-/// The warning about a registered gateway that belongs to another installation.
 fn foreign_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let uid = &gateway.metadata.uid;
     let message = format!(

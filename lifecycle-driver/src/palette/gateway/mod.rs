@@ -42,7 +42,6 @@ pub(crate) fn to_gateway_path(problem: &mut Problem) {
     }
 }
 
-/// Converts a gateway to the equivalent single-pool cluster.
 pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument {
     let control_plane = ControlPlaneDocument {
         name: "gateway".to_owned(),

@@ -106,7 +106,6 @@ pub(crate) async fn preflight_gateway(
     Preflight::from_checks(checks, addresses).located(positions)
 }
 
-/// Returns a description of the Palette user, and the gateway if it exists.
 async fn fetch_user_and_gateway(
     context: &Context,
     palette: &Client,
@@ -133,7 +132,6 @@ pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> 
     Ok(pools.iter().map(|pool| pool.size).sum())
 }
 
-/// Checks the format of the MAAS API key that the gateway will use.
 fn check_gateway_maas_key(
     context: &Context,
     gateway: &GatewayDocument,
@@ -153,7 +151,6 @@ fn check_gateway_maas_key(
     Check::passed(NAME, inventory.describe_user())
 }
 
-/// Checks the Palette and MAAS URLs in the document.
 async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -> Vec<Check> {
     let mut checks = Vec::new();
     if let Err(problem) = context_for_gateway(context, gateway) {
@@ -250,7 +247,6 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
     }
 }
 
-/// Compares the local clock with the `Date` header of each API's last response.
 fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) -> Check {
     let mut problems = Vec::new();
     let mut compared = Vec::new();

@@ -307,7 +307,6 @@ fn set_at_path(document: &mut Value, path: &str, value: Value) {
     *place = value;
 }
 
-/// Returns the validation errors of a partly filled document.
 fn validate_draft(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
     let findings = collect_findings(&root, GatewayDocument::read, GatewayDocument::check);

@@ -16,7 +16,6 @@ use serde_json::{Value, json};
 
 use crate::Edit;
 
-/// A node pool from a document or from Palette.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NodePoolSpec {
     pub(crate) is_control_plane: bool,

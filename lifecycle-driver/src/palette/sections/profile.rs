@@ -168,7 +168,6 @@ fn diff_profile(
     })
 }
 
-/// Reports pack overrides that are unsupported or cannot be compared.
 fn check_pack_overrides(
     stored: &StoredCluster,
     document: &ClusterDocument,
@@ -320,7 +319,6 @@ async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Erro
     poll_until(&context.clock, &options, report, check).await?
 }
 
-/// Finds the attached profile that `desired` would replace.
 fn find_attached_profile<'a>(
     stored: &'a StoredCluster,
     desired: &ClusterProfile,

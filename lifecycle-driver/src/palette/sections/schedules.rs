@@ -23,7 +23,6 @@ const BACKUPS: &str = "/features/backup_policy";
 
 pub(crate) const GATEWAY_SCHEDULE_PATHS: &[&str] = &[PATCHING];
 
-/// Returns the cluster's schedules, and a warning for each part that is unreadable.
 pub(crate) async fn read_schedules(
     palette: &Client,
     uid: &str,
@@ -60,7 +59,6 @@ fn normalize_cron(value: &Value) -> String {
     fields.collect::<Vec<_>>().join(" ")
 }
 
-/// Converts a `v1ClusterBackupConfig`.
 fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
     if config.is_null() {
         return Value::Null;
@@ -94,7 +92,6 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
     Value::Object(scans)
 }
 
-/// Returns the cluster's schedules in the format of the document's `features`.
 pub(crate) fn describe_schedules(sources: &DiffSources<'_>) -> Value {
     let schedules = &sources.details.schedules;
     let patching = sources.stored.settings.os_patch_config();

@@ -15,7 +15,6 @@ use crate::palette::diff::{
 };
 use crate::{Problem, document};
 
-/// Returns a problem if the document is meant for another back end.
 pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem> {
     let (message, hint) = match managed_by {
         ManagedBy::Palette => return None,

@@ -239,7 +239,6 @@ impl<'a> Executor<'a> {
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
 
-    /// Stores a timestamp that the engine needs later.
     async fn record_timestamp(
         &mut self,
         field: &RecordField,

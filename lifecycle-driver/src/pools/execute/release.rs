@@ -35,7 +35,6 @@ const MAX_BACKOFF_MS: Millis = 300_000;
 const GIVE_UP_AFTER_MS: Millis = 600_000;
 const MIN_ATTEMPTS: u32 = 3;
 
-/// The releases that this operation has requested.
 #[derive(Default)]
 pub(crate) struct Releases {
     /// System IDs of the machines that this operation has released or marked broken.
@@ -71,7 +70,6 @@ impl Releases {
         self.pending.values().any(|it| it.will_retry(now))
     }
 
-    /// Records a release request, with the error if MAAS refused it.
     pub(crate) fn record_attempt(&mut self, machine: &Machine, error: Option<&Error>, now: Millis) {
         let pending = self.pending.entry(machine.system_id.clone());
         let pending = pending.or_insert_with(|| PendingRelease::new(machine, now));

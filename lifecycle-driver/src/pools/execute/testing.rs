@@ -28,7 +28,6 @@ pub(super) fn failed_initial_tests(machine: &Machine) -> bool {
         && !annotations.contains_key(STARTED)
 }
 
-/// Warns that the plan's estimates exclude the tests of new machines.
 pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Option<Problem> {
     let mut pools = document.pools.iter().enumerate();
     let allocates = |verb: &Verb| matches!(verb, Verb::Allocate { .. });
@@ -126,7 +125,6 @@ pub(crate) async fn test_results(ctx: &Context, system_id: &str) -> Result<Vec<S
     machine.script_results(&filter).await?.complete()
 }
 
-/// Returns the last lines of output of the tests that a machine failed.
 pub(crate) async fn describe_test_failure(
     ctx: &Context,
     machine: &Machine,

@@ -30,7 +30,6 @@ const DRAIN_RESOURCES: [&str; 3] = [
 /// Drain rules select pods by namespace labels.
 const NAMESPACES: &str = "namespaces";
 
-/// The drains in progress, by system ID.
 #[derive(Default)]
 pub(crate) struct Drains {
     blocked: BTreeMap<String, DrainBlocker>,
@@ -144,13 +143,11 @@ impl Drains {
     }
 }
 
-/// The reason why a drain for service is not finished.
 pub(crate) struct DrainWait {
     pub(crate) reason: String,
     pub(crate) is_late: bool,
 }
 
-/// Loads the Cluster API `MachineDrainRule`s that apply to a machine.
 async fn load_pod_rules(
     snapshot: &Snapshot,
     workers: &Workers,

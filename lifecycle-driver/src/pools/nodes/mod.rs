@@ -195,7 +195,6 @@ fn has_machine_name(node: &Node, machine: &Machine) -> bool {
     [&machine.hostname, &machine.fqdn].contains(&&node.metadata.name)
 }
 
-/// Describes what distinguishes a Node from a machine with the same name.
 fn describe_node_identity(node: &Node) -> String {
     let provider_id = &node.spec.provider_id;
     if provider_id.starts_with(PROVIDER_ID_PREFIX) {
@@ -210,7 +209,6 @@ fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
     addresses.filter_map(|it| it.parse().ok()).collect()
 }
 
-/// The Nodes of a cluster, split by whether their machine is known.
 struct NodeMatches {
     by_machine: BTreeMap<String, Node>,
     others: Vec<Node>,

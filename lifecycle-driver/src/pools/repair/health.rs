@@ -43,7 +43,6 @@ pub(super) struct PoolHealth<'s> {
 }
 
 impl PoolHealth<'_> {
-    /// Counts a machine as in progress instead of unhealthy.
     pub(super) fn mark_in_progress(&mut self, system_id: &str) {
         let is_other = |it: &UnhealthyMachine<'_>| it.machine.system_id != system_id;
         self.unhealthy.retain(is_other);
@@ -56,7 +55,6 @@ impl PoolHealth<'_> {
         self.in_progress + self.in_maintenance + count(down)
     }
 
-    /// Returns a warning if more machines are unreachable than `max_unhealthy` allows.
     pub(super) fn max_unhealthy_warning(&self, policy: &RepairPolicy) -> Option<Problem> {
         let down = self.unhealthy.iter().filter(|it| it.is_unreachable);
         let names: Vec<&str> = down.map(|it| &*it.machine.hostname).collect();
@@ -154,7 +152,6 @@ pub(super) async fn find_unhealthy<'s>(
     Ok(health)
 }
 
-/// Returns the reason why a machine that a repair redeployed is still unusable.
 async fn failed_redeployment_reason(
     tick: Tick<'_>,
     policy: &RepairPolicy,

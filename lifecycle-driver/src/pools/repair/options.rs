@@ -27,7 +27,6 @@ pub struct RepairOptions {
 }
 
 impl RepairOptions {
-    /// The policy for machines that the user requests by hostname.
     pub(super) fn policy_for_requested() -> Repair {
         Repair::new()
             .restart_after_s(1)

@@ -21,7 +21,6 @@ use crate::pools::store::annotations::{BROKEN, REMOVED};
 use crate::pools::store::{annotate_if_owned, remove_annotations};
 use crate::problem::tolerate;
 
-/// Starts and finishes the repair steps of one tick.
 pub(crate) struct Remediator<'a> {
     tick: Tick<'a>,
     repairs: &'a mut Repairs,
@@ -214,7 +213,6 @@ impl<'a> Remediator<'a> {
         remove_from_pool_tag(ctx, &snapshot.name, machine).await
     }
 
-    /// Records and reports the outcomes of finished steps.
     async fn process_finished_steps(&mut self) -> Result<(), Error> {
         let report = self.tick.report;
         self.repairs.next_due_ms = None;
@@ -328,7 +326,6 @@ impl<'a> Remediator<'a> {
         Ok(())
     }
 
-    /// Returns the reason why a label request cannot be carried out now.
     fn label_request_blocker(
         &self,
         policy: &RepairPolicy,

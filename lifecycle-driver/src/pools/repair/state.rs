@@ -28,7 +28,6 @@ pub(super) struct FinishedStep {
     pub(super) outcome: StepOutcome,
 }
 
-/// The repair state of one operation.
 #[derive(Default)]
 pub(crate) struct Repairs {
     pub(super) is_enabled: bool,
@@ -95,7 +94,6 @@ impl Repairs {
         }
     }
 
-    /// Updates the set of pools that allow repairs.
     pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
         let policies = RepairPolicy::for_pools(desired, self.allowed.as_ref(), &BTreeSet::new());
         let policies = policies.into_iter().filter(|_| self.is_enabled);
@@ -190,7 +188,6 @@ impl Repairs {
         self.is_repair_only
     }
 
-    /// Whether a repair has asked the engine to redeploy this machine.
     pub(crate) fn is_redeploying(&self, system_id: &str) -> bool {
         self.redeploying.contains(system_id)
     }

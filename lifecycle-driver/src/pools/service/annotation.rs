@@ -24,7 +24,6 @@ pub(super) struct JobSpec {
     pub(super) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) parameters: Parameters,
-    /// The repair step, if the job is part of a repair.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) repair: Option<RepairStep>,
 }

@@ -27,7 +27,6 @@ use crate::reconcile::operation::Reporter;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 
-/// The state that the jobs of one call share.
 struct ServiceRun<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
@@ -89,7 +88,6 @@ impl ServiceRun<'_> {
     }
 }
 
-/// Tells the user how to continue after an interrupted service or repair operation.
 pub(super) fn resume_hint(desired: &DesiredState) -> String {
     let name = &desired.spec.id;
     format!("a server of {name} may be out of service: {Retry} goes on")

@@ -215,7 +215,6 @@ pub(crate) async fn check_repair_tests(
     Ok(())
 }
 
-/// Returns the reason why an in-use machine cannot be restarted or tested.
 pub(crate) async fn repair_blocker(
     ctx: &Context,
     snapshot: &Snapshot,
@@ -228,7 +227,6 @@ pub(crate) async fn repair_blocker(
     Ok(service_blocker(machine, true, &hosts))
 }
 
-/// Returns the reason why an unreachable machine must not be released.
 pub(crate) async fn replacement_blocker(
     ctx: &Context,
     machine: &Machine,
@@ -237,7 +235,6 @@ pub(crate) async fn replacement_blocker(
     Ok(reason.map(str::to_owned))
 }
 
-/// Returns the system IDs of the machines that are VM hosts.
 async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
     let hosts = match ctx.maas.vm_hosts().list().await {
         // Newer MAAS versions have removed VM hosts.
@@ -359,7 +356,6 @@ fn machine_blocker(machine: &Machine, reason: &str) -> Problem {
     blocker(message, hint)
 }
 
-/// Returns a blocker if the unavailable machines already use up `max_parallel`.
 fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
     if unavailable.len() < parallelism {
         return None;

@@ -70,7 +70,6 @@ impl ServiceTargets {
         Self { ctx, kind }
     }
 
-    /// Forwards calls of the named hooks to a channel.
     pub(crate) fn forward_hooks(
         mut self,
         hooks: &[String],

@@ -27,7 +27,6 @@ const RECORD_PREFIX: &str = "{\"machine\":";
 /// How often to write a record that other controllers overwrite.
 const MAX_WRITE_ATTEMPTS: u32 = 10;
 
-/// The disks that a pool preserves on one machine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct DiskRecord {
     /// The system ID.
@@ -39,7 +38,6 @@ pub(crate) struct DiskRecord {
     pub(crate) others: BTreeSet<i64>,
 }
 
-/// The identification of a preserved disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum DiskId {

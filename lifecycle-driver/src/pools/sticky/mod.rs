@@ -143,7 +143,6 @@ pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, 
     Ok(has_any)
 }
 
-/// Returns the risk that every plan with a `same_machine` pool reports.
 pub(super) fn redeployment_risk(document: &PoolsDocument) -> Option<Finding> {
     let mut pools = document.pools.iter().enumerate();
     let (index, _) = pools.find(|(_, pool)| pool.same_machine)?;

@@ -71,7 +71,6 @@ impl Drop for Registration {
     }
 }
 
-/// The identity of a running operation of this process.
 #[derive(Clone, Debug)]
 pub(crate) struct ActiveController {
     pub(crate) id: ControllerId,
