@@ -11,8 +11,7 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 
 use crate::inventory::is_being_released;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Look, MachineSeen, count};
 use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions};
 

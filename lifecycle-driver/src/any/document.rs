@@ -11,8 +11,7 @@ use crate::document::{
     cluster_of, gateway_of, pools_of, read_checked_cluster, read_checked_gateway,
     read_checked_pools, read_tree, split_documents,
 };
-use crate::pools::PoolsFile;
-use crate::{ClusterFile, Problem};
+use crate::{ClusterFile, PoolsFile, Problem};
 
 /// Defines the document kinds. Each entry has a type, a name for messages, a parser for text and one for JSON values.
 macro_rules! kinds {

@@ -16,14 +16,13 @@ use maas_client::Client;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, Suggestion, message};
 
-use crate::cluster_api::check_maas_only;
+use crate::cluster_api::{ClusterApiDriver, check_maas_only};
 use crate::manifests::with_addons;
 use crate::plan::limits::OperationLimits;
 use crate::plan::render;
 use crate::pools::{PoolDriver, Servers};
 use crate::{
-    Agreement, ApplyOptions, ClusterApiDriver, ClusterFile, DeletionPreview, Driver, Look,
-    Operation, Preflight,
+    Agreement, ApplyOptions, ClusterFile, DeletionPreview, Driver, Look, Operation, Preflight,
 };
 
 /// A driver of any kind.

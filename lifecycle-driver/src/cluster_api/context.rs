@@ -11,13 +11,11 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::object::{CLUSTER, Kind, MACHINE, Object, REQUIRED_APIS};
-use crate::WatchOptions;
 use crate::kubernetes::ApiServer;
-use crate::plan::agreement::Place;
 use crate::plan::limits::{OperationLimits, Permit};
 use crate::problem::{if_found, tolerate};
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::poll::retry_up_to;
+use crate::reconcile::{Reporter, retry_up_to};
+use crate::{Place, WatchOptions};
 
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
 const WEBHOOK_RETRIES: u32 = 30;

@@ -15,10 +15,11 @@ use crate::inventory::vm_hosts::check_no_guests;
 use crate::plan::agreement::{Agreement, Place};
 use crate::plan::limits::Permit;
 use crate::problem::tolerate;
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::status::Look;
+use crate::reconcile::Reporter;
 use crate::status::machines::AllocationTracker;
-use crate::{DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
+use crate::{
+    DeletedCluster, DeletionPreview, Leftover, Look, Operation, Problem, Resource, ResourceKind,
+};
 
 /// Field managers of GitOps tools, which would recreate the cluster.
 const GITOPS_MANAGERS: [(&str, &str); 4] = [

@@ -16,9 +16,8 @@ use super::object::{
 };
 use super::observe::{observe_existing, read_status};
 use super::stalls::find_stalls;
-use crate::Problem;
 use crate::problem::problems_to_error;
-use crate::status::Look;
+use crate::{Look, Problem};
 
 pub(super) async fn read_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
     let (observed, cluster) = observe_existing(ctx, name).await?;

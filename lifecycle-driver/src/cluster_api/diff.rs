@@ -9,8 +9,7 @@ use serde_json::Value;
 
 use super::object::{Object, TEMPLATE_REFS};
 use super::observe::{is_on_delete, pool_name};
-use crate::Change;
-use crate::plan::diff::{diff_fields, unescape_pointer};
+use crate::plan::diff::{Change, diff_fields, unescape_pointer};
 
 pub(super) type Templates = BTreeMap<String, Object>;
 

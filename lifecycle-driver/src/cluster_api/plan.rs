@@ -30,7 +30,7 @@ use super::stages::{
 use crate::inventory::list_images;
 use crate::manifests::with_addons;
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::status::count;
 use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
 

@@ -18,7 +18,6 @@ use super::preview::simulate_rollout;
 use super::stages::{Stage, StagedChanges, is_capacity_problem};
 use super::watch::ClusterWatcher;
 use crate::deletion::being_deleted_error;
-use crate::plan::agreement::Place;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_warning,
     approval_needed_error, describe_replacement,
@@ -26,10 +25,9 @@ use crate::plan::approval::{
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::limits::{ClusterLosses, Permit};
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Look, count};
-use crate::{AppliedCluster, ApplyOptions, DocumentRef, Resource};
+use crate::{AppliedCluster, ApplyOptions, DocumentRef, Operation, Place, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
 const SETTLED_POLLS: u32 = 2;

@@ -8,11 +8,9 @@ use lifecycle_core::{Code, Version};
 
 use super::object::{Object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
-use crate::plan::agreement::{Agreement, Place};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::limits::PoolSize;
-use crate::status::NodeSeen;
-use crate::{Change, Problem};
+use crate::{Agreement, Change, NodeSeen, Place, Problem};
 
 #[derive(Default)]
 pub(super) struct StagedChanges {

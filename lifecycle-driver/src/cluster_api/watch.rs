@@ -9,12 +9,10 @@ use sdk_transport::{Error, ErrorKind};
 use super::context::Context;
 use super::observe::{Snapshot, observe_cluster, observe_existing, read_status};
 use super::stalls::{Stall, find_stalls};
-use crate::Resource;
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machines::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, cluster_timeout_error};
+use crate::{Operation, Resource};
 
 /// A stall is reported again when its age has doubled and is at least this long.
 const MIN_REPEAT_AGE_MS: Millis = 10 * 60_000;

@@ -9,9 +9,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::ClusterFile;
 use crate::any::{AnyDocument, AnyDriver, DocumentKind};
-use crate::document::{read_tree, write};
+use crate::document::{ClusterFile, read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
 
 #[derive(Deserialize)]

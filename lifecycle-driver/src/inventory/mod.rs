@@ -16,7 +16,7 @@ use serde::Deserialize;
 use self::vm_hosts::{
     boot_interface_problem, composable_machines, is_virtual, matches_pool, usable_vm_hosts,
 };
-use crate::reconcile::options::is_transient;
+use crate::reconcile::is_transient;
 
 /// The MAAS resources that a cluster document can refer to. Each list holds its own read error.
 #[derive(Debug)]

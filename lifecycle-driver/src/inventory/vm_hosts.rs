@@ -8,8 +8,7 @@ use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::Problem;
-use crate::problem::tolerate;
+use crate::problem::{Problem, tolerate};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
 const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];

@@ -14,8 +14,7 @@ use serde_json::Value;
 use super::context::Context;
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
-use crate::Problem;
-use crate::status::{ConditionSeen, Look};
+use crate::{ConditionSeen, Look, Problem};
 
 /// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";

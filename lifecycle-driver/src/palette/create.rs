@@ -24,10 +24,10 @@ use super::sections::schedules::with_schedules;
 use super::sections::settings::{with_metadata, with_node_access};
 use crate::plan::limits::Permit;
 use crate::problem::{plan_blockers, problems_from_error, refusal_to_error};
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::reconcile::poll::retry;
-use crate::status::Look;
-use crate::{ClusterPreview, Created, EventKind, Preflight, Problem, Resource, ResourceKind};
+use crate::reconcile::{Reporter, retry};
+use crate::{
+    ClusterPreview, Created, EventKind, Look, Operation, Preflight, Problem, Resource, ResourceKind,
+};
 
 /// The label on a cloud account that the driver created. Its value is the cluster name, so deletion can find the
 /// account.

@@ -19,18 +19,18 @@ use super::project::{
 };
 use super::watch::ClusterWatch;
 use crate::deletion::{
-    DeletionBackend, DeletionReconciler, ERASE_ON_RELEASE_SETTING, leftover_dns_names,
-    leftover_machines,
+    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, ERASE_ON_RELEASE_SETTING,
+    Leftover, leftover_dns_names, leftover_machines,
 };
 use crate::inventory::vm_hosts::check_no_guests;
 use crate::inventory::{is_being_released, is_free};
 use crate::plan::limits::Permit;
-use crate::problem::{if_found, refusal_to_error, tolerate};
-use crate::reconcile::operation::{Operation, Reporter};
+use crate::problem::{Problem, if_found, refusal_to_error, tolerate};
+use crate::reconcile::Reporter;
 use crate::status::engine_input::EngineInput;
 use crate::status::machines::AllocationTracker;
 use crate::status::{Look, count};
-use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
+use crate::{Created, Operation, Resource, ResourceKind};
 
 #[derive(Clone, Debug)]
 pub(crate) enum DeletionMode {

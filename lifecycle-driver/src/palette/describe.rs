@@ -20,9 +20,8 @@ use super::sections::schedules::describe_schedules;
 use super::sections::settings::current_cidrs;
 use super::sections::{describe_current_cluster, fetch_cluster_details};
 use super::watch::poll_once;
-use crate::Problem;
 use crate::document::cluster_of;
-use crate::status::Look;
+use crate::{Look, Problem};
 
 pub(crate) async fn describe_cluster(
     context: &Context,

@@ -17,7 +17,7 @@ use super::sections::node_pool_spec::NodePoolSpec;
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::limits::{Permit, PoolSize};
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::status::{Look, count};
 use crate::{Change, Edit, Problem};
 

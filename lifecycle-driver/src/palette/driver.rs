@@ -36,15 +36,13 @@ use super::update::{
 };
 use super::watch::{start_follow, start_follow_gateway};
 use crate::any::AnyDriver;
-use crate::deletion::DeletedCluster;
 use crate::ffi::start_without_hooks;
 use crate::plan::render;
 use crate::pools::Servers;
 use crate::preflight::Preflight;
-use crate::status::Look;
 use crate::{
     Agreement, AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created,
-    DeletionPreview, DocumentRef, ManagementCluster, Operation, WatchOptions,
+    DeletedCluster, DeletionPreview, DocumentRef, Look, ManagementCluster, Operation, WatchOptions,
 };
 
 impl Driver {

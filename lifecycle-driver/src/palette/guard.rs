@@ -13,10 +13,8 @@ use sdk_transport::Error;
 
 use super::context::Context;
 use super::diff::ClusterDiff;
-use crate::plan::agreement::{Agreement, Purpose};
 use crate::plan::limits::Permit;
-use crate::status::Look;
-use crate::{Lost, Resource, ResourceKind};
+use crate::{Agreement, Look, Lost, Purpose, Resource, ResourceKind};
 
 /// Defines a [`Permit`] method for each guarded request.
 macro_rules! requests {

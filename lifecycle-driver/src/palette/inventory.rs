@@ -12,8 +12,7 @@ use palette_client::{
 use sdk_transport::Error;
 
 use super::cluster::{ClusterMatch, find_cluster, string_or_empty};
-use crate::Problem;
-use crate::problem::{if_found, suggest_name};
+use crate::problem::{Problem, if_found, suggest_name};
 
 /// The Palette resources for one document. Each has its own result, so one failure does not hide the others.
 #[derive(Debug)]

@@ -18,13 +18,12 @@ use super::diff::ChangeSet;
 use super::project::require_cluster;
 use super::sections::node_pools::may_be_removed_by_scale_down;
 use super::watch::poll_once;
-use crate::Problem;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::document::read_tree;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
-use crate::status::{Look, MachineSeen};
+use crate::{Look, MachineSeen, Problem};
 
 /// Fails with the hostnames if any machine of the cluster is in maintenance.
 pub(crate) async fn check_not_in_maintenance(

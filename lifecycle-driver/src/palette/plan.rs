@@ -31,9 +31,8 @@ use crate::inventory::{MaasInventory, list_ids_in_maintenance};
 use crate::plan::plan_update;
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blockers, problems_to_error, refusal_to_error};
-use crate::status::Look;
 use crate::status::engine_input::{EngineInput, current_spec};
-use crate::{Change, DocumentRef, Problem};
+use crate::{Change, DocumentRef, Look, Problem};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;

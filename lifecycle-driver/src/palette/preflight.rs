@@ -20,10 +20,9 @@ use super::sections::packs::{
     ubuntu_release,
 };
 use super::sections::settings::check_managed_by_palette;
-use crate::Problem;
 use crate::inventory::MaasInventory;
 use crate::preflight::{Check, CheckName, Preflight, access_failure_checks, is_address_code, maas};
-use crate::problem::suggest_name;
+use crate::problem::{Problem, suggest_name};
 
 pub(crate) async fn preflight_cluster(
     context: &Context,

@@ -20,9 +20,7 @@ use crate::plan::comparison::FiguresRecorder;
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::limits::{ClusterLosses, Permit};
 use crate::problem::{plan_blockers, problems_from_error};
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::is_transient;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{Look, count};
 use crate::{Change, DocumentRef};
 

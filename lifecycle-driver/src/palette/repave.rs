@@ -14,7 +14,7 @@ use crate::plan::approval::{
     annotation_warning, approval_needed_error, describe_replacement,
 };
 use crate::plan::limits::Permit;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 
 #[derive(Default)]

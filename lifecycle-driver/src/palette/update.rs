@@ -25,12 +25,9 @@ use super::repave::{
 use super::sections::packs::with_cidr_overrides;
 use super::sections::profile::profile_swap_options;
 use crate::plan::approval::ApprovalPolicy;
-use crate::plan::comparison::Comparison;
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::reconcile::poll::retry;
-use crate::status::Look;
-use crate::{AppliedCluster, Change, DocumentRef, EventKind, Problem};
+use crate::reconcile::{Reporter, retry};
+use crate::{AppliedCluster, Change, Comparison, DocumentRef, EventKind, Look, Operation, Problem};
 
 pub(crate) fn preview_cluster_update<'a>(
     context: &'a Context,

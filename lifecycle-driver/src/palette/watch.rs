@@ -16,9 +16,7 @@ use super::cluster::{
 use super::context::Context;
 use super::project::require_cluster;
 use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machines::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};

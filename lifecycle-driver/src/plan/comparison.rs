@@ -6,8 +6,8 @@ use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, Plan, Verb, cluster_pool_key};
 
 use crate::inventory::is_free;
-use crate::reconcile::event::{Difference, Figure};
 use crate::status::{Look, count};
+use crate::{Difference, Figure};
 
 /// The measurable figures of an operation, either planned or observed.
 #[data(Default, Eq)]

@@ -10,8 +10,7 @@ use sdk_transport::{Suggestion, write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use super::render::{Notice, Turnover, format_estimate, format_names, format_share, write_notices};
-use crate::status::Look;
-use crate::{Agreement, Change, NodeSeen, Problem};
+use crate::{Agreement, Change, Look, NodeSeen, Problem};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
 #[data(Default)]

@@ -1,8 +1,7 @@
 //! Text for previews and plans: short lists of names, grouped notices, machine turnover and action descriptions.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
-use std::fmt::Formatter;
+use std::fmt::{self, Formatter};
 
 use lifecycle_core::{DeployMode, Finding, Millis, Plan, Verb, duration_text};
 use maas_client::{Client, MachineFilter};

@@ -12,8 +12,7 @@ use super::codes::ADDRESS_RESERVED;
 use super::context::Context;
 use super::store::annotations::{ADDRESSES, RESERVED_ADDRESSES};
 use crate::Problem;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::is_transient;
+use crate::reconcile::{Reporter, is_transient};
 
 fn read_annotation<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
     let value = machine.workload_annotations.get(key);

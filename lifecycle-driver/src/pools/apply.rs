@@ -21,10 +21,8 @@ use super::sticky::untag_released_machines;
 use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::poll::retry;
-use crate::status::Look;
-use crate::{Problem, Purpose, TOO_MANY_LOST};
+use crate::reconcile::{Reporter, retry};
+use crate::{Look, Problem, Purpose, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
 #[data]

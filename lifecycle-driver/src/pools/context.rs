@@ -8,10 +8,9 @@ use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::hooks::Hooks;
 use super::store::ownership::Identity;
-use crate::plan::agreement::Place;
 use crate::plan::limits::OperationLimits;
-use crate::reconcile::operation::Reporter;
-use crate::{IN_MAINTENANCE, Problem, WatchOptions};
+use crate::reconcile::Reporter;
+use crate::{IN_MAINTENANCE, Place, Problem, WatchOptions};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Mode {

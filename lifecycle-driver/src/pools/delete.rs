@@ -19,9 +19,8 @@ use super::state::ReconcileState;
 use super::sticky::delete_pool_tags;
 use super::store::lease::DELETION_FINGERPRINT;
 use super::store::ownership::check_unlocked;
-use crate::deletion::DeletionPreview;
-use crate::reconcile::operation::Reporter;
-use crate::{Agreement, Problem, Purpose};
+use crate::reconcile::Reporter;
+use crate::{Agreement, DeletionPreview, Problem, Purpose};
 
 /// The consequence in errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "nothing is given back";

@@ -13,7 +13,7 @@ use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 
 use super::codes::HOOK_FAILED;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::{Event, NodeSeen, Operation, Problem};
 
 /// The delay after a hook's first failure. It doubles with each further failure.

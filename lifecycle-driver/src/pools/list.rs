@@ -24,9 +24,7 @@ use super::sticky::list_pool_tags;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
 use super::store::ownership::RELEASE_STATUSES;
 use crate::document::pools_of;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::{Look, WatchOptions};
 
 const MEMBER_STATUSES: [NodeStatus; 11] = [

@@ -13,7 +13,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{JOINED, agent_name, parse_owner, pool_tag};
 use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
 use crate::cluster_manager::ClusterManager;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::status::count;
 use crate::{EventKind, Look, NodeEventState};
 

@@ -23,8 +23,7 @@ use super::sticky::{is_member_returning, reserve_members};
 use super::store::annotations::to_holder;
 use super::store::lease::find_foreign_releases;
 use super::user_data::skip_unusable_replacements;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::count;
 use crate::{Look, Resource, WatchOptions};
 

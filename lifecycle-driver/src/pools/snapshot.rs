@@ -22,8 +22,7 @@ use super::store::ownership::{
 };
 use crate::cluster_manager::ManagedWorkers;
 use crate::inventory::to_engine_status;
-use crate::status::{Look, MachineSeen, NodeSeen};
-use crate::{Problem, inventory};
+use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
 #[derive(Default)]

@@ -7,9 +7,8 @@ use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
 use super::desired::{DesiredState, PoolsFile};
-use crate::Problem;
 use crate::plan::render::has_action;
-use crate::problem::problems_to_error;
+use crate::problem::{Problem, problems_to_error};
 
 /// Returns the problems in each pool's user data. Unusable data is an error if a machine may be deployed with it.
 pub(super) fn check_user_data(

@@ -27,9 +27,7 @@ use super::sticky::untag_released_machines;
 use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::{Problem, WatchOptions};
 
 /// The interval between event polls while the pools are idle.

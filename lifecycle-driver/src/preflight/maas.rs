@@ -10,10 +10,9 @@ use lifecycle_core::{
 use maas_client::VmHost;
 
 use super::{Check, CheckName};
-use crate::Problem;
 use crate::inventory::MaasInventory;
 use crate::inventory::vm_hosts::{is_virtual, matches_pool};
-use crate::problem::suggest_name;
+use crate::problem::{Problem, suggest_name};
 use crate::status::engine_input::EngineInput;
 
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {

@@ -7,12 +7,15 @@ pub(crate) mod operation;
 pub(crate) mod options;
 pub(crate) mod poll;
 
+pub(crate) use self::operation::Reporter;
+pub(crate) use self::options::{is_transient, without_timeout};
+pub(crate) use self::poll::{poll_until, retry, retry_up_to};
+
 use std::future::ready;
 
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use self::operation::Reporter;
-use self::options::{WatchOptions, is_transient};
+use self::options::WatchOptions;
 
 /// Maximum number of consecutive steps that may fail with a transient error or a conflict.
 pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;

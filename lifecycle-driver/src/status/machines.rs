@@ -8,8 +8,8 @@ use maas_client::{Client, Diagnosis, EventFilter};
 use sdk_transport::text::one_line;
 
 use super::{Look, MachineSeen};
+use crate::reconcile::Reporter;
 use crate::reconcile::event::SCRIPT_OUTPUT_LINE;
-use crate::reconcile::operation::Reporter;
 use crate::{EventKind, Resource};
 
 /// The MAAS status label.

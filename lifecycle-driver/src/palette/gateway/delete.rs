@@ -11,9 +11,9 @@ use crate::palette::guard::permit_deletion;
 use crate::palette::maintenance::check_not_in_maintenance;
 use crate::palette::watch::{ClusterWatch, poll_once};
 use crate::problem::if_found;
-use crate::reconcile::operation::{Operation, Reporter};
+use crate::reconcile::Reporter;
 use crate::status::machines::AllocationTracker;
-use crate::{Agreement, DeletionPreview, Problem, Resource, ResourceKind};
+use crate::{Agreement, DeletionPreview, Operation, Problem, Resource, ResourceKind};
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();

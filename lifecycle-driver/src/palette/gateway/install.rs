@@ -33,11 +33,9 @@ use crate::palette::sections::packs::{
 use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::update::update_cluster;
 use crate::palette::watch::ClusterWatch;
-use crate::reconcile::operation::{Operation, Reporter};
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::poll::poll_until;
+use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::stored_file::Readers;
-use crate::{Change, Created, EventKind, Problem, Resource, stored_file};
+use crate::{Change, Created, EventKind, Operation, Problem, Resource, stored_file};
 
 /// The result of installing or updating a gateway.
 #[data(Eq)]

@@ -22,9 +22,8 @@ use url::Url;
 
 use super::context::Context;
 use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb};
-use crate::Problem;
 use crate::document::{decode, looks_like_path};
-use crate::problem::problems_to_error;
+use crate::problem::{Problem, problems_to_error};
 
 pub(crate) const MIN_DISK_GIB: u32 = 60;
 

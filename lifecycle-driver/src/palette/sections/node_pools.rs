@@ -17,9 +17,8 @@ use crate::palette::diff::{
 };
 use crate::plan::diff::{diff_fields, unescape_pointer};
 use crate::plan::limits::Permit;
-use crate::reconcile::operation::Reporter;
-use crate::status::{Look, NodeSeen};
-use crate::{Change, Edit, Problem};
+use crate::reconcile::Reporter;
+use crate::{Change, Edit, Look, NodeSeen, Problem};
 
 pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/control_plane/machines"];
 

@@ -9,9 +9,8 @@ use palette_client::{ClusterProfile, Pack, PackLayer};
 use sdk_transport::{Message, Suggestion, message};
 use serde_json::Value;
 
-use crate::Problem;
 use crate::document::{read_tree, write};
-use crate::problem::suggest_name;
+use crate::problem::{Problem, suggest_name};
 
 pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     let published = profile.spec.published.as_ref();

@@ -27,8 +27,7 @@ use crate::palette::diff::{
     UpdateSender, nodes_replaced_by_pack, nodes_replaced_by_values,
 };
 use crate::problem::suggest_name;
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::poll::poll_until;
+use crate::reconcile::{poll_until, without_timeout};
 use crate::{Change, Problem};
 
 /// Palette may take this long after a profile change to request a repave.

@@ -6,8 +6,7 @@ use lifecycle_core::{Erase, Millis};
 use maas_client::{Machine, NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::inventory;
-use crate::inventory::to_engine_status;
+use crate::inventory::{self, to_engine_status};
 use crate::pools::addresses;
 use crate::pools::context::Context;
 use crate::pools::desired::{DesiredState, Template};
@@ -25,7 +24,7 @@ use crate::pools::store::annotations::{
 };
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::status::count;
 
 /// The delay after the first failure. It doubles with each further failure.

@@ -6,7 +6,6 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::policy::{RepairHistory, RepairPolicy};
 use super::state::Repairs;
-use crate::Problem;
 use crate::pools::observe::Tick;
 use crate::pools::readiness::unready_reason_for;
 use crate::pools::service::annotation::is_being_serviced;
@@ -14,7 +13,7 @@ use crate::pools::service::repair::interrupted_repair;
 use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_comment};
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_own_event};
-use crate::problem::tolerate;
+use crate::problem::{Problem, tolerate};
 use crate::status::count;
 
 /// A machine that fails its ready checks, was requested by hostname, or has an interrupted repair.

@@ -35,9 +35,9 @@ use super::state::ReconcileState;
 use super::store::annotations::{JOINED, WORKER};
 use super::store::ownership::RELEASE_STATUSES;
 use super::watch::run_continuously;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::{is_transient, without_timeout};
-use crate::reconcile::{Next, Reconciler, Requeue, reconcile};
+use crate::reconcile::{
+    Next, Reconciler, Reporter, Requeue, is_transient, reconcile, without_timeout,
+};
 use crate::status::count;
 use crate::{Problem, WatchOptions};
 

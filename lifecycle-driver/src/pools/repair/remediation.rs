@@ -9,7 +9,6 @@ use super::health::{PoolHealth, UnhealthyMachine, find_unhealthy, save_repair_an
 use super::managed::{find_quarantined, mark_released_broken, replace_managed_worker};
 use super::policy::{RepairAction, RepairHistory, RepairPolicy};
 use super::state::{FinishedStep, Repairs, StepOutcome};
-use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::execute::testing::describe_test_failure;
 use crate::pools::guard::Guard;
@@ -19,7 +18,7 @@ use crate::pools::service::repair::{RepairTarget, interrupted_repair, run_repair
 use crate::pools::sticky::remove_from_pool_tag;
 use crate::pools::store::annotations::{BROKEN, REMOVED};
 use crate::pools::store::{annotate_if_owned, remove_annotations};
-use crate::problem::tolerate;
+use crate::problem::{Problem, tolerate};
 
 pub(crate) struct Remediator<'a> {
     tick: Tick<'a>,

@@ -13,7 +13,6 @@ use tokio::sync::Mutex;
 use super::annotation::{Phase, SERVICE, ServiceRecord};
 use super::preflight::{needs_power_cut, power_cut_error};
 use super::{REPAIR_OFF_S, ServiceRun, clear_record};
-use crate::Problem;
 use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::context::Context;
@@ -24,9 +23,8 @@ use crate::pools::nodes::drain::drain_for_service;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::readiness::{has_ready_signal, unready_reason_for};
 use crate::pools::store::lease::{ControllerId, LEASE_MS, RENEW_INTERVAL_MS};
-use crate::problem::tolerate;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::is_transient;
+use crate::problem::{Problem, tolerate};
+use crate::reconcile::{Reporter, is_transient};
 
 /// Boot time to allow if no node, port or hook signals readiness. MAAS reports Deployed before the machine has booted.
 const BOOT_GRACE_S: u32 = 600;

@@ -23,9 +23,7 @@ use super::context::Context;
 use super::desired::DesiredState;
 use super::observe::read_snapshot_with_nodes;
 use super::snapshot::Snapshot;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::options::without_timeout;
-use crate::reconcile::poll::poll_until;
+use crate::reconcile::{Reporter, poll_until, without_timeout};
 
 struct ServiceRun<'a> {
     ctx: &'a Context,

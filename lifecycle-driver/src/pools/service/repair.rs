@@ -18,7 +18,7 @@ use crate::pools::desired::DesiredState;
 use crate::pools::guard::Guard;
 use crate::pools::repair::state::StepOutcome;
 use crate::pools::store::lease::{ActiveController, ControllerId, LEASE_MS};
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 
 pub(crate) struct RepairTarget {
     pub(crate) system_id: String,

@@ -27,7 +27,7 @@ use crate::pools::readiness::unready_reason_for;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::lease::ActiveController;
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::status::count;
 
 pub(super) async fn run_service(

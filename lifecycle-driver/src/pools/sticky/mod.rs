@@ -19,9 +19,8 @@ use super::observe::read_snapshot;
 use super::snapshot::Snapshot;
 use super::store::annotations::{POOL_COMMENT, REVISION, annotated_pool, pool_tag};
 use super::store::{read_tag_comment, remove_from_tag, update_tag};
-use crate::Problem;
 use crate::inventory::to_engine_status;
-use crate::problem::tolerate;
+use crate::problem::{Problem, tolerate};
 
 /// Reserves tagged machines for their pool, and restricts the pool to them if it has enough. With `prefer_free`, one
 /// free tagged machine is enough. Also sets the document's limit on concurrent deployments.

@@ -21,7 +21,7 @@ use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
 use crate::pools::observe::Hosts;
 use crate::pools::snapshot::Snapshot;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 
 pub(crate) const RENEW_INTERVAL_MS: Millis = 60_000;
 /// A lease expires this long after its last renewal.
