@@ -251,7 +251,6 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
         self
     }
 
-    /// Runs the deletion and returns the last status.
     pub(crate) async fn run(
         mut self,
         clock: &Clock,

@@ -175,7 +175,6 @@ pub(crate) fn refusal_to_error(refusal: Refusal) -> Error {
     error
 }
 
-/// Returns the problems in the error's details, or else the error itself as a problem.
 pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     let listed = error.details().and_then(|details| details.get("problems"));
     let listed =
@@ -222,7 +221,6 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     }
 }
 
-/// Returns the reasons why a plan can never complete.
 pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
     if plan.feasible {
         return Vec::new();

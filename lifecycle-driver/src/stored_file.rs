@@ -97,7 +97,6 @@ fn descriptor_number(file: &Path) -> Option<String> {
     Some(found.file_name()?.to_str()?.to_owned())
 }
 
-/// Follows symbolic links to their final target, which need not exist.
 fn resolve_symlinks(file: &Path) -> io::Result<PathBuf> {
     let mut file = file.to_owned();
     for _ in 0..MAX_LINKS {

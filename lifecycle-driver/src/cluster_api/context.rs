@@ -55,7 +55,6 @@ impl Context {
         })
     }
 
-    /// Returns an object and the API server's time, from the `Date` header.
     pub(super) async fn get_with_server_time(
         &self,
         kind: &Kind,

@@ -224,7 +224,6 @@ impl DeletionBackend for ClusterDeletion<'_> {
     }
 }
 
-/// Returns the agreement that deleting the cluster requires.
 fn deletion_agreement(
     observed: &Snapshot,
     name: &str,

@@ -21,7 +21,6 @@ pub(super) struct ObjectDiff {
 }
 
 impl ObjectDiff {
-    /// Returns whether applying the object changes its labels or its managed content.
     pub(super) fn differs(&self) -> bool {
         let labels = |object: &Object| object.0.pointer("/metadata/labels").cloned();
         self.before.as_ref().is_none_or(|before| {

@@ -93,7 +93,6 @@ fn owner_names(machine: &Object) -> impl Iterator<Item = &str> {
     labels.into_iter().filter_map(|label| machine.label(label))
 }
 
-/// Formats a condition's multi-line message as one line.
 pub(super) fn join_lines(message: &str) -> String {
     let lines = message.lines().map(str::trim);
     let lines = lines.map(|line| line.trim_start_matches("* "));
@@ -209,7 +208,6 @@ impl Snapshot {
         self.maas_machines.iter().find(|it| it.name() == name)
     }
 
-    /// Returns the outdated machines of the named MachineDeployments.
     pub(super) fn outdated_machines(&self, owners: &BTreeSet<String>) -> Vec<&Object> {
         let machines = self.machines.iter().filter(|it| it.is_outdated());
         let is_owned = |it: &&Object| {

@@ -250,7 +250,6 @@ async fn dry_run_objects<'o>(
     Ok(pairs)
 }
 
-/// Returns the current and the desired templates by name.
 async fn fetch_templates(
     ctx: &Context,
     pairs: &[ObjectDiff],
@@ -266,7 +265,6 @@ async fn fetch_templates(
     Ok(all.map(|it| (it.name().to_owned(), it)).collect())
 }
 
-/// Lists a cluster's worker pools, health checks and addons.
 async fn list_related_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {
     let Some(cluster) = &observed.cluster else {
         return Ok(Vec::new());

@@ -43,14 +43,12 @@ struct ApplyReconciler<'a> {
     is_control_plane_only: bool,
     /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,
-    /// Consecutive polls that found the cluster settled.
     settled_polls: u32,
     required_polls: u32,
     /// The approved [`ReplacementTargets`](crate::plan::approval::ReplacementTargets), as text.
     approved: String,
     place: Place,
     losses: ClusterLosses,
-    /// The names of the applied objects.
     applied: BTreeSet<String>,
     stages: Vec<Vec<Object>>,
     uid: String,

@@ -20,7 +20,6 @@ pub(super) struct StagedChanges {
     pub(super) surplus: Vec<Object>,
     pub(super) leaving: Vec<ScaleDownTarget>,
     pub(super) changes: Vec<Change>,
-    /// The names of the pool objects whose machines are replaced.
     pub(super) replaced_owners: BTreeSet<String>,
     /// The UIDs of outdated machines that `OnDelete` has kept and that are now replaced.
     pub(super) overdue_machines: BTreeSet<String>,
@@ -308,7 +307,6 @@ fn find_image(
     best.map(|(version, image)| (version, image.clone()))
 }
 
-/// A machine that is deleted first when its pool scales down.
 #[derive(Debug, PartialEq)]
 pub(super) struct ScaleDownTarget {
     pub(super) pool: String,

@@ -83,7 +83,6 @@ impl Stall {
     }
 }
 
-/// Summarizes the constraints in a MAAS allocation error.
 fn describe_unmet_constraints(message: &str) -> String {
     let resolved = message.split("resolved to \"").nth(1);
     let resolved = resolved.and_then(|rest| rest.split('"').next());
@@ -112,7 +111,6 @@ fn describe_unmet_constraints(message: &str) -> String {
     format!("no machine{with} is free{within}")
 }
 
-/// Strips the provider's error chain from a MAAS message.
 fn extract_maas_message(message: &str) -> String {
     let text = message.split_once("message: ").map_or(message, |it| it.1);
     let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {

@@ -113,7 +113,6 @@ impl<'a> DocumentRef<'a> {
         &self.document.name
     }
 
-    /// Adds the line and column to a problem, if positions are known.
     pub(crate) fn locate(&self, problem: Problem) -> Problem {
         match self.positions {
             Some(positions) => problem.located(positions),
@@ -148,7 +147,6 @@ pub(crate) fn looks_like_path(value: &str) -> bool {
     value.chars().all(is_plain) && (has_extension || has_prefix)
 }
 
-/// Reads the files that one document refers to, such as user data and addons.
 pub(crate) struct ReferencedFiles<'a> {
     folder: &'a Path,
     bytes_read: usize,

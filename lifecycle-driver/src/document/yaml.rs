@@ -15,7 +15,6 @@ use super::hints::strip_markdown_fence;
 use super::limits::{Limits, SyntaxError, marker_position, syntax_error};
 use super::{hints, limits};
 
-/// Limits for a hand-written cluster, gateway or machine pools document.
 const DOCUMENT_LIMITS: Limits = Limits {
     bytes: 1 << 20,
     depth: 32,
@@ -35,7 +34,6 @@ const MANIFEST_LIMITS: Limits = Limits {
     hint: "divide it into several files",
 };
 
-/// Limits for a generated single document, such as a kubeconfig.
 const GENERATED_FILE_LIMITS: Limits = Limits {
     documents: 1,
     ..MANIFEST_LIMITS

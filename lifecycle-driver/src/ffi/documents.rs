@@ -29,7 +29,6 @@ impl DocumentArg {
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
     }
 
-    /// Reads the document as the kind that the driver applies.
     pub(super) fn read_for(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
         self.read(match driver {
             AnyDriver::Pools(_) => DocumentKind::Pools,

@@ -306,7 +306,6 @@ async fn list_pool_machines(
     Ok(maas.machines().list(&filter).await?.into_items())
 }
 
-/// Converts a machine that the engine may choose to allocate.
 fn to_candidate(machine: &maas_client::Machine) -> Machine {
     let mut converted = to_engine_machine(machine);
     // With manual power control, MAAS reports "off" until the deployment and cannot tell the state afterwards.

@@ -33,7 +33,6 @@ pub(super) enum Credentials {
 }
 
 pub(super) struct User {
-    /// The path of the kubeconfig that defines the user, for messages.
     pub(super) file: String,
     pub(super) credentials: Credentials,
     pub(super) impersonation: HeaderMap,
@@ -138,7 +137,6 @@ pub(super) struct ExecPlugin {
     install_hint: String,
     #[serde(default)]
     provide_cluster_info: bool,
-    /// The path of the kubeconfig that names the plugin.
     #[serde(skip)]
     file: String,
     /// A command that runs the plugin interactively, for hints.

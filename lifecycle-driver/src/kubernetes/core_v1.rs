@@ -265,7 +265,6 @@ fn delete_options(object: &Metadata) -> Value {
     json!({"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": object.uid}})
 }
 
-/// Treats an object that was already deleted or replaced as success.
 fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
     match outcome {
         Err(error)
@@ -279,7 +278,6 @@ fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
     }
 }
 
-/// Returns the name of the disruption budget that rejected an eviction.
 pub(crate) fn blocking_budget(error: &Error) -> Option<&str> {
     if error.server_code() != Some(DISRUPTION_BUDGET) {
         return None;

@@ -202,7 +202,6 @@ impl<'a> Entry<'a> {
         text(self.value, name)
     }
 
-    /// Resolves a path relative to the entry's file.
     pub(super) fn resolve(self, path: impl AsRef<Path>) -> PathBuf {
         self.path.parent().unwrap_or(Path::new("")).join(path)
     }

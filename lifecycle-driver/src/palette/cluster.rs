@@ -212,7 +212,6 @@ fn format_state(state: Option<&palette_client::ClusterState>) -> Option<String> 
     state.map(|state| state.as_str().to_owned())
 }
 
-/// Builds the part of a status snapshot that comes from the cluster record.
 pub(crate) fn status_from_record(cluster: &Cluster, at_ms: i64) -> Look {
     let ms = |time: jiff::Timestamp| time.as_millisecond();
     let status = cluster.status.as_ref();
@@ -238,7 +237,6 @@ pub(crate) fn status_from_record(cluster: &Cluster, at_ms: i64) -> Look {
     }
 }
 
-/// Joins the conditions that are not `True` into a failure reason.
 pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
     let open = look.conditions.iter().filter(|it| it.status != "True");
     let open = open.map(|condition| match &*condition.message {

@@ -67,7 +67,6 @@ pub(crate) struct CreationPlan {
 }
 
 impl CreationPlan {
-    /// Returns the plan and the inventory, or the preflight failure or rejection.
     fn into_plan(self) -> Result<(Plan, PaletteInventory), Error> {
         self.preflight.into_result()?;
         match self.planned? {

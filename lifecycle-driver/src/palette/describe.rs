@@ -128,7 +128,6 @@ async fn describe_profile(
     Ok(desired)
 }
 
-/// Returns the packs whose values on the cluster differ from those in the profile.
 fn pack_overrides(
     attached: &ClusterProfileTemplate,
     profile: &ClusterProfile,

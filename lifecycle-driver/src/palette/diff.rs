@@ -63,7 +63,6 @@ impl ClusterDiff {
         })
     }
 
-    /// Returns the current and desired size of each pool that Palette stores.
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
         let pools = self.stored.pools.iter();
         let pools = pools.map(|pool| PoolSize {
@@ -126,7 +125,6 @@ pub(crate) enum ReplacedNodes {
     All,
 }
 
-/// All steps of an update, and the problems that the comparison found.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ChangeSet {
     /// The steps in the order in which they are sent.
@@ -274,7 +272,6 @@ impl UpdateRequest {
     }
 }
 
-/// The data from MAAS and Palette that a document is compared with.
 pub(crate) struct DiffSources<'a> {
     pub(crate) stored: &'a StoredCluster,
     pub(crate) details: &'a ClusterDetails,

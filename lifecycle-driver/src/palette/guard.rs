@@ -16,7 +16,6 @@ use super::diff::ClusterDiff;
 use crate::plan::limits::Permit;
 use crate::{Agreement, Look, Lost, Purpose, Resource, ResourceKind};
 
-/// Defines a [`Permit`] method for each guarded request.
 macro_rules! requests {
     ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
         impl Permit {

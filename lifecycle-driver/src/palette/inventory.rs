@@ -19,7 +19,6 @@ use crate::problem::{Problem, if_found, suggest_name};
 pub(crate) struct PaletteInventory {
     pub(crate) user: User,
     pub(crate) gateways: Result<Vec<Gateway>, Error>,
-    /// All MAAS cloud accounts in the scope.
     pub(crate) accounts: Result<Vec<CloudAccount>, Error>,
     pub(crate) profile: Result<ProfileLookup, Error>,
     /// Empty if the document has no backup policy.

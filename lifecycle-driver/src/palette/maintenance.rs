@@ -25,7 +25,6 @@ use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
 use crate::preflight::maas::pool_paths;
 use crate::{Look, MachineSeen, Problem};
 
-/// Fails with the hostnames if any machine of the cluster is in maintenance.
 pub(crate) async fn check_not_in_maintenance(
     context: &Context,
     look: &Look,

@@ -41,7 +41,6 @@ pub(crate) struct UpdatePlan {
     pub(crate) diff: ClusterDiff,
     /// The stages that run before `diff`, in order. See [`intermediate_documents`].
     pub(crate) stages: Vec<ClusterDiff>,
-    /// The preview, or the reason why the update is rejected.
     pub(crate) outcome: Result<UpdatePreview, Error>,
 }
 
@@ -147,7 +146,6 @@ pub(crate) struct ObservedCluster {
     machines: Vec<Machine>,
     subnets: Vec<Subnet>,
     look: Look,
-    /// Palette's reasons for a pending repave.
     repave_reasons: Vec<RepaveReason>,
     in_maintenance: BTreeSet<String>,
     guests: Guests,
@@ -283,7 +281,6 @@ fn diff_cluster(
     }
 }
 
-/// Returns the profile, or a problem if it does not exist.
 fn split_profile_lookup(
     observed: ProfileLookup,
     document: &ClusterDocument,

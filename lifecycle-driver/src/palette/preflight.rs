@@ -156,7 +156,6 @@ async fn run_palette_checks(
     checks
 }
 
-/// Warns if the tenant has a cloud account with this name that the project cannot see.
 async fn unshared_account_warning(context: &Context, name: &str) -> Option<Problem> {
     let accounts = context.palette.tenant().cloud_accounts();
     // There is no warning if the API key cannot read the tenant's accounts.
@@ -169,7 +168,6 @@ async fn unshared_account_warning(context: &Context, name: &str) -> Option<Probl
     Some(warning(Code::NameTaken, path, message, hint))
 }
 
-/// Checks the cluster profile and the document's values for its variables.
 async fn check_profile(
     context: &Context,
     document: &ClusterDocument,

@@ -172,7 +172,6 @@ impl<'a> UpdateReconciler<'a> {
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
-    /// Returns whether the nodes show that nothing is left to do.
     pub(crate) fn is_complete(&self, look: &Look) -> bool {
         self.goal.is_reached(look)
     }

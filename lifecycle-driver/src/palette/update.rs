@@ -213,7 +213,6 @@ fn new_applied_cluster(name: &str, uid: String, look: Look) -> AppliedCluster {
     }
 }
 
-/// Updates an existing cluster, after waiting for its creation if necessary.
 async fn apply_to_existing(
     context: &Context,
     source: DocumentRef<'_>,

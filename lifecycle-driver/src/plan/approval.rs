@@ -37,7 +37,6 @@ impl ReplacementTargets {
         self.0.is_empty()
     }
 
-    /// Returns whether the cluster's approval annotation covers every target.
     pub(crate) fn is_approved_by(&self, annotation: Option<&str>) -> bool {
         let parts = annotation.unwrap_or_default().split(' ');
         let approved: BTreeMap<&str, &str> = parts.filter_map(|it| it.split_once('=')).collect();
@@ -58,7 +57,6 @@ impl fmt::Display for ReplacementTargets {
     }
 }
 
-/// The behaviour of an operation that would replace nodes without approval.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum ApprovalPolicy {
     /// Proceed, and wait if Palette requires approval.
@@ -72,7 +70,6 @@ pub(crate) enum ApprovalPolicy {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ApprovalNeeds {
     pub(crate) replaces_nodes: bool,
-    /// Whether a change of the cluster profile is the only reason for replacing nodes.
     pub(crate) is_profile_change_only: bool,
     pub(crate) palette_requires_approval: bool,
 }

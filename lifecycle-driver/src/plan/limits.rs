@@ -18,7 +18,6 @@ pub(crate) struct PoolSize {
     /// The size that is currently requested, by any client.
     pub(crate) current: u32,
     pub(crate) desired: u32,
-    /// Whether the remaining changes replace the pool's nodes.
     pub(crate) is_replaced: bool,
 }
 

@@ -150,7 +150,6 @@ impl ClusterPreview {
         (count > 0).then(|| format!("{nodes} of {name} will be removed: {pools}"))
     }
 
-    /// Writes the replaced nodes and the effect on workloads.
     fn write_replaced(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.feasible || self.replaces.is_empty() {
             return Ok(());

@@ -156,7 +156,6 @@ pub(crate) fn write_notices<'a>(
     Ok(())
 }
 
-/// The number of machines that a plan releases and deploys in one pool.
 #[derive(Default)]
 struct PoolTurnover {
     released: usize,
@@ -247,7 +246,6 @@ impl Turnover {
     }
 }
 
-/// Returns whether the plan has an action with the verb, such as `deploy`, for a pool.
 pub(crate) fn has_action(plan: &Plan, is_verb: fn(&Verb) -> bool, pool: &str) -> bool {
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     actions.any(|action| is_verb(&action.verb) && action.pool() == Some(pool))

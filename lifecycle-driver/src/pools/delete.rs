@@ -158,7 +158,6 @@ async fn machines_to_release(
     Ok(Some(machines))
 }
 
-/// Drains and releases the machines of a document whose pools all have size 0.
 async fn drain_and_release(
     ctx: &Context,
     file: &PoolsFile,

@@ -250,7 +250,6 @@ pub(super) fn deployed_fields(machine: &Machine) -> Value {
     })
 }
 
-/// The disks whose contents a pool preserves across deployments.
 #[derive(Clone, Copy)]
 pub(super) struct PreservedDisks<'a> {
     pub(super) tag: &'a str,

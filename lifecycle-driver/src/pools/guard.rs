@@ -57,7 +57,6 @@ impl<'a> Guard<'a> {
             || agreed.covers(&to_affected_resource(machine, None))
     }
 
-    /// Reads the machine again, and fails unless the caller owns it.
     async fn reload_owned(&self, machine: &Machine) -> Result<Machine, Error> {
         let now = self.maas.machine(&machine.system_id).get().await?;
         if self.identity.owns(&now).await? {
@@ -220,7 +219,6 @@ pub(super) fn with_affected_machines(
     agreement
 }
 
-/// Adds the number of machines that a plan allocates for each pool.
 pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreement {
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
@@ -241,11 +239,9 @@ pub(super) struct AgreementOverrun {
 
 #[derive(Clone, Copy, Default)]
 struct PoolCounts {
-    /// The number of machines that the saved plan may release.
     may_release: u32,
     /// How many of those are still members.
     remaining: u32,
-    /// The number of machines that the saved plan may allocate.
     may_allocate: u32,
     /// How many of those have been allocated.
     allocated: u32,

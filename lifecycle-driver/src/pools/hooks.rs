@@ -117,7 +117,6 @@ impl fmt::Debug for Hooks {
     }
 }
 
-/// Defines public hook setters on a type that has a `hooks_mut` method.
 macro_rules! hook_setters {
     ($($(#[$doc:meta])* $name:ident: $hook:ident;)*) => {$(
         $(#[$doc])*

@@ -156,7 +156,6 @@ pub(super) async fn add_missed_members(
     Ok(())
 }
 
-/// Reads the members, or a cluster's workers, with their Kubernetes Nodes.
 pub(super) async fn read_snapshot_with_nodes(
     ctx: &Context,
     desired: &DesiredState,

@@ -50,19 +50,16 @@ pub(super) struct TickPlan {
 }
 
 impl TickPlan {
-    /// Whether there is nothing to do until MAAS finishes an operation.
     pub(super) fn is_waiting_for_maas(&self) -> bool {
         self.is_progressing && !self.is_draining && self.decision.actions.is_empty()
     }
 
-    /// Whether a pool has been scaled since the desired state was computed.
     pub(super) fn is_rescaled(&self, desired: &DesiredState) -> bool {
         desired.document.clone().is_some_and(|mut document| {
             apply_size_overrides(&self.snapshot, &mut document, &desired.document_sizes)
         })
     }
 
-    /// Returns the reason why actions of this tick were withheld.
     pub(super) fn take_refusal(&mut self, losses: &mut Losses) -> Option<Error> {
         losses.take_refusal().or(self.user_data_error.take())
     }

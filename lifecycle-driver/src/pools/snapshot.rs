@@ -195,7 +195,6 @@ impl Snapshot {
         members.filter_map(move |(it, owner)| (owner.pool.as_deref() == Some(pool)).then_some(it))
     }
 
-    /// Returns the members that accept annotations and are not about to leave.
     pub(super) fn stable_members(&self) -> impl Iterator<Item = &Machine> {
         self.member_machines().filter(|it| is_stable_member(it))
     }
@@ -268,7 +267,6 @@ impl Snapshot {
         machine.tag_names.contains(&self.maintenance_tag)
     }
 
-    /// Returns the public status of a member, which hooks receive too.
     pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
         let annotations = &machine.workload_annotations;
         let is_ready = is_running(machine)
@@ -294,7 +292,6 @@ impl Snapshot {
         }
     }
 
-    /// Returns the hostnames of the members, or a `NotFound` error if there are none.
     pub(super) fn require_members(&self) -> Result<Vec<String>, Error> {
         let machines: Vec<String> = self.members().map(|(it, _)| it.hostname.clone()).collect();
         if machines.is_empty() {
@@ -392,7 +389,6 @@ impl Snapshot {
         }
     }
 
-    /// Whether Kubernetes still has the Node of a released machine.
     pub(super) fn has_leftover_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
             let is_leftover = |it: &Machine| {

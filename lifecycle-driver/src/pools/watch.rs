@@ -30,7 +30,6 @@ use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::{Problem, WatchOptions};
 
-/// The interval between event polls while the pools are idle.
 const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 /// The number of event polls between full reads, if a pool can be repaired or scaled. MAAS has no events for
 /// unreachable machines, annotations or Node labels.
@@ -235,7 +234,6 @@ impl ContinuousReconciler<'_> {
         self.failures = (self.failures + 1).min(9);
     }
 
-    /// Reports a new error with its consequence.
     fn warn_once(&mut self, error: &Error, consequence: &str, report: &Reporter) {
         if self.reported.insert(error.to_string()) {
             let mut problem = Problem::from_error(error);

@@ -333,7 +333,6 @@ pub(crate) fn check_network(
     (Check::new(NAME, summary, problems), owner)
 }
 
-/// Describes the capacity of a VM host for a pool, or why the pool cannot use the host.
 fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -> String {
     let server = host.host.as_ref().and_then(|it| it.system_id.as_ref());
     let reason = match server {

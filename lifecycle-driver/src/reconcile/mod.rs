@@ -20,7 +20,6 @@ use self::options::WatchOptions;
 /// Maximum number of consecutive steps that may fail with a transient error or a conflict.
 pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;
 
-/// The result of [`Reconciler::plan`].
 pub(crate) enum Next<S> {
     Execute(S),
     /// The servers are making progress without further requests.
@@ -89,7 +88,6 @@ pub(crate) trait Reconciler: Send {
         report: &Reporter,
     ) -> impl Future<Output = Result<Requeue, Error>> + Send;
 
-    /// Returns whether another iteration may succeed after this error.
     fn is_transient(&self, error: &Error) -> bool {
         is_transient(error)
     }

@@ -262,9 +262,7 @@ pub(crate) struct LocalTimestamp(Timestamp);
 #[derive(Clone)]
 pub(crate) struct Reporter {
     clock: Clock,
-    /// The time of the first poll.
     started: Arc<OnceLock<LocalTimestamp>>,
-    /// The estimated time of completion.
     eta_ms: Arc<Mutex<Option<Millis>>>,
     sender: mpsc::UnboundedSender<Event>,
     remainder: Arc<Mutex<Remainder>>,

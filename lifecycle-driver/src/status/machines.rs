@@ -17,7 +17,6 @@ const FAILED_DEPLOYMENT: &str = "Failed deployment";
 
 const SCRIPT_TAIL_LINES: usize = 5;
 
-/// The machines that have failed since an operation started.
 pub(crate) struct MachineFailures {
     maas: Client,
     /// Returns the end of a sentence that says what happens to the named machine after a failed deployment.

@@ -320,7 +320,6 @@ impl Holder {
         *self != Self::default()
     }
 
-    /// Adds newer information about the same owner.
     pub(crate) fn merge(&mut self, newer: Self) {
         self.owner = self.owner.take().or(newer.owner);
         self.annotations.extend(newer.annotations);

@@ -362,7 +362,6 @@ fn parse_gateway_uid(manifest: &str) -> Option<String> {
     (!uid.is_empty()).then(|| uid.to_owned())
 }
 
-/// Keeps the gateways that have registered but have no name or cloud account yet.
 fn gateways_without_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
     gateways.retain(|gateway| {
         let spec = &gateway.spec;

@@ -134,7 +134,6 @@ fn tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
     }
 }
 
-/// Returns the MAAS URL and API key that the gateway will use.
 pub(crate) fn gateway_maas_credentials(
     context: &Context,
     gateway: &GatewayDocument,

@@ -401,7 +401,6 @@ async fn prepare_deployment(
     }
 }
 
-/// Returns the progress message for an action, or `None` if the action needs none here.
 fn describe_action(snapshot: &Snapshot, action: &Action) -> Option<String> {
     let pool = action.pool().unwrap_or("-");
     let node_hostname = |node: &str| {

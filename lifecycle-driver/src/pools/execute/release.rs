@@ -75,7 +75,6 @@ impl Releases {
         pending.record_attempt(machine, error, now);
     }
 
-    /// Returns a sentence for each machine that MAAS refuses to release.
     pub(crate) fn refusals(&self) -> impl Iterator<Item = String> {
         self.pending.values().filter_map(PendingRelease::refusal)
     }

@@ -93,7 +93,6 @@ pub(crate) fn unknown_tests<'t>(
     tests.iter().filter(move |test| !is_known(test))
 }
 
-/// Returns the scripts that MAAS would run for these names and tags.
 pub(crate) async fn list_test_scripts(
     ctx: &Context,
     tests: &[String],

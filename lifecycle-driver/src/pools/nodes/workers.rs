@@ -22,7 +22,6 @@ const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
 /// Nodes have no namespace, so their events are in `default`.
 const EVENTS_PATH: &str = "/api/v1/namespaces/default/events";
 
-/// The cause of a blocked drain, and the pods that it affects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DrainBlocker {
     /// `pdb namespace/name`, or an error message.
@@ -93,7 +92,6 @@ impl Workers {
         worker.is_some_and(|it| it.node.spec.unschedulable && !is_cordoned_by_driver(&it.node))
     }
 
-    /// Returns the state of a drain that started at `since`.
     pub(crate) fn drain_status(
         &self,
         system_id: &str,
@@ -191,7 +189,6 @@ impl Workers {
         Ok(blocked)
     }
 
-    /// Returns the disruption budgets that currently allow no eviction.
     pub(crate) async fn blocking_budgets(&self) -> Result<Vec<String>, Error> {
         self.api.list_blocking_budgets().await
     }
@@ -316,7 +313,6 @@ pub(super) struct Worker {
     pub(super) volumes: usize,
 }
 
-/// Whether any controller cordoned the Node, as opposed to a user.
 pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
     node.spec.unschedulable && node.metadata.annotations.contains_key(LEAVING)
 }

@@ -21,7 +21,6 @@ fn resource_pool_of(machine: &Machine) -> &str {
     machine.pool.as_ref().map_or("default", |pool| &pool.name)
 }
 
-/// Quarantines a worker and asks its cluster to replace it.
 pub(super) async fn replace_managed_worker(
     ctx: &Context,
     manager: &dyn ClusterManager,

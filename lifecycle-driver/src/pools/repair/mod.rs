@@ -114,7 +114,6 @@ async fn repair_once(
     }
 }
 
-/// Lists the unhealthy and the requested machines, with the next step for each.
 pub(super) async fn preview_repairs(
     ctx: &Context,
     desired: &DesiredState,

@@ -422,5 +422,4 @@ async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
 
 /// The reason must fit into the text that MAAS stores.
 const MAX_REASON_CHARS: usize = 200;
-/// Delay before a failed restart request is retried.
 const RESTART_RETRY_MS: Millis = 3_600_000;

@@ -42,7 +42,6 @@ pub(crate) struct Repairs {
     pub(super) requested: BTreeSet<String>,
     running: FuturesUnordered<BoxFuture<'static, FinishedStep>>,
     pub(super) finished: Vec<FinishedStep>,
-    /// System IDs of the machines with a running step.
     pub(super) running_ids: BTreeSet<String>,
     /// System IDs of the machines that a repair changed after the current snapshot was read.
     pub(super) just_changed: BTreeSet<String>,
@@ -120,7 +119,6 @@ impl Repairs {
         !self.is_repair_only || pool.is_some_and(|pool| self.manages_pool(pool))
     }
 
-    /// Hides the pools that the operation does not cover from the engine.
     pub(crate) fn hide_uncovered_pools(&self, world: &mut World) {
         for spec in &mut world.desired.clusters {
             spec.workers.retain(|pool| self.covers_pool(Some(&pool.id)));
@@ -159,7 +157,6 @@ impl Repairs {
             || !self.to_mark_broken.is_empty()
     }
 
-    /// Whether work is in progress or scheduled.
     pub(crate) fn has_pending_work(&self) -> bool {
         self.is_busy() || self.next_due_ms.is_some()
     }

@@ -24,7 +24,6 @@ use crate::pools::store::read_tag_comment;
 use crate::problem::{if_found, tolerate};
 
 const RECORD_PREFIX: &str = "{\"machine\":";
-/// How often to write a record that other controllers overwrite.
 const MAX_WRITE_ATTEMPTS: u32 = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -55,7 +55,6 @@ pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, prefe
     }
 }
 
-/// Whether a machine of a `same_machine` pool is being released, or is about to be.
 pub(super) fn is_member_returning(
     document: &PoolsDocument,
     snapshot: &Snapshot,
@@ -79,7 +78,6 @@ pub(super) async fn add_to_pool_tag(
     update_tag(ctx, tag, POOL_COMMENT, &options).await
 }
 
-/// Removes the pool tags from machines that were released and are no longer needed.
 pub(super) async fn untag_released_machines(
     ctx: &Context,
     desired: &DesiredState,

@@ -142,7 +142,6 @@ pub(crate) fn to_holder(owner: &Owner) -> Holder {
     }
 }
 
-/// Returns the tag that reserves machines for a `same_machine` pool.
 pub(crate) fn pool_tag(name: &str, pool: &str) -> String {
     format!("palette-maas_{name}_{pool}")
 }

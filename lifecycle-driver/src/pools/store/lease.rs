@@ -28,7 +28,6 @@ pub(crate) const RENEW_INTERVAL_MS: Millis = 60_000;
 pub(crate) const LEASE_MS: Millis = 300_000;
 /// How long a controller may take to annotate a machine that it has allocated.
 const ANNOTATION_GRACE_MS: Millis = 120_000;
-/// The fingerprint of a controller that deletes the pools.
 pub(crate) const DELETION_FINGERPRINT: &str = "none";
 /// The numbers of this process's running operations.
 static ACTIVE: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
@@ -101,7 +100,6 @@ fn process_name() -> String {
     format!("{host}/{}.{}", std::process::id(), *RANDOM)
 }
 
-/// Formats the ID as an annotation value.
 impl fmt::Display for ControllerId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.since_ms, self.instance)

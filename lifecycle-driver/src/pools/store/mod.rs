@@ -106,13 +106,11 @@ pub(super) async fn remove_from_tag(
     updated.map(drop)
 }
 
-/// Returns the comment of a tag, or `None` if the tag does not exist.
 pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<String>, Error> {
     let found = if_found(ctx.maas.tags().get(tag).await)?;
     Ok(found.map(|tag| tag.comment))
 }
 
-/// Returns a machine's latest event of this type, if the caller caused it.
 pub(super) async fn last_own_event(
     ctx: &Context,
     system_id: &str,

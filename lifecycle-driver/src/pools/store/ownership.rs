@@ -91,7 +91,6 @@ impl Caller {
     }
 }
 
-/// Machines that claim membership but belong to other MAAS users.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ForeignMachines {
     by_system_id: BTreeMap<String, Machine>,

@@ -91,7 +91,6 @@ fn missing_annotations(
     found
 }
 
-/// Reads the comment of a machine's last deployment, if the driver wrote it.
 async fn read_deployment_record(
     ctx: &Context,
     system_id: &str,
