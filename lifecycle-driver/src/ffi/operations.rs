@@ -11,7 +11,9 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, Target, WatchSource, parse_request};
 use crate::any::AnyDriver;
-use crate::pools::{Answers, Asking, PoolsSource, RepairOptions, Servers, ServiceOptions};
+use crate::pools::{
+    HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions, ServiceTargets,
+};
 use crate::{Agreement, ApplyOptions, Operation, UpdateOptions};
 
 #[derive(Deserialize)]
@@ -80,46 +82,37 @@ pub(super) fn start_operation(
     name: &str,
     arguments: Value,
     hooks: &[String],
-) -> Result<Asking, Error> {
+) -> Result<HookedOperation, Error> {
     let (call_name, request) = (format!("`{name}`"), parse_request(name, arguments)?);
-    let (operation, hook_requests, hook_replies) = match (driver, request) {
+    let (operation, requests, replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
-            let (servers, hook_requests, hook_replies) =
+            let (targets, requests, replies) =
                 service_targets(driver, &target)?.forward_hooks(hooks)?;
-            (
-                servers.service(&options).into_json(),
-                Some(hook_requests),
-                hook_replies,
-            )
+            (targets.service(&options).into_json(), requests, replies)
         }
         (_, OperationRequest::Repair(target, options)) => {
-            let (servers, hook_requests, hook_replies) =
+            let (targets, requests, replies) =
                 service_targets(driver, &target)?.forward_hooks(hooks)?;
-            (
-                servers.repair(&options).into_json(),
-                Some(hook_requests),
-                hook_replies,
-            )
+            (targets.repair(&options).into_json(), requests, replies)
         }
         (AnyDriver::Pools(driver), request) => {
-            let (driver, hook_requests, hook_replies) = driver.as_ref().clone().asking(hooks)?;
+            let (driver, requests, replies) = driver.as_ref().clone().asking(hooks)?;
             let driver = AnyDriver::Pools(Box::new(driver));
-            (
-                dispatch(&driver, &call_name, request)?,
-                Some(hook_requests),
-                hook_replies,
-            )
+            (dispatch(&driver, &call_name, request)?, requests, replies)
         }
-        (_, request) => (
-            dispatch(driver, &call_name, request)?,
-            None,
-            Answers::default(),
-        ),
+        (_, request) => {
+            let operation = dispatch(driver, &call_name, request)?;
+            let replies = HookReplies::default();
+            return Ok(HookedOperation::new(operation, None, replies));
+        }
     };
-    Ok(Asking::new(operation, hook_requests, hook_replies))
+    Ok(HookedOperation::new(operation, Some(requests), replies))
 }
 
-pub(super) fn service_targets(driver: &AnyDriver, target: &Target) -> Result<Servers, Error> {
+pub(super) fn service_targets(
+    driver: &AnyDriver,
+    target: &Target,
+) -> Result<ServiceTargets, Error> {
     match target {
         Target::Name(name) => driver.servers(name, None),
         Target::Document(source) => {
@@ -189,9 +182,6 @@ pub(crate) fn start_without_hooks(
     name: &str,
     arguments: Value,
 ) -> Result<Operation<String>, Error> {
-    dispatch(
-        driver,
-        &format!("`{name}`"),
-        parse_request(name, arguments)?,
-    )
+    let request = parse_request(name, arguments)?;
+    dispatch(driver, &format!("`{name}`"), request)
 }

@@ -15,7 +15,7 @@ use super::diff::DiffSources;
 use super::inventory::{ProfileLookup, find_profile, list_gateways};
 use super::project::require_cluster;
 use super::sections::node_pool_spec::skeleton_pool;
-use super::sections::packs::published_packs;
+use super::sections::packs::{override_values, published_packs};
 use super::sections::schedules::describe_schedules;
 use super::sections::settings::current_cidrs;
 use super::sections::{describe_current_cluster, fetch_cluster_details};
@@ -139,13 +139,8 @@ fn pack_overrides(
         !pack.values.is_empty()
             && own.is_some_and(|own| pack_values(&own.values) != pack_values(&pack.values))
     });
-    differing
-        .map(|pack| PackOverride {
-            name: pack.name.clone(),
-            tag: None,
-            values: pack.values.clone(),
-        })
-        .collect()
+    let overrides = differing.map(|pack| override_values(pack, pack.values.clone()));
+    overrides.collect()
 }
 
 /// Builds a minimal valid document for [`describe_current_cluster`] to complete.

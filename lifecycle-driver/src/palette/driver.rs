@@ -406,13 +406,8 @@ impl Driver {
     pub fn workers(&self, cluster: &str) -> Servers {
         let context = &self.context;
         let manager = Arc::new(context.clone());
-        Servers::for_cluster(
-            cluster,
-            manager,
-            &context.maas,
-            &context.watch,
-            &context.limits,
-        )
+        let maas = &context.maas;
+        Servers::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 
     /// Returns a driver for the Palette URL and API key in a gateway document. Use it for methods that take a gateway

@@ -3,7 +3,7 @@
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use palette_client::{Pack, PackLayer};
+use palette_client::PackLayer;
 use sdk_transport::Error;
 
 use super::cluster::warning;
@@ -16,7 +16,7 @@ use super::maintenance::maintenance_allocation_warnings;
 use super::project::locate_context_or_default;
 use super::sections::node_pools::unstored_field_warnings;
 use super::sections::packs::{
-    find_pack_by_layer, pack_ubuntu_release, pack_version, profile_mismatches, published_packs,
+    describe_pack, find_pack_by_layer, pack_ubuntu_release, profile_mismatches, published_packs,
     ubuntu_release,
 };
 use super::sections::settings::check_managed_by_palette;
@@ -342,8 +342,7 @@ fn check_profile_packs(
         let hint = "leave the image out, or name the one of the profile";
         problems.push(warning(Code::Invalid, "/image", message, hint));
     }
-    let layer = |pack: &Pack| format!("{} {}", pack.name, pack_version(pack));
-    let layers: Vec<String> = packs.iter().map(layer).collect();
+    let layers: Vec<String> = packs.iter().map(describe_pack).collect();
     let (name, layers) = (&profile.metadata.name, layers.join(", "));
     let summary = format!("{name} {}: {layers}", profile.spec.version);
     Check::new(NAME, summary, problems)

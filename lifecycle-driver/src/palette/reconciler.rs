@@ -254,9 +254,8 @@ impl<'a> UpdateReconciler<'a> {
         permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
-        if let Some(approval) =
-            renew_approval(self.context, current, &self.approval, report).await?
-        {
+        let renewed = renew_approval(self.context, current, &self.approval, report).await?;
+        if let Some(approval) = renewed {
             self.approval = approval;
         }
         self.goal.expect_changes(current);

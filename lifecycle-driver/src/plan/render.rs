@@ -17,14 +17,10 @@ const HOUR_S: u32 = 3600;
 
 /// Joins names with commas. Shortens a long list unless `lists_all` is set.
 pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
-    join_at_most(
-        names,
-        if lists_all {
-            names.len()
-        } else {
-            MAX_LISTED_NAMES
-        },
-    )
+    match lists_all {
+        true => names.join(", "),
+        false => join_at_most(names, MAX_LISTED_NAMES),
+    }
 }
 
 pub(crate) fn join_at_most(items: &[String], limit: usize) -> String {
@@ -54,10 +50,8 @@ pub(crate) fn format_estimate(plan: &Plan) -> String {
     match (plan.duration_p50_s, plan.duration_p90_s) {
         (_, 0) => String::new(),
         (usual, most) => {
-            let (usual, most) = (
-                format_rounded_duration(usual),
-                format_rounded_duration(most),
-            );
+            let usual = format_rounded_duration(usual);
+            let most = format_rounded_duration(most);
             format!("; it takes about {usual}, rarely more than {most}")
         }
     }

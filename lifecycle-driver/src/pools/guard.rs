@@ -77,11 +77,8 @@ impl<'a> Guard<'a> {
         match self.agreed {
             Some(agreed) if !self.covers(machine, has_joined) => {
                 let excess = [to_affected_resource(machine, None).describe_loss()];
-                Err(plan_changed_error(
-                    &agreed.name,
-                    &excess,
-                    "it stays as it is",
-                ))
+                let consequence = "it stays as it is";
+                Err(plan_changed_error(&agreed.name, &excess, consequence))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
         }

@@ -11,7 +11,7 @@ use sdk_transport::warning::warn;
 use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::context::Context;
+use super::context::{Context, ReportOnce};
 use super::desired::deployed_fields;
 use super::observe::{
     FULL_POLL_INTERVAL, machines_with_new_events, read_snapshot, read_snapshot_and_warn,
@@ -196,7 +196,7 @@ pub(super) async fn follow_status(
         last: Look::default(),
         last_event_id: None,
         follows_own: None,
-        warned: BTreeSet::new(),
+        reported: ReportOnce::default(),
     };
     let options = without_timeout(&ctx.watch);
     Box::pin(reconcile(&mut follower, &ctx.clock, &options, report)).await
@@ -209,8 +209,7 @@ struct StatusFollower<'a> {
     last_event_id: Option<i64>,
     /// Whether the caller owned members at the first poll. If so, other users' machines are not followed.
     follows_own: Option<bool>,
-    /// The messages of warnings that were reported.
-    warned: BTreeSet<String>,
+    reported: ReportOnce,
 }
 
 impl Reconciler for StatusFollower<'_> {
@@ -225,9 +224,7 @@ impl Reconciler for StatusFollower<'_> {
         let has_members = !snapshot.owners.is_empty();
         if *self.follows_own.get_or_insert(has_members) {
             for warning in snapshot.foreign_warnings() {
-                if self.warned.insert(warning.message.clone()) {
-                    report.warn(warning);
-                }
+                self.reported.warn(warning, report);
             }
         }
         let mut status = match self.follows_own {

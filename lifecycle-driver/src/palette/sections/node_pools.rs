@@ -17,6 +17,7 @@ use crate::palette::diff::{
 };
 use crate::plan::diff::{diff_fields, unescape_pointer};
 use crate::plan::limits::Permit;
+use crate::problem::if_found;
 use crate::reconcile::Reporter;
 use crate::{Change, Edit, Look, NodeSeen, Problem};
 
@@ -262,10 +263,7 @@ pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) ->
     options.tags = prefer_order(&current.tags, &options.tags);
     // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
-        match sender.permit.delete_node(&handle, &node.uid).await {
-            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
-            _ => {}
-        }
+        if_found(sender.permit.delete_node(&handle, &node.uid).await)?;
     }
     sender.permit.update_pool(&handle, &options).await
 }

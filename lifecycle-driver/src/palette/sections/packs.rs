@@ -269,13 +269,21 @@ pub(crate) fn with_cidr_overrides(
     let values = set_pack_values(current, &ranges);
     match own {
         Some(own) => own.values = values,
-        None => desired.packs.push(PackOverride {
-            name: pack.name.clone(),
-            tag: None,
-            values,
-        }),
+        None => desired.packs.push(override_values(pack, values)),
     }
     document
+}
+
+pub(crate) fn describe_pack(pack: &Pack) -> String {
+    format!("{} {}", pack.name, pack_version(pack))
+}
+
+pub(crate) fn override_values(pack: &Pack, values: String) -> PackOverride {
+    PackOverride {
+        name: pack.name.clone(),
+        tag: None,
+        values,
+    }
 }
 
 #[cfg(test)]

@@ -2,9 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use lifecycle_core::spec::{
-    ClusterDocument, ClusterProfile as ProfileDocument, PackOverride, pack_values,
-};
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, pack_values};
 use lifecycle_core::{Code, Millis, Version};
 use palette_client::{
     ApplyAction, Client, ClusterProfile, ClusterProfileTemplate, Pack, PackLayer, PackOptions,
@@ -15,8 +13,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde_json::Value;
 
 use super::packs::{
-    desired_pack_values, find_pack_by_layer, os_pack_provides_image, pack_version,
-    profile_mismatches, published_packs,
+    describe_pack, desired_pack_values, find_pack_by_layer, os_pack_provides_image,
+    override_values, pack_version, profile_mismatches, published_packs,
 };
 use crate::palette::cluster::{
     ClusterState, StoredCluster, Variable, fetch_cluster, fetch_optional_field, status_from_record,
@@ -108,14 +106,11 @@ fn diff_profile(
     let to = format!("{} {}", desired.metadata.name, desired.spec.version);
     let packs = published_packs(desired);
     let Some(current) = find_attached_profile(stored, desired) else {
-        let new = packs.iter();
         let replaces = packs.iter().map(nodes_replaced_by_pack).max();
         return Some(ProfileDiff {
             from: "none".to_owned(),
             to,
-            packs: new
-                .map(|pack| format!("{} {}", pack.name, pack_version(pack)))
-                .collect(),
+            packs: packs.iter().map(describe_pack).collect(),
             replaces: replaces.unwrap_or_default(),
         });
     };
@@ -125,16 +120,11 @@ fn diff_profile(
         let values = desired_pack_values(pack, document.cluster_profile.as_ref());
         let (difference, nodes) = match current.packs.iter().find(|other| other.name == pack.name) {
             None => (
-                format!("new {} {}", pack.name, pack_version(pack)),
+                format!("new {}", describe_pack(pack)),
                 nodes_replaced_by_pack(pack),
             ),
             Some(other) if pack_version(other) != pack_version(pack) => (
-                format!(
-                    "{} {} → {}",
-                    pack.name,
-                    pack_version(other),
-                    pack_version(pack)
-                ),
+                format!("{} → {}", describe_pack(other), pack_version(pack)),
                 nodes_replaced_by_pack(pack),
             ),
             // Some responses omit the values, which is not a difference.
@@ -354,11 +344,8 @@ fn normalize_pack_overrides(
         if other.is_some_and(|other| pack_values(&other.values) != pack_values(&pack.values))
             && !desired.packs.iter().any(|over| over.name == pack.name)
         {
-            desired.packs.push(PackOverride {
-                name: pack.name.clone(),
-                tag: None,
-                values: pack.values.clone(),
-            });
+            let unchanged = override_values(pack, pack.values.clone());
+            desired.packs.push(unchanged);
         }
     }
     desired

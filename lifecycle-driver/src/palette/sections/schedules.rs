@@ -116,16 +116,11 @@ pub(crate) fn compare_schedules(comparison: &FieldComparison<'_>, changes: &mut 
         let problem = missing_location_problem(desired, comparison.sources.locations);
         changes.problems.push(problem);
     }
-    for (request, fields) in [
-        (
-            UpdateRequest::Patching,
-            comparison.describe_changes(&[PATCHING]),
-        ),
-        (UpdateRequest::Scans, comparison.describe_changes(&[SCANS])),
-        (UpdateRequest::Backups, backups),
-    ] {
-        changes.add_settings_change(request, fields, ReplacedNodes::Nothing);
-    }
+    let patching = comparison.describe_changes(&[PATCHING]);
+    let scans = comparison.describe_changes(&[SCANS]);
+    changes.add_settings_change(UpdateRequest::Patching, patching, ReplacedNodes::Nothing);
+    changes.add_settings_change(UpdateRequest::Scans, scans, ReplacedNodes::Nothing);
+    changes.add_settings_change(UpdateRequest::Backups, backups, ReplacedNodes::Nothing);
 }
 
 fn find_backup_location<'a>(

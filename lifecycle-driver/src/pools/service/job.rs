@@ -165,13 +165,11 @@ impl<'a> ServiceJob<'a> {
                     .with_hint("wait for it, or end it and repeat this call"));
             }
             let latest_ms = renewed_ms.max(before_ms);
-            Ok(
-                if self.report.now_ms().saturating_sub(latest_ms) < LEASE_MS {
-                    ControlFlow::Continue(format!("another program may still service {name}"))
-                } else {
-                    ControlFlow::Break(())
-                },
-            )
+            if self.report.now_ms().saturating_sub(latest_ms) >= LEASE_MS {
+                return Ok(ControlFlow::Break(()));
+            }
+            let reason = format!("another program may still service {name}");
+            Ok(ControlFlow::Continue(reason))
         };
         self.service.poll_until(poll).await
     }
