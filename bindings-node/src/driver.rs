@@ -3,9 +3,9 @@
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lifecycle_driver::{
-    Driver, Left, ManagementCluster, WatchOptions, document,
+    Driver, ManagementCluster, Remainder, WatchOptions, document,
     ffi::{self, AnyDriver, Limits},
-    pools::{Answers, Asking, PoolDriver, Told},
+    pools::{HookReplies, HookedOperation, OperationItem, PoolDriver},
 };
 use napi::{
     Env,
@@ -171,9 +171,9 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 #[napi]
 #[derive(Default)]
 pub struct NativeOperation {
-    begun: Mutex<Option<(Asking, Environment)>>,
-    answers: Mutex<Answers>,
-    left: Mutex<Option<Box<dyn Fn() -> Left + Send + Sync>>>,
+    begun: Mutex<Option<(HookedOperation, Environment)>>,
+    answers: Mutex<HookReplies>,
+    left: Mutex<Option<Box<dyn Fn() -> Remainder + Send + Sync>>>,
 }
 
 #[napi]
@@ -208,7 +208,7 @@ impl NativeOperation {
             Ok((environment.clone().within(start)?, environment))
         };
         envelope(begin().map(|(operation, environment)| {
-            *lock(&self.left) = Some(Box::new(operation.operation().ledger()));
+            *lock(&self.left) = Some(Box::new(operation.operation().remainder_handle()));
             *lock(&self.answers) = operation.answers();
             *lock(&self.begun) = Some((operation, environment));
             "null".to_owned()
@@ -243,8 +243,10 @@ impl NativeOperation {
                 let carry_out = async {
                     while let Some(told) = operation.next().await {
                         match told {
-                            Told::Event(event) => asked.tell.tell("event", &event),
-                            Told::Question(question) => asked.tell.tell("question", &question),
+                            OperationItem::Event(event) => asked.tell.tell("event", &event),
+                            OperationItem::Question(question) => {
+                                asked.tell.tell("question", &question)
+                            }
                         }
                     }
                     operation.finish().await

@@ -4,9 +4,9 @@ use std::{pin::pin, sync::Arc};
 
 use futures_util::future::{Either, select};
 use lifecycle_driver::{
-    Left, ManagementCluster, WatchOptions, document,
+    ManagementCluster, Remainder, WatchOptions, document,
     ffi::{self, AnyDriver, Limits},
-    pools::{Answers, Asking, PoolDriver, Told},
+    pools::{HookReplies, HookedOperation, OperationItem, PoolDriver},
 };
 use pyo3::prelude::*;
 use sdk_transport::{Error, input::Quoting};
@@ -44,11 +44,11 @@ impl IntoPython for palette_client::Kubeconfig {
 }
 
 /// Converts to an event, or to a hook request (`{"question": …}`).
-impl IntoPython for Option<Told> {
+impl IntoPython for Option<OperationItem> {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         match self {
-            Some(Told::Question(question)) => plain(py, &json!({ "question": question })),
-            Some(Told::Event(event)) => plain(py, &event),
+            Some(OperationItem::Question(question)) => plain(py, &json!({ "question": question })),
+            Some(OperationItem::Event(event)) => plain(py, &event),
             None => Ok(py.None().into_bound(py)),
         }
     }
@@ -192,7 +192,7 @@ impl Driver {
             .start(name, plain_data(given, "")?, &hooks)
             .map_err(|error| raise(&error))?;
         Ok(Operation {
-            left: Box::new(operation.operation().ledger()),
+            left: Box::new(operation.operation().remainder_handle()),
             answers: operation.answers(),
             work: Connected::new("operation", Arc::new(Mutex::new(Some(operation)))),
             stopped: watch::Sender::new(false),
@@ -200,15 +200,15 @@ impl Driver {
     }
 }
 
-type Work = Arc<Mutex<Option<Asking>>>;
+type Work = Arc<Mutex<Option<HookedOperation>>>;
 
 /// A running driver operation. It only makes progress while a blocking or asyncio caller waits for an event or the
 /// result.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Operation {
     work: Connected<Work>,
-    answers: Answers,
-    left: Box<dyn Fn() -> Left + Send + Sync>,
+    answers: HookReplies,
+    left: Box<dyn Fn() -> Remainder + Send + Sync>,
     /// Signals to a caller waiting for the next event that the operation was stopped.
     stopped: watch::Sender<bool>,
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use sdk_transport::definition::{Answer, Api, Given, Type, find, invoke};
+use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, invoke};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
@@ -129,7 +129,7 @@ async fn invoke_as_json<A: Api>(client: &A, call: &str, keys: Value) -> Result<V
     let read = |text: &str| {
         serde_json::from_str::<Value>(text).map_err(|error| Error::decode(error.to_string()))
     };
-    match invoke(client.clone(), call, Given::from(keys)).await? {
+    match invoke(client.clone(), call, CallArgs::from(keys)).await? {
         Answer::Value(text) => read(&text),
         Answer::Elements {
             items, unreadable, ..

@@ -19,7 +19,7 @@ pub(crate) mod values;
 use std::ffi::OsString;
 
 use clap::ArgMatches;
-use sdk_transport::definition::{Answer, Api, Given, Type, find, interrupted, invoke, resolve};
+use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, resolve};
 use sdk_transport::{ChangeLog, Error, ErrorKind};
 use serde_json::{Map, Value};
 
@@ -127,7 +127,7 @@ async fn execute<A: Api>(
         return printer.finish();
     }
     printer.row_filter = row_filter;
-    let mut given = Given::from(call.given?);
+    let mut given = CallArgs::from(call.given?);
     let values = given.values().clone();
     // Resolve names here, so that the IDs in the response can be mapped back to them.
     match resolve(&client, &entry.definition, &mut given).await {

@@ -20,7 +20,7 @@ use crate::cluster_api::{ClusterApiDriver, check_maas_only};
 use crate::manifests::with_addons;
 use crate::plan::limits::OperationLimits;
 use crate::plan::render;
-use crate::pools::{PoolDriver, Servers};
+use crate::pools::{PoolDriver, ServiceTargets};
 use crate::{
     Agreement, ApplyOptions, ClusterFile, DeletionPreview, Driver, Look, Operation, Preflight,
 };
@@ -256,7 +256,11 @@ impl AnyDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools without their document, and for
     /// gateways.
-    pub fn servers(&self, name: &str, document: Option<&AnyDocument>) -> Result<Servers, Error> {
+    pub fn servers(
+        &self,
+        name: &str,
+        document: Option<&AnyDocument>,
+    ) -> Result<ServiceTargets, Error> {
         match (self, document) {
             (Self::Pools(driver), Some(document)) => Ok(driver.targets(&document.pools()?)),
             (Self::Pools(_), None) => Err(Error::invalid_input(format!(

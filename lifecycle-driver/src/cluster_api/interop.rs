@@ -5,14 +5,14 @@
 use std::sync::Arc;
 
 use crate::ClusterApiDriver;
-use crate::pools::Servers;
+use crate::pools::ServiceTargets;
 
 impl ClusterApiDriver {
     /// Returns the worker machines of a cluster as the target of a rolling restart, hardware tests or a repair.
     #[must_use]
-    pub fn workers(&self, cluster: &str) -> Servers {
+    pub fn workers(&self, cluster: &str) -> ServiceTargets {
         let context = &self.context;
         let (maas, manager) = (&context.maas, Arc::new(context.clone()));
-        Servers::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
+        ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 use crate::manifests::Manifests;
 use crate::palette::gateway::InstalledGateway;
 use crate::pools::{
-    AppliedPools, Asking, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers,
+    AppliedPools, HookedOperation, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers,
     ServicePreview, ServicedPools,
 };
 use crate::{
@@ -50,7 +50,12 @@ impl AnyDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name, invalid arguments or an invalid
     /// document.
-    pub fn start(&self, name: &str, given: Value, hooks: &[String]) -> Result<Asking, Error> {
+    pub fn start(
+        &self,
+        name: &str,
+        given: Value,
+        hooks: &[String],
+    ) -> Result<HookedOperation, Error> {
         operations::start_operation(self, name, given, hooks)
     }
 

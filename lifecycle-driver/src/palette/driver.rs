@@ -38,7 +38,7 @@ use super::watch::{start_follow, start_follow_gateway};
 use crate::any::AnyDriver;
 use crate::ffi::start_without_hooks;
 use crate::plan::render;
-use crate::pools::Servers;
+use crate::pools::ServiceTargets;
 use crate::preflight::Preflight;
 use crate::{
     Agreement, AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created,
@@ -403,11 +403,11 @@ impl Driver {
 
     /// Returns the worker machines of a cluster as the target of a rolling restart or a repair.
     #[must_use]
-    pub fn workers(&self, cluster: &str) -> Servers {
+    pub fn workers(&self, cluster: &str) -> ServiceTargets {
         let context = &self.context;
         let manager = Arc::new(context.clone());
         let maas = &context.maas;
-        Servers::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
+        ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 
     /// Returns a driver for the Palette URL and API key in a gateway document. Use it for methods that take a gateway
