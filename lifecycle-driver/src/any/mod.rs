@@ -262,7 +262,7 @@ impl AnyDriver {
         document: Option<&AnyDocument>,
     ) -> Result<ServiceTargets, Error> {
         match (self, document) {
-            (Self::Pools(driver), Some(document)) => Ok(driver.targets(&document.pools()?)),
+            (Self::Pools(driver), Some(document)) => Ok(driver.service_targets(&document.pools()?)),
             (Self::Pools(_), None) => Err(Error::invalid_input(format!(
                 "{name}: the servers of machine pools are serviced by their document"
             ))

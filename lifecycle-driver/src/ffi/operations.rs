@@ -96,7 +96,7 @@ pub(super) fn start_operation(
             (targets.repair(&options).into_json(), requests, replies)
         }
         (AnyDriver::Pools(driver), request) => {
-            let (driver, requests, replies) = driver.as_ref().clone().asking(hooks)?;
+            let (driver, requests, replies) = driver.as_ref().clone().forward_hooks(hooks)?;
             let driver = AnyDriver::Pools(Box::new(driver));
             (dispatch(&driver, &call_name, request)?, requests, replies)
         }

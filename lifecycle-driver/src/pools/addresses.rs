@@ -8,24 +8,24 @@ use std::collections::BTreeSet;
 use maas_client::{IpAddressFilter, Link, LinkMode, Machine, ReleaseIpAddress, ReserveIpAddress};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use super::codes::ADDRESS_RESERVED;
 use super::context::Context;
+use super::error_codes::ADDRESS_RESERVED;
 use super::store::annotations::{ADDRESSES, RESERVED_ADDRESSES};
 use crate::Problem;
 use crate::reconcile::{Reporter, is_transient};
 
-fn read_annotation<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
+fn read_ip_annotation<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
     let value = machine.workload_annotations.get(key);
     value.iter().flat_map(|it| it.split_whitespace()).collect()
 }
 
-async fn write_annotation(
+async fn write_ip_annotation(
     ctx: &Context,
     machine: &Machine,
     key: &str,
     addresses: BTreeSet<&str>,
 ) -> Result<(), Error> {
-    if addresses == read_annotation(machine, key) {
+    if addresses == read_ip_annotation(machine, key) {
         return Ok(());
     }
     let value = Vec::from_iter(addresses).join(" ");
@@ -37,47 +37,46 @@ async fn write_annotation(
 /// These are its addresses in MAAS, and any that its pool reserved after MAAS released them in a failed test.
 #[must_use]
 pub fn addresses_of(machine: &Machine) -> Vec<String> {
-    let reserved = read_annotation(machine, RESERVED_ADDRESSES).into_iter();
+    let reserved = read_ip_annotation(machine, RESERVED_ADDRESSES).into_iter();
     let assigned = machine.ip_addresses.iter().cloned();
     reserved.map(str::to_owned).chain(assigned).collect()
 }
 
-fn automatic_links(machine: &Machine) -> impl Iterator<Item = &Link> {
+fn auto_assign_links(machine: &Machine) -> impl Iterator<Item = &Link> {
     let links = machine.interface_set.iter().flat_map(|it| &it.links);
     links.filter(|link| link.mode == LinkMode::Auto)
 }
 
-fn automatic_addresses(machine: &Machine) -> BTreeSet<&str> {
-    let mut addresses = read_annotation(machine, ADDRESSES);
-    addresses.extend(automatic_links(machine).filter_map(|link| link.ip_address.as_deref()));
+fn auto_assigned_addresses(machine: &Machine) -> BTreeSet<&str> {
+    let mut addresses = read_ip_annotation(machine, ADDRESSES);
+    addresses.extend(auto_assign_links(machine).filter_map(|link| link.ip_address.as_deref()));
     addresses
 }
 
 /// Returns the annotation that records a new member's automatic addresses, so that any process can detect their loss.
-pub(super) fn initial_annotation(machine: &Machine) -> Option<(&'static str, String)> {
-    let addresses = Vec::from_iter(automatic_addresses(machine));
+pub(super) fn auto_addresses_annotation(machine: &Machine) -> Option<(&'static str, String)> {
+    let addresses = Vec::from_iter(auto_assigned_addresses(machine));
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
 }
 
 /// Records the automatic addresses before a test starts. Members that older versions deployed have no record yet.
-pub(super) async fn track(ctx: &Context, machine: &Machine) -> Result<(), Error> {
-    write_annotation(ctx, machine, ADDRESSES, automatic_addresses(machine)).await
+pub(super) async fn annotate_auto_ips(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+    write_ip_annotation(ctx, machine, ADDRESSES, auto_assigned_addresses(machine)).await
 }
 
-/// Whether the machine has automatic addresses that a failed test puts at risk.
-pub(super) fn are_tracked(machine: &Machine) -> bool {
+pub(super) fn has_recorded_ips(machine: &Machine) -> bool {
     machine.workload_annotations.contains_key(ADDRESSES)
 }
 
 /// Returns the recorded addresses that MAAS has released and that are not reserved yet.
 ///
 /// If every automatic link has an address, the network configuration was changed on purpose.
-pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
-    if automatic_links(machine).all(|link| link.ip_address.is_some()) {
+pub(super) fn unreserved_lost_ips(machine: &Machine) -> Vec<&str> {
+    if auto_assign_links(machine).all(|link| link.ip_address.is_some()) {
         return Vec::new();
     }
     let current = addresses_of(machine);
-    let tracked = read_annotation(machine, ADDRESSES).into_iter();
+    let tracked = read_ip_annotation(machine, ADDRESSES).into_iter();
     let is_lost = |address: &&str| !current.iter().any(|it| it == address);
     tracked.filter(is_lost).collect()
 }
@@ -86,17 +85,17 @@ pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) if an address cannot be reserved. The machine must then stay off.
-pub(super) async fn reserve_released(
+pub(super) async fn reserve_lost_ips(
     ctx: &Context,
     machine: &Machine,
     report: &Reporter,
 ) -> Result<(), Error> {
     let name = &machine.hostname;
-    let mut reserved = read_annotation(machine, RESERVED_ADDRESSES);
-    for address in unprotected(machine) {
-        reserve(ctx, machine, address).await?;
+    let mut reserved = read_ip_annotation(machine, RESERVED_ADDRESSES);
+    for address in unreserved_lost_ips(machine) {
+        reserve_ip(ctx, machine, address).await?;
         reserved.insert(address);
-        write_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
+        write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
         let message = format!(
             "MAAS released the address {address} of {name} after a failed test; the address is now reserved, because the installed system still uses it"
         );
@@ -106,7 +105,7 @@ pub(super) async fn reserve_released(
     Ok(())
 }
 
-async fn reserve(ctx: &Context, machine: &Machine, address: &str) -> Result<(), Error> {
+async fn reserve_ip(ctx: &Context, machine: &Machine, address: &str) -> Result<(), Error> {
     let api = ctx.maas.ip_addresses();
     let Err(error) = api.reserve(&ReserveIpAddress::new().ip(address)).await else {
         return Ok(());
@@ -135,9 +134,9 @@ async fn reserve(ctx: &Context, machine: &Machine, address: &str) -> Result<(), 
 }
 
 /// Frees the addresses that were reserved for a machine that has left its pool. A failure is reported as a warning.
-pub(super) async fn release_reserved(ctx: &Context, machine: &Machine, report: &Reporter) {
+pub(super) async fn free_reserved_ips(ctx: &Context, machine: &Machine, report: &Reporter) {
     let api = ctx.maas.ip_addresses();
-    for address in read_annotation(machine, RESERVED_ADDRESSES) {
+    for address in read_ip_annotation(machine, RESERVED_ADDRESSES) {
         if let Err(error) = api.release(address, &ReleaseIpAddress::new()).await {
             let message = format!(
                 "the address {address} of {} may still be reserved: {}",

@@ -10,13 +10,13 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::guard::Guard;
-use super::list::check_exists;
 use super::observe::read_snapshot_and_warn;
+use super::same_machine::remove_from_pool_tag;
 use super::scale::write_size_override;
-use super::sticky::remove_from_pool_tag;
+use super::status_queries::check_pools_exist;
 use super::store::annotations::{EXCLUSION_MS, PAUSED, READMITTED, REMOVED, RESUMED, pause_tag};
 use super::store::ownership::check_unlocked;
-use super::store::{annotate_all, remove_from_tag, update_tag};
+use super::store::{annotate_machines, remove_from_tag, update_tag};
 use crate::problem::tolerate;
 
 /// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work.
@@ -51,15 +51,15 @@ pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     };
     let leaving: Vec<&Machine> = snapshot.member_machines().filter(is_leaving).collect();
     check_unlocked(leaving.iter().copied(), "it is still to leave")?;
-    let targets = snapshot.annotatable("nothing is readmitted")?;
+    let targets = snapshot.annotatable_members("nothing is readmitted")?;
     let now = ctx.now_ms();
-    let mut readmitted = snapshot.readmitted();
+    let mut readmitted = snapshot.readmission_times();
     readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(EXCLUSION_MS));
     readmitted.extend(found.iter().map(|it| (it.system_id.clone(), now)));
     let entries = readmitted.iter().map(|(id, at_ms)| format!("{id}={at_ms}"));
     let updates = [(READMITTED, entries.collect::<Vec<_>>().join(" "))];
-    annotate_all(ctx, &targets, &updates).await?;
-    annotate_all(ctx, &leaving, &[(REMOVED, String::new())]).await?;
+    annotate_machines(ctx, &targets, &updates).await?;
+    annotate_machines(ctx, &leaving, &[(REMOVED, String::new())]).await?;
     Ok(())
 }
 
@@ -72,7 +72,7 @@ pub(super) async fn begin_maintenance(
     let ids = found.iter().map(|machine| machine.system_id.clone());
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
     update_tag(ctx, tag, MAINTENANCE_COMMENT, &options).await?;
-    let interrupted = allocated_for_maintenance(ctx, &found).await?;
+    let interrupted = list_allocated_for_maintenance(ctx, &found).await?;
     let free = found.iter().filter(|it| it.status == NodeStatus::Ready);
     let mark_broken = |machine| mark_free_machine_broken(ctx, machine, MAINTENANCE_COMMENT);
     try_join_all(interrupted.iter().chain(free).map(mark_broken)).await?;
@@ -95,7 +95,7 @@ pub(super) async fn end_maintenance(
         handle.mark_fixed(None).await
     });
     try_join_all(fixed).await?;
-    for machine in allocated_for_maintenance(ctx, &found).await? {
+    for machine in list_allocated_for_maintenance(ctx, &found).await? {
         let options = ReleaseOptions::new();
         Guard::new(ctx).release(&machine, &options).await?;
     }
@@ -138,7 +138,7 @@ pub(super) async fn mark_free_machine_broken(
 }
 
 /// Returns the machines that an interrupted call allocated but did not mark broken.
-async fn allocated_for_maintenance(
+async fn list_allocated_for_maintenance(
     ctx: &Context,
     machines: &[Machine],
 ) -> Result<Vec<Machine>, Error> {
@@ -151,7 +151,7 @@ async fn allocated_for_maintenance(
         .status([NodeStatus::Allocated]);
     let mut allocated = ctx.list_machines(&allocated).await?;
     allocated.retain(|it| machines.iter().any(|other| other.system_id == it.system_id));
-    let caller = ctx.identity.caller(&allocated).await?;
+    let caller = ctx.identity.resolve_caller(&allocated).await?;
     allocated.retain(|machine| caller.owns(machine));
     Ok(allocated)
 }
@@ -176,9 +176,9 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
 
 pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_snapshot_and_warn(ctx, name).await?;
-    let targets = snapshot.annotatable("nothing is paused")?;
+    let targets = snapshot.annotatable_members("nothing is paused")?;
     let updates = [(PAUSED, ctx.now_ms().to_string())];
-    if annotate_all(ctx, &targets, &updates).await? {
+    if annotate_machines(ctx, &targets, &updates).await? {
         return Ok(());
     }
     // No machine can hold the annotation, so a tag records the pause.
@@ -193,13 +193,13 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
     let paused = snapshot.member_machines().filter(is_paused);
     check_unlocked(paused, "the pause goes on")?;
-    let targets = snapshot.annotatable("nothing is resumed")?;
+    let targets = snapshot.annotatable_members("nothing is resumed")?;
     let deleted = ctx.maas.tags().delete(&pause_tag(name)).await;
     // Only an administrator could have created the tag.
     tolerate(&[ErrorKind::Forbidden], deleted)?;
     let now = ctx.now_ms();
     let updates = [(PAUSED, String::new()), (RESUMED, now.to_string())];
-    annotate_all(ctx, &targets, &updates).await.map(drop)
+    annotate_machines(ctx, &targets, &updates).await.map(drop)
 }
 
 pub(super) async fn scale_pool(
@@ -208,6 +208,6 @@ pub(super) async fn scale_pool(
     pool: Option<&str>,
     size: u32,
 ) -> Result<String, Error> {
-    check_exists(ctx, name).await?;
+    check_pools_exist(ctx, name).await?;
     write_size_override(ctx, name, pool, size).await
 }

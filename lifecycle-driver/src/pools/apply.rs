@@ -10,14 +10,14 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::context::Context;
 use super::desired::{DesiredState, PoolsFile};
-use super::guard::AgreementOverrun;
-use super::losses::without_repairs;
+use super::guard::SavedPlanDrift;
 use super::preflight::{check_preconditions, resolve_document};
 use super::preview::{PoolsPreview, preview_with_options, skipped_machine_warnings};
+use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
+use super::release_limit::plan_without_repairs;
+use super::same_machine::untag_released_machines;
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
-use super::sticky::untag_released_machines;
 use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
@@ -63,8 +63,8 @@ pub(super) async fn run_apply(
     // A controller that starts after this time with a different document takes precedence.
     let started = report.local_timestamp();
     let mut state = ReconcileState::default();
-    let (preview, snapshot) = initial_preview(ctx, file, report).await?;
-    state.lease.start(report.corrected_ms(started));
+    let (preview, snapshot) = preflight_and_preview(ctx, file, report).await?;
+    state.lease.set_start_time(report.corrected_ms(started));
     state.observer.set_initial_machines(&snapshot);
     let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
         return Err(problems_to_error(&preview.blockers));
@@ -73,11 +73,11 @@ pub(super) async fn run_apply(
     // A deletion releases all machines, so the document's limit does not apply.
     let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
     ctx.limits.check_saved_plan(needed)?;
-    let counted = without_repairs(needed, &snapshot);
+    let counted = plan_without_repairs(needed, &snapshot);
     ctx.limits.check_limit(&counted, preview.in_use, limit)?;
-    state.overrun = AgreementOverrun::compare(ctx.limits.agreement.as_deref(), needed, &snapshot);
+    state.drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), needed, &snapshot);
     if purpose != Purpose::Apply {
-        state.losses.ignore_document_limit();
+        state.limiter.ignore_document_limit();
     }
     // The limit has been checked above, as it applies to this purpose.
     let warnings = preview.warnings.into_iter();
@@ -100,7 +100,7 @@ pub(super) async fn run_apply(
 }
 
 /// Checks the preconditions, and returns the plan and the members. Retries while the region is restarting.
-async fn initial_preview(
+async fn preflight_and_preview(
     ctx: &Context,
     file: &PoolsFile,
     report: &Reporter,

@@ -12,15 +12,15 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::desired::{PreservedDisks, deploy_options};
+use super::same_machine::preserved_disks::identify_preserved_disks;
 use super::snapshot::Snapshot;
-use super::sticky::disks::select_disks;
 use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
 use super::store::read_tag_comment;
 use crate::Problem;
 
 const MAX_LISTED_NAMES: usize = 5;
 /// An allocated machine is released after this many transient deployment errors.
-const MAX_DEPLOY_REFUSALS: u32 = 3;
+const MAX_DEPLOY_ERRORS: u32 = 3;
 const FACTS_TTL_MS: Millis = 300_000;
 /// Codes of deployment problems that end when the machine is released.
 const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
@@ -35,12 +35,11 @@ pub(super) struct Candidates {
     /// The comments of the tags of pools that preserve disks, by tag.
     tag_comments: BTreeMap<String, String>,
     /// The number of refused deployments, by system ID.
-    refusals: BTreeMap<String, u32>,
+    deploy_errors: BTreeMap<String, u32>,
 }
 
 impl Candidates {
-    /// Returns one sentence for each reason why machines are unusable.
-    pub(super) fn reasons(&self) -> impl Iterator<Item = String> {
+    pub(super) fn unusable_reasons(&self) -> impl Iterator<Item = String> {
         self.unusable.iter().map(|(reason, hostnames)| {
             let mut names: Vec<&str> = hostnames.iter().map(|name| &**name).collect();
             let more = names.len().saturating_sub(MAX_LISTED_NAMES);
@@ -52,8 +51,7 @@ impl Candidates {
         })
     }
 
-    /// Adds the unusable machines and their reasons to a capacity problem.
-    pub(super) fn explain_blockers(&self, blockers: &mut [Problem]) {
+    pub(super) fn add_unusable_reasons(&self, blockers: &mut [Problem]) {
         let capacity_codes = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
             if problem.args.contains_key("unusable_reason") {
@@ -63,33 +61,32 @@ impl Candidates {
         }
         let mut problems = blockers.iter_mut();
         if let Some(problem) = problems.find(|problem| capacity_codes.contains(&&*problem.code)) {
-            for reason in self.reasons() {
+            for reason in self.unusable_reasons() {
                 problem.message = format!("{}; {reason}", problem.message);
             }
         }
     }
 
-    pub(super) fn record_refusal(&mut self, system_id: &str, error: &Error) {
-        let refusals = self.refusals.entry(system_id.to_owned()).or_default();
-        *refusals = if is_permanent(error) {
-            MAX_DEPLOY_REFUSALS
+    pub(super) fn record_deploy_error(&mut self, system_id: &str, error: &Error) {
+        let deploy_errors = self.deploy_errors.entry(system_id.to_owned()).or_default();
+        *deploy_errors = if is_permanent_error(error) {
+            MAX_DEPLOY_ERRORS
         } else {
-            refusals.saturating_add(1)
+            deploy_errors.saturating_add(1)
         };
     }
 
-    /// Whether MAAS has refused to deploy this machine permanently or too often.
-    pub(super) fn is_refused(&self, system_id: &str) -> bool {
-        let refusals = self.refusals.get(system_id);
-        refusals.is_some_and(|refusals| *refusals >= MAX_DEPLOY_REFUSALS)
+    pub(super) fn has_given_up_deploying(&self, system_id: &str) -> bool {
+        let deploy_errors = self.deploy_errors.get(system_id);
+        deploy_errors.is_some_and(|deploy_errors| *deploy_errors >= MAX_DEPLOY_ERRORS)
     }
 
-    pub(super) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
-        self.refusals.retain(|id, _| is_member(id));
+    pub(super) fn forget_departed(&mut self, is_member: impl Fn(&str) -> bool) {
+        self.deploy_errors.retain(|id, _| is_member(id));
     }
 
-    /// Reads the data that [`Self::restrict`] needs. Makes no request unless a pool may need another machine.
-    pub(super) async fn refresh(
+    /// Reads the data that [`Self::hide_unfit`] needs. Makes no request unless a pool may need another machine.
+    pub(super) async fn load_deploy_facts(
         &mut self,
         ctx: &Context,
         document: &PoolsDocument,
@@ -98,7 +95,7 @@ impl Candidates {
     ) -> Result<(), Error> {
         let machines = candidate_machines(spec, snapshot);
         let mut pools = document.pools.iter();
-        let is_short = pools.any(|pool| needs_machine(pool, snapshot, spec));
+        let is_short = pools.any(|pool| pool_needs_machine(pool, snapshot, spec));
         let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > FACTS_TTL_MS;
         if is_short && !machines.is_empty() && self.facts.as_ref().is_none_or(is_stale) {
             let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
@@ -115,8 +112,7 @@ impl Candidates {
         Ok(())
     }
 
-    /// Restricts the engine to the machines that each pool can use.
-    pub(super) fn restrict(
+    pub(super) fn hide_unfit(
         &mut self,
         document: &PoolsDocument,
         snapshot: &Snapshot,
@@ -146,16 +142,16 @@ impl Candidates {
             (&*machine.system_id, candidate)
         });
         let machines = machines.collect();
-        self.unusable = exclude_unusable(&requirements, machines, world);
+        self.unusable = exclude_unusable_machines(&requirements, machines, world);
     }
 }
 
 /// Whether MAAS cannot deploy this particular machine, for example because it is locked or has no root filesystem.
 pub(super) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
-    matches!(verb, Verb::Deploy { .. }) && is_permanent(error)
+    matches!(verb, Verb::Deploy { .. }) && is_permanent_error(error)
 }
 
-fn is_permanent(error: &Error) -> bool {
+fn is_permanent_error(error: &Error) -> bool {
     matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::Forbidden)
 }
 
@@ -191,25 +187,25 @@ struct PoolRequirements<'a> {
 
 impl PoolRequirements<'_> {
     /// Returns why this pool cannot use the machine once it is free.
-    fn refusal(&self, candidate: &mut Candidate<'_>) -> Option<String> {
+    fn unusable_reason(&self, candidate: &mut Candidate<'_>) -> Option<String> {
         let machine = candidate.machine;
         match candidate.leaving_pool {
             // Its preserved disks are checked immediately before its drain.
-            Some(pool) if pool == self.pool.name => return candidate.refusal(self),
+            Some(pool) if pool == self.pool.name => return candidate.unusable_reason(self),
             Some(_) => return None,
             None => {}
         }
         if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
             return Some(format!("reserved for another pool by the tag {other}"));
         }
-        if let Some(refusal) = candidate.refusal(self) {
-            return Some(refusal);
+        if let Some(reason) = candidate.unusable_reason(self) {
+            return Some(reason);
         }
         let preserved = PreservedDisks {
             tag: &self.tag,
             disks: &self.pool.keep_disks,
         };
-        let error = select_disks(machine, preserved, self.comment.as_deref()?).err()?;
+        let error = identify_preserved_disks(machine, preserved, self.comment.as_deref()?).err()?;
         Some(match error.hint_message() {
             Some(hint) => format!("{} ({hint})", error.message()),
             None => error.message().to_owned(),
@@ -228,7 +224,7 @@ struct Candidate<'a> {
 
 impl Candidate<'_> {
     /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
-    fn refusal(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
+    fn unusable_reason(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
         let image = &requirements.pool.image;
         let facts = self.facts.filter(|facts| facts.has_image(image))?;
         let check = || {
@@ -249,7 +245,7 @@ fn desired_revision<'a>(pool: &str, spec: &'a ClusterSpec) -> Option<&'a Rev> {
     Some(&spec.pool(pool)?.revision)
 }
 
-fn needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) -> bool {
+fn pool_needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) -> bool {
     let revision = desired_revision(&pool.name, spec);
     let is_settled = |machine: &Machine| {
         let annotations = &machine.workload_annotations;
@@ -264,7 +260,7 @@ fn needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) ->
 }
 
 /// Tells the engine which machines each pool cannot use. Returns their hostnames by reason.
-fn exclude_unusable(
+fn exclude_unusable_machines(
     requirements: &[PoolRequirements<'_>],
     mut machines: BTreeMap<&str, Candidate<'_>>,
     world: &mut World,
@@ -283,7 +279,7 @@ fn exclude_unusable(
         };
         let machine = candidate.machine;
         for (requirements, _) in pools.iter().filter(|(_, spec)| observed.fits(spec)) {
-            if let Some(reason) = requirements.refusal(&mut candidate) {
+            if let Some(reason) = requirements.unusable_reason(&mut candidate) {
                 let of_pool = unusable.entry(&requirements.pool.name).or_default();
                 of_pool.insert(machine.system_id.clone(), reason.clone());
                 let hostnames = reasons.entry(reason).or_default();

@@ -106,16 +106,15 @@ impl ReportOnce {
     }
 
     /// Reports a progress message once, and returns whether it was new.
-    pub(super) fn step(&mut self, message: String, report: &Reporter) -> bool {
-        let is_new = self.is_new(message.clone());
+    pub(super) fn report_step(&mut self, message: String, report: &Reporter) -> bool {
+        let is_new = self.insert_if_new(message.clone());
         if is_new {
             report.step(message);
         }
         is_new
     }
 
-    /// Records a message, and returns whether this is its first occurrence.
-    pub(super) fn is_new(&mut self, message: String) -> bool {
+    pub(super) fn insert_if_new(&mut self, message: String) -> bool {
         self.messages.insert(message)
     }
 
@@ -125,7 +124,7 @@ impl ReportOnce {
 }
 
 /// Whether an error may come from a lost race or a temporary condition, so that the next tick should plan again.
-pub(super) fn may_succeed_later(error: &Error) -> bool {
+pub(super) fn is_worth_retrying(error: &Error) -> bool {
     error.is_retryable()
         || error.code() == IN_MAINTENANCE
         || matches!(

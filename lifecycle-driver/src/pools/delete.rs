@@ -7,16 +7,16 @@ use lifecycle_core::duration_text;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
-use super::codes::STUCK;
 use super::context::Context;
 use super::desired::{DesiredState, PoolsFile};
-use super::guard::{AgreementOverrun, with_affected_machines};
+use super::error_codes::STUCK;
+use super::guard::{SavedPlanDrift, add_machines_to_plan};
 use super::observe::read_snapshot;
 use super::preview::preview_apply;
+use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
+use super::same_machine::delete_pool_tags;
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
-use super::sticky::delete_pool_tags;
 use super::store::lease::DELETION_FINGERPRINT;
 use super::store::ownership::check_unlocked;
 use crate::reconcile::Reporter;
@@ -63,7 +63,7 @@ impl fmt::Display for ReleasedPools {
     }
 }
 
-pub(super) async fn release_document(
+pub(super) async fn release_document_machines(
     ctx: &Context,
     file: &PoolsFile,
     report: &Reporter,
@@ -71,7 +71,7 @@ pub(super) async fn release_document(
     if file.document.kubernetes.is_some() {
         drain_and_release(ctx, &scaled_to_zero(file), report).await
     } else {
-        release_all(ctx, &file.document.name, report).await
+        release_all_machines(ctx, &file.document.name, report).await
     }
 }
 
@@ -80,9 +80,9 @@ pub(super) async fn preview_delete(
     name: &str,
     file: Option<&PoolsFile>,
 ) -> Result<DeletionPreview, Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_foreign();
+    let snapshot = read_snapshot(ctx, name, None).await?.or_any_owner();
     let members = snapshot.require_members();
-    let releasable = members.and_then(|_| snapshot.check_maintenance());
+    let releasable = members.and_then(|_| snapshot.check_none_in_maintenance());
     let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
     let owned = snapshot.check_owner(NOT_RELEASED);
     let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
@@ -90,17 +90,17 @@ pub(super) async fn preview_delete(
     if let Some(file) = file.filter(|file| file.document.kubernetes.is_some()) {
         blockers.extend(preview_apply(ctx, &scaled_to_zero(file)).await?.blockers);
     }
-    let agreement = deletion_agreement(ctx, &snapshot).seal();
+    let agreement = saved_plan_for_deletion(ctx, &snapshot).seal();
     Ok(DeletionPreview::new(agreement, blockers))
 }
 
-fn deletion_agreement(ctx: &Context, snapshot: &Snapshot) -> Agreement {
+fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> Agreement {
     let (name, endpoints) = (&snapshot.name, ctx.endpoints());
     let agreement = Agreement::new(Purpose::Delete, name, endpoints, String::new());
-    with_affected_machines(agreement, snapshot, |_| true)
+    add_machines_to_plan(agreement, snapshot, |_| true)
 }
 
-pub(super) async fn release_all(
+pub(super) async fn release_all_machines(
     ctx: &Context,
     name: &str,
     report: &Reporter,
@@ -112,19 +112,19 @@ pub(super) async fn release_all(
         return Ok(ReleasedPools::without_machines(name));
     };
     check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
-    let needed = deletion_agreement(ctx, &snapshot).seal();
+    let needed = saved_plan_for_deletion(ctx, &snapshot).seal();
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
-    let overrun = AgreementOverrun::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
-    let mut spec = snapshot.to_empty_spec();
+    let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
+    let mut spec = snapshot.to_zero_size_spec();
     spec.delete_requested_ms = Some(started);
     let step = format!("giving back the machines of {name}");
     report.announce(step).await;
     report.set_resume_hint(format!("machines of {name} may be left: {Retry} goes on"));
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
-    state.memory.set_provisioned(started);
-    state.overrun = overrun;
-    state.losses.ignore_document_limit();
+    state.memory.set_provisioned_time(started);
+    state.drift = drift;
+    state.limiter.ignore_document_limit();
     let desired = DesiredState {
         fingerprint: DELETION_FINGERPRINT.to_owned(),
         ..DesiredState::without_document(spec)
@@ -154,7 +154,7 @@ async fn machines_to_release(
         Err(_) if delete_pool_tags(ctx, name).await? => return Ok(None),
         members => members?,
     };
-    snapshot.check_maintenance()?;
+    snapshot.check_none_in_maintenance()?;
     Ok(Some(machines))
 }
 

@@ -90,7 +90,7 @@ impl PoolsFile {
     }
 
     /// Validates the document again, because the caller may have modified it after parsing.
-    pub(super) fn check(&self) -> Result<(), Error> {
+    pub(super) fn validate(&self) -> Result<(), Error> {
         let findings = self.document.check().into_iter();
         let errors = findings.filter(|finding| finding.severity == Severity::Error);
         let problems = errors.map(|finding| Problem {
@@ -107,7 +107,7 @@ impl PoolsFile {
     }
 
     pub(super) fn to_spec(&self) -> Result<ClusterSpec, Error> {
-        self.check()?;
+        self.validate()?;
         Ok(self.document.plan(&self.user_data()?))
     }
 }
@@ -137,7 +137,7 @@ pub(super) struct DesiredState {
 }
 
 impl DesiredState {
-    pub(super) fn template_for(&self, owner: &Owner) -> Option<&Template> {
+    pub(super) fn pool_template(&self, owner: &Owner) -> Option<&Template> {
         self.templates.get(owner.pool.as_ref()?)
     }
 
@@ -155,7 +155,7 @@ impl DesiredState {
     }
 
     pub(super) fn from_file(file: &PoolsFile) -> Result<Self, Error> {
-        file.check()?;
+        file.validate()?;
         let texts = file.user_data()?;
         let spec = file.document.plan(&texts);
         let pools = file.document.pools.iter().map(|pool| {
@@ -165,7 +165,7 @@ impl DesiredState {
                 pool: pool.clone(),
                 user_data: texts.get(&pool.name).cloned(),
                 revision: planned.map_or_else(String::new, |it| it.revision.clone()),
-                sticky_tag: pool.same_machine.then(tag),
+                pool_tag: pool.same_machine.then(tag),
             };
             (pool.name.clone(), template)
         });
@@ -173,7 +173,7 @@ impl DesiredState {
             templates: pools.collect(),
             document: Some(file.document.clone()),
             document_sizes: file.document_sizes.clone(),
-            kubernetes: load_api_server(file)?,
+            kubernetes: load_kubernetes_client(file)?,
             manager: None,
             fingerprint: file.document.fingerprint(&texts),
             revisions: file.document.revisions(&texts),
@@ -182,7 +182,7 @@ impl DesiredState {
     }
 }
 
-pub(super) fn load_api_server(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
+pub(super) fn load_kubernetes_client(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
     let Some(kubernetes) = &file.document.kubernetes else {
         return Ok(None);
     };
@@ -198,7 +198,7 @@ pub(super) struct Template {
     pub(super) user_data: Option<String>,
     pub(super) revision: String,
     /// The tag that reserves machines for a `same_machine` pool.
-    pub(super) sticky_tag: Option<String>,
+    pub(super) pool_tag: Option<String>,
 }
 
 impl Template {
@@ -210,15 +210,15 @@ impl Template {
     }
 
     pub(super) fn preserved_disks(&self) -> Option<PreservedDisks<'_>> {
-        let tag = self.sticky_tag.as_deref()?;
+        let tag = self.pool_tag.as_deref()?;
         let disks = &*self.keep_disks;
         (!disks.is_empty()).then_some(PreservedDisks { tag, disks })
     }
 
     /// Returns the tests that an allocated machine must pass. A returning member has passed them before.
-    pub(super) fn tests_for(&self, machine: &Machine) -> &[String] {
+    pub(super) fn required_tests(&self, machine: &Machine) -> &[String] {
         let is_returning = |tag: &String| machine.tag_names.contains(tag);
-        match self.sticky_tag.as_ref().is_some_and(is_returning) {
+        match self.pool_tag.as_ref().is_some_and(is_returning) {
             true => &[],
             false => &self.tests,
         }
@@ -243,7 +243,7 @@ pub(super) fn deploy_options(pool: &MachinePool) -> DeployOptions {
 }
 
 /// The inverse of [`deploy_options`]: returns the pool fields that can be read from a deployed machine.
-pub(super) fn deployed_fields(machine: &Machine) -> Value {
+pub(super) fn pool_fields_from_machine(machine: &Machine) -> Value {
     json!({
         "image": format!("{}/{}", machine.osystem, machine.distro_series),
         "in_memory": machine.ephemeral_deploy,

@@ -11,8 +11,8 @@ use maas_client::{Machine, NodeStatus};
 use super::context::Context;
 use super::desired::DesiredState;
 use super::nodes::workers::Workers;
+use super::reconcile_state::ReconcileState;
 use super::snapshot::{Snapshot, Unready};
-use super::state::ReconcileState;
 use super::store::annotations::{
     BROKEN, COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
     parse_timestamp,
@@ -32,7 +32,7 @@ fn unready_reason(unready: &Unready) -> String {
     format!("it is not ready: {}", unready.reason)
 }
 
-pub(super) fn build_world(
+pub(super) fn build_engine_input(
     snapshot: &Snapshot,
     ctx: &Context,
     spec: ClusterSpec,
@@ -50,7 +50,7 @@ pub(super) fn build_world(
         let mut observed = to_engine_machine(machine);
         observed.owner = snapshot.owners.get(&machine.system_id).cloned();
         if observed.owner.is_some() {
-            observed.excluded = exclusion(snapshot, machine);
+            observed.excluded = reallocation_ban(snapshot, machine);
         }
         world.observed.machines.push(observed);
     }
@@ -62,17 +62,18 @@ pub(super) fn build_world(
         }
     }
     let members = snapshot.members();
-    let nodes = members.filter_map(|(machine, owner)| build_node(snapshot, machine, owner, state));
-    let leftover = snapshot.workers.iter().flat_map(Workers::leftover_nodes);
+    let nodes =
+        members.filter_map(|(machine, owner)| to_engine_node(snapshot, machine, owner, state));
+    let leftover = snapshot.workers.iter().flat_map(Workers::orphaned_nodes);
     world.observed.nodes = nodes.chain(leftover).collect();
 
     // Without any machine, provisioning has not started. The resource pool may be empty.
     record.initialized = !snapshot.machines.is_empty();
-    let completed_ms = snapshot.timestamps(COMPLETE).min();
+    let completed_ms = snapshot.annotation_timestamps(COMPLETE).min();
     record.provisioned_ms = record.provisioned_ms.or(completed_ms);
     world.observed.clusters.insert(spec.id.clone(), record);
     let spec = ClusterSpec {
-        resumed_ms: snapshot.timestamps(RESUMED).max(),
+        resumed_ms: snapshot.annotation_timestamps(RESUMED).max(),
         ..spec
     };
     world.desired = Desired {
@@ -83,7 +84,7 @@ pub(super) fn build_world(
 }
 
 /// Returns why the pools must not allocate a departing machine again, and until when.
-fn exclusion(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
+fn reallocation_ban(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
     let exclusion = |reason: String, since: Millis| Exclusion {
         why: reason,
         until_ms: since.saturating_add(EXCLUSION_MS),
@@ -97,7 +98,7 @@ fn exclusion(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
     Some(exclusion(unready_reason(unready), snapshot.at_ms))
 }
 
-fn build_node(
+fn to_engine_node(
     snapshot: &Snapshot,
     machine: &Machine,
     owner: &Owner,
@@ -120,7 +121,7 @@ fn build_node(
     let is_new = node.joined_ms.is_none();
     node.failed = if !is_new {
         None
-    } else if state.candidates.is_refused(&machine.system_id) {
+    } else if state.candidates.has_given_up_deploying(&machine.system_id) {
         Some("MAAS refuses to deploy it".to_owned())
     } else {
         let overdue = unready.filter(|it| it.is_overdue(snapshot.at_ms));
@@ -139,7 +140,7 @@ fn build_node(
     let not_started = || "its deployment has not begun".to_owned();
     let is_allocated = observed.status.is_allocated();
     let is_off = machine.status == NodeStatus::Deployed && !is_running(machine);
-    let is_repaired = is_off && !is_new && state.repairs.manages_power(&node.pool);
+    let is_repaired = is_off && !is_new && state.repairs.handles_power_on(&node.pool);
     node.unready = unready
         .map(|it| it.reason.clone())
         .or_else(|| is_allocated.then(not_started))
@@ -147,7 +148,7 @@ fn build_node(
     let since = unready.map(|it| it.since_ms).or(node.joined_ms);
     node.ready_since_ms = Some(since.unwrap_or(node.created_ms));
     let hooks = &state.hooks;
-    if hooks.is_release_refused(&machine.system_id, snapshot.at_ms) {
+    if hooks.is_release_blocked(&machine.system_id, snapshot.at_ms) {
         node.must_stay = Some("kept for now, because before_release has failed".to_owned());
     } else if let Some(since) = parse_timestamp(annotations, LEAVING) {
         node.cordoned = true;
@@ -161,13 +162,13 @@ fn build_node(
         let drain = workers.map(|it| it.drain_status(&machine.system_id, since, blocker));
         node.drain = drain.unwrap_or_else(done);
     } else {
-        node.cordoned = workers.is_some_and(|it| it.is_cordoned(&machine.system_id));
+        node.cordoned = workers.is_some_and(|it| it.is_cordoned_by_user(&machine.system_id));
     }
     Some(node)
 }
 
 /// Extends each pool to its current size and zones, so that the engine only replaces missing machines.
-pub(super) fn spec_for_repair(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
+pub(super) fn repair_only_spec(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
     let mut spec = desired.spec.clone();
     for pool in &mut spec.workers {
         let machines = snapshot.members().filter(|(machine, owner)| {

@@ -14,7 +14,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::context::Context;
 use super::snapshot::Snapshot;
 use super::store::annotations::{
-    AGREED, CREATED, JOINED, LEAVING, NODE_ANNOTATION, parse_timestamp,
+    CREATED, JOINED, LEAVING, NODE_ANNOTATION, SAVED_PLAN_ID, parse_timestamp,
 };
 use super::store::ownership::{Identity, RELEASE_STATUSES};
 use crate::ResourceKind;
@@ -25,7 +25,7 @@ use crate::plan::agreement::{Agreement, Lost, plan_changed_error};
 pub(super) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
-    agreed: Option<&'a Agreement>,
+    approved: Option<&'a Agreement>,
 }
 
 #[expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
@@ -34,30 +34,30 @@ impl<'a> Guard<'a> {
         Self {
             maas: &ctx.maas,
             identity: &ctx.identity,
-            agreed: ctx.limits.agreement.as_deref(),
+            approved: ctx.limits.agreement.as_deref(),
         }
     }
 
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
     /// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
-    fn covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
-        let Some(agreed) = self.agreed else {
+    fn plan_covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
+        let Some(approved) = self.approved else {
             return true;
         };
         if has_been_ready {
-            return agreed.allows_loss_of(&to_affected_resource(machine, None));
+            return approved.allows_loss_of(&to_affected_resource(machine, None));
         }
         let annotations = &machine.workload_annotations;
         // The process that allocated it stopped before it wrote the annotations.
         let is_unannotated =
             machine.status == NodeStatus::Allocated && !annotations.contains_key(NODE_ANNOTATION);
         is_unannotated
-            || is_allocated_under(machine, agreed)
-            || agreed.covers(&to_affected_resource(machine, None))
+            || is_allocated_by_plan(machine, approved)
+            || approved.covers(&to_affected_resource(machine, None))
     }
 
-    async fn reload_owned(&self, machine: &Machine) -> Result<Machine, Error> {
+    async fn reload_and_check_owner(&self, machine: &Machine) -> Result<Machine, Error> {
         let now = self.maas.machine(&machine.system_id).get().await?;
         if self.identity.owns(&now).await? {
             return Ok(now);
@@ -71,14 +71,14 @@ impl<'a> Guard<'a> {
     }
 
     /// Returns the handle of a machine that the caller owns and the saved plan covers.
-    async fn checked_handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
-        let now = self.reload_owned(machine).await?;
+    async fn guarded_handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
+        let now = self.reload_and_check_owner(machine).await?;
         let has_joined = now.workload_annotations.contains_key(JOINED);
-        match self.agreed {
-            Some(agreed) if !self.covers(machine, has_joined) => {
+        match self.approved {
+            Some(approved) if !self.plan_covers(machine, has_joined) => {
                 let excess = [to_affected_resource(machine, None).describe_loss()];
                 let consequence = "it stays as it is";
-                Err(plan_changed_error(&agreed.name, &excess, consequence))
+                Err(plan_changed_error(&approved.name, &excess, consequence))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
         }
@@ -88,7 +88,7 @@ impl<'a> Guard<'a> {
     ///
     /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
     pub(super) async fn power_on_if_off(&self, machine: &Machine) -> Result<bool, Error> {
-        self.reload_owned(machine).await?;
+        self.reload_and_check_owner(machine).await?;
         let handle = self.maas.machine(&machine.system_id);
         let is_off = handle.query_power_state().await? == PowerState::Off;
         if is_off {
@@ -101,12 +101,12 @@ impl<'a> Guard<'a> {
         &self,
         machine: &Machine,
     ) -> Result<Machine, Error> {
-        self.reload_owned(machine).await?;
+        self.reload_and_check_owner(machine).await?;
         let handle = self.maas.machine(&machine.system_id);
         handle.override_failed_testing(None).await
     }
 
-    /// Allocates without a check: [`AgreementOverrun::filter_actions`] limits the number of allocations.
+    /// Allocates without a check: [`SavedPlanDrift::drop_unapproved_actions`] limits the number of allocations.
     pub(super) async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
         self.maas.machines().allocate(options).await
     }
@@ -116,7 +116,7 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &DeployOptions,
     ) -> Result<Machine, Error> {
-        self.checked_handle(machine).await?.deploy(options).await
+        self.guarded_handle(machine).await?.deploy(options).await
     }
 
     pub(super) async fn release(
@@ -124,15 +124,15 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
-        self.checked_handle(machine).await?.release(options).await
+        self.guarded_handle(machine).await?.release(options).await
     }
 
-    pub(super) async fn test(
+    pub(super) async fn run_tests(
         &self,
         machine: &Machine,
         options: &TestOptions,
     ) -> Result<Machine, Error> {
-        self.checked_handle(machine).await?.test(options).await
+        self.guarded_handle(machine).await?.test(options).await
     }
 
     pub(super) async fn power_off(
@@ -140,7 +140,7 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &PowerOffOptions,
     ) -> Result<Option<Machine>, Error> {
-        self.checked_handle(machine).await?.power_off(options).await
+        self.guarded_handle(machine).await?.power_off(options).await
     }
 
     pub(super) async fn mark_broken(
@@ -148,12 +148,14 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         reason: &str,
     ) -> Result<Machine, Error> {
-        let handle = self.checked_handle(machine).await?;
+        let handle = self.guarded_handle(machine).await?;
         handle.mark_broken(Some(reason)).await
     }
 }
 
-pub(super) fn released_ids<'a>(actions: impl IntoIterator<Item = &'a Action>) -> BTreeSet<&'a str> {
+pub(super) fn ids_to_release<'a>(
+    actions: impl IntoIterator<Item = &'a Action>,
+) -> BTreeSet<&'a str> {
     let ids = actions.into_iter().filter_map(|action| match &action.verb {
         Verb::Release { system_id, .. } => Some(&**system_id),
         _ => None,
@@ -161,15 +163,15 @@ pub(super) fn released_ids<'a>(actions: impl IntoIterator<Item = &'a Action>) ->
     ids.collect()
 }
 
-fn is_allocated_under(machine: &Machine, agreed: &Agreement) -> bool {
-    machine.workload_annotations.get(AGREED) == Some(&agreed.id)
+fn is_allocated_by_plan(machine: &Machine, approved: &Agreement) -> bool {
+    machine.workload_annotations.get(SAVED_PLAN_ID) == Some(&approved.id)
 }
 
 /// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may
 /// have been in use while no controller was running to record that.
 fn has_been_ready(machine: &Machine, snapshot: &Snapshot) -> bool {
     let unready = snapshot.unready.get(&machine.system_id);
-    let is_failing = unready.is_some_and(|it| !it.is_pending());
+    let is_failing = unready.is_some_and(|it| !it.has_no_timeout());
     machine.workload_annotations.contains_key(JOINED)
         || machine.status == NodeStatus::Deployed && !is_failing
 }
@@ -192,7 +194,7 @@ fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
 }
 
 /// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
-pub(super) fn with_affected_machines(
+pub(super) fn add_machines_to_plan(
     mut agreement: Agreement,
     snapshot: &Snapshot,
     is_affected: impl Fn(&Machine) -> bool,
@@ -216,7 +218,7 @@ pub(super) fn with_affected_machines(
     agreement
 }
 
-pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreement {
+pub(super) fn add_allocations_to_plan(mut agreement: Agreement, plan: &Plan) -> Agreement {
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
             *agreement.taken.entry(pool.to_owned()).or_default() += 1;
@@ -226,7 +228,7 @@ pub(super) fn with_allocations(mut agreement: Agreement, plan: &Plan) -> Agreeme
 }
 
 #[derive(Default)]
-pub(super) struct AgreementOverrun {
+pub(super) struct SavedPlanDrift {
     /// According to the initial preview.
     initial: Vec<String>,
     /// According to the engine's last decision.
@@ -253,40 +255,40 @@ impl PoolCounts {
     }
 
     /// Whether a replacement was allocated and the machine that it replaces has not been released.
-    fn has_surplus(self) -> bool {
+    fn has_surplus_machine(self) -> bool {
         self.allocated + self.remaining > self.may_release.max(self.may_allocate)
     }
 }
 
-impl AgreementOverrun {
+impl SavedPlanDrift {
     pub(super) fn compare(
-        agreed: Option<&Agreement>,
+        approved: Option<&Agreement>,
         needed: &Agreement,
         snapshot: &Snapshot,
     ) -> Self {
-        let Some(agreed) = agreed else {
+        let Some(approved) = approved else {
             return Self::default();
         };
         let mut with_earlier = needed.clone();
-        let counts = count_by_pool(agreed, snapshot, &BTreeSet::new());
+        let counts = count_machines_by_pool(approved, snapshot, &BTreeSet::new());
         for (pool, count) in &mut with_earlier.taken {
             *count += counts.get(pool).map_or(0, |it| it.allocated);
         }
         Self {
-            initial: agreed.describe_excess(&with_earlier),
+            initial: approved.describe_excess(&with_earlier),
             ..Self::default()
         }
     }
 
-    /// Removes the actions that the saved plan does not cover. After an overrun, only started replacements continue.
-    pub(super) fn filter_actions(
+    /// Removes the actions that the saved plan does not cover. After any drift, only started replacements continue.
+    pub(super) fn drop_unapproved_actions(
         &mut self,
         actions: &mut Vec<Action>,
         guard: Guard<'_>,
         snapshot: &Snapshot,
         spec: &ClusterSpec,
     ) {
-        let Some(agreed) = guard.agreed else {
+        let Some(approved) = guard.approved else {
             return;
         };
         let guarded_target = |action: &Action| {
@@ -294,10 +296,10 @@ impl AgreementOverrun {
                 action.verb,
                 Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. }
             );
-            snapshot.target_of(action).filter(|_| is_guarded)
+            snapshot.action_target(action).filter(|_| is_guarded)
         };
-        let leaving = released_ids(&*actions);
-        let counts = count_by_pool(agreed, snapshot, &leaving);
+        let leaving = ids_to_release(&*actions);
+        let counts = count_machines_by_pool(approved, snapshot, &leaving);
         self.latest.clear();
         let mut planned = counts.clone();
         actions.retain(|action| {
@@ -307,7 +309,9 @@ impl AgreementOverrun {
                 (Verb::Allocate { .. }, _) if count.allocated >= count.may_allocate => {
                     format!("another machine for {pool}")
                 }
-                (_, Some(machine)) if !guard.covers(machine, has_been_ready(machine, snapshot)) => {
+                (_, Some(machine))
+                    if !guard.plan_covers(machine, has_been_ready(machine, snapshot)) =>
+                {
                     to_affected_resource(machine, Some(&pool.to_owned())).describe_loss()
                 }
                 (Verb::Allocate { .. }, _) => {
@@ -336,14 +340,14 @@ impl AgreementOverrun {
                 }
                 (Verb::Drain { .. } | Verb::Release { .. }, Some(machine)) => {
                     let is_draining = machine.workload_annotations.contains_key(LEAVING);
-                    is_draining || !is_in_service(machine) || count.has_surplus()
+                    is_draining || !is_in_service(machine) || count.has_surplus_machine()
                 }
                 _ => true,
             }
         });
     }
 
-    pub(super) fn record_action(&mut self) {
+    pub(super) fn mark_action_executed(&mut self) {
         self.has_acted = true;
     }
 
@@ -360,16 +364,16 @@ impl AgreementOverrun {
 }
 
 /// Counts the machines of each pool. Machines in `releasing` do not count as allocated, because they will be replaced.
-fn count_by_pool(
-    agreed: &Agreement,
+fn count_machines_by_pool(
+    approved: &Agreement,
     snapshot: &Snapshot,
     releasing: &BTreeSet<&str>,
 ) -> BTreeMap<String, PoolCounts> {
     let mut counts: BTreeMap<String, PoolCounts> = BTreeMap::new();
-    for (pool, may_allocate) in &agreed.taken {
+    for (pool, may_allocate) in &approved.taken {
         counts.entry(pool.clone()).or_default().may_allocate = *may_allocate;
     }
-    for pool in agreed.lost.iter().filter_map(|it| it.pool.as_ref()) {
+    for pool in approved.lost.iter().filter_map(|it| it.pool.as_ref()) {
         counts.entry(pool.clone()).or_default().may_release += 1;
     }
     for (machine, owner) in snapshot.members() {
@@ -380,9 +384,13 @@ fn count_by_pool(
             && machine.status != NodeStatus::FailedDeployment;
         count.present += u32::from(is_staying);
         let resource = to_affected_resource(machine, None);
-        if is_allocated_under(machine, agreed) {
+        if is_allocated_by_plan(machine, approved) {
             count.allocated += u32::from(is_staying);
-        } else if agreed.lost.iter().any(|it| it.is_same_resource(&resource)) {
+        } else if approved
+            .lost
+            .iter()
+            .any(|it| it.is_same_resource(&resource))
+        {
             count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }
     }

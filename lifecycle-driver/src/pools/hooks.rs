@@ -12,7 +12,7 @@ use sdk_transport::Error;
 use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 
-use super::codes::HOOK_FAILED;
+use super::error_codes::HOOK_FAILED;
 use crate::reconcile::Reporter;
 use crate::{Event, NodeSeen, Operation, Problem};
 
@@ -67,7 +67,7 @@ impl Hooks {
         self.0.insert(hook, hook_fn);
     }
 
-    pub(super) fn has(&self, hook: Hook) -> bool {
+    pub(super) fn is_registered(&self, hook: Hook) -> bool {
         self.0.contains_key(&hook)
     }
 
@@ -93,7 +93,7 @@ impl Hooks {
             };
             let (sender, replies) = (sender.clone(), replies.clone());
             self.set(hook, move |machine| {
-                let (id, result) = replies.register();
+                let (id, result) = replies.register_request();
                 let request = HookRequest {
                     id,
                     hook: name,
@@ -159,9 +159,8 @@ pub(super) struct HookRuns {
 }
 
 impl HookRuns {
-    /// Whether [`Self::ensure_succeeded`] would start the hook now.
     pub(super) fn is_due(&self, hook: Hook, hooks: &Hooks, system_id: &str, now: Millis) -> bool {
-        hooks.has(hook)
+        hooks.is_registered(hook)
             && match self.runs.get(&(hook, system_id.to_owned())) {
                 Some(HookState::Done | HookState::Running { .. }) => false,
                 Some(HookState::Failed { retry_ms, .. }) => now >= *retry_ms,
@@ -170,7 +169,7 @@ impl HookRuns {
     }
 
     /// Returns whether the hook has succeeded for this machine. Starts the hook if it is due.
-    pub(super) fn ensure_succeeded(
+    pub(super) fn start_unless_succeeded(
         &mut self,
         hook: Hook,
         hooks: &Hooks,
@@ -199,13 +198,12 @@ impl HookRuns {
         false
     }
 
-    /// Whether this machine's `before_release` hook has failed and is in its backoff.
-    pub(super) fn is_release_refused(&self, system_id: &str, now: Millis) -> bool {
+    pub(super) fn is_release_blocked(&self, system_id: &str, now: Millis) -> bool {
         let run = self.runs.get(&(Hook::BeforeRelease, system_id.to_owned()));
         matches!(run, Some(HookState::Failed { retry_ms, .. }) if now < *retry_ms)
     }
 
-    pub(super) fn is_waiting(&self, now: Millis) -> bool {
+    pub(super) fn has_pending_hooks(&self, now: Millis) -> bool {
         self.runs.values().any(|run| match run {
             HookState::Running { .. } => true,
             HookState::Failed { retry_ms, .. } => now < *retry_ms,
@@ -213,23 +211,26 @@ impl HookRuns {
         })
     }
 
-    /// Forgets a machine's hook results, so that its hooks can run again.
-    pub(super) fn reset_machine(&mut self, system_id: &str) {
+    pub(super) fn clear_machine_results(&mut self, system_id: &str) {
         self.runs.retain(|(_, id), _| id != system_id);
     }
 
-    pub(super) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(super) fn forget_departed(&mut self, is_member: impl Fn(&str) -> bool) {
         self.runs.retain(|(_, system_id), run| {
             is_member(system_id) || matches!(run, HookState::Running { .. })
         });
     }
 
-    pub(super) fn take_refused(&mut self) -> Vec<String> {
+    pub(super) fn take_blocked_releases(&mut self) -> Vec<String> {
         std::mem::take(&mut self.refused)
     }
 
     /// Drives the running hooks until `sleep` completes or a hook finishes.
-    pub(super) async fn run_during(&mut self, sleep: impl Future<Output = ()>, report: &Reporter) {
+    pub(super) async fn poll_while_idle(
+        &mut self,
+        sleep: impl Future<Output = ()>,
+        report: &Reporter,
+    ) {
         if self.running.is_empty() {
             return sleep.await;
         }
@@ -316,7 +317,7 @@ impl HookReplies {
         self.reply(request, result);
     }
 
-    fn register(&self) -> (u32, oneshot::Receiver<Result<bool, Error>>) {
+    fn register_request(&self) -> (u32, oneshot::Receiver<Result<bool, Error>>) {
         let (sender, result) = oneshot::channel();
         let mut pending = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         pending.last = pending.last.wrapping_add(1);

@@ -6,45 +6,45 @@ mod addresses;
 mod admin;
 mod apply;
 mod candidates;
-mod codes;
 mod context;
+mod continuous;
 mod delete;
 mod desired;
 mod engine_input;
+mod error_codes;
 mod execute;
 mod guard;
 mod hooks;
-mod list;
-mod losses;
 mod nodes;
 mod observe;
 mod preflight;
 mod preview;
 mod readiness;
+mod reconcile_state;
 mod reconciler;
+mod release_limit;
 mod repair;
+mod same_machine;
 mod scale;
-mod service;
+mod servicing;
 mod snapshot;
-mod state;
-mod sticky;
+mod status_queries;
 mod store;
 mod user_data;
-mod watch;
 
 pub use self::addresses::addresses_of;
 pub use self::apply::AppliedPools;
-pub use self::codes::CODES;
+pub use self::continuous::PoolsSource;
 pub use self::delete::ReleasedPools;
 pub use self::desired::PoolsFile;
+pub use self::error_codes::CODES;
 pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::preview::PoolsPreview;
 pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
-pub use self::service::options::{ServiceOptions, ServicePreview, ServicedPools};
-pub use self::service::targets::ServiceTargets;
+pub use self::servicing::options::{ServiceOptions, ServicePreview, ServicedPools};
+pub use self::servicing::targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::ownership::{agent_name_of, owner_of};
-pub use self::watch::PoolsSource;
 
 // Former names, which existing code may still use.
 #[doc(hidden)]
@@ -69,13 +69,16 @@ use self::admin::{
 };
 use self::apply::run_apply;
 use self::context::Context;
-use self::delete::{preview_delete, release_all, release_document};
+use self::continuous::run_continuously;
+use self::delete::{preview_delete, release_all_machines, release_document_machines};
 use self::hooks::{Hook, Hooks, hook_setters};
-use self::list::{check_exists, describe_pools, follow_status, get_pools, list_pools, read_status};
 use self::preview::{check_document, preview_apply};
 use self::repair::state::Repairs;
-use self::service::targets::targets_for_machine;
-use self::watch::run_continuously;
+use self::servicing::targets::targets_for_machine;
+use self::status_queries::{
+    check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
+    read_status,
+};
 use crate::deletion::DeletionPreview;
 use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Purpose, WatchOptions};
 
@@ -244,7 +247,7 @@ impl PoolDriver {
     pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
         let (ctx, name) = (self.context.clone(), name.to_owned());
         Operation::start(ctx.clock.clone(), |report| async move {
-            release_all(&ctx, &name, &report).await
+            release_all_machines(&ctx, &name, &report).await
         })
     }
 
@@ -255,7 +258,7 @@ impl PoolDriver {
     pub fn give_back(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
         let (ctx, file) = (self.context.clone(), file.clone());
         Operation::start(ctx.clock.clone(), |report| async move {
-            release_document(&ctx, &file, &report).await
+            release_document_machines(&ctx, &file, &report).await
         })
     }
 
@@ -272,7 +275,7 @@ impl PoolDriver {
     /// # Errors
     /// Errors of [`check_name`](Self::check_name).
     pub fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
-        Box::pin(get_pools(&self.context, name))
+        Box::pin(read_existing_status(&self.context, name))
     }
 
     /// Returns the [`status`](Self::status) of all pools that have machines, by document name. Lists machines once.
@@ -288,7 +291,7 @@ impl PoolDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) lists the existing names. Errors of the MAAS client.
     pub fn check_name<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(check_exists(&self.context, name))
+        Box::pin(check_pools_exist(&self.context, name))
     }
 
     /// Reconstructs a document from existing pools. Applying that document changes nothing.
@@ -299,7 +302,7 @@ impl PoolDriver {
     /// # Errors
     /// Errors of [`check_name`](Self::check_name).
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<PoolsDocument, Error>> {
-        Box::pin(describe_pools(&self.context, name))
+        Box::pin(export_document(&self.context, name))
     }
 
     /// Reports the status of the named pools and every change, until their last machine is gone. Changes nothing.
@@ -410,7 +413,7 @@ impl PoolDriver {
         file: &'a PoolsFile,
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
-        Box::pin(async move { self.targets(file).preview_service(options).await })
+        Box::pin(async move { self.service_targets(file).preview_service(options).await })
     }
 
     /// Runs a rolling restart or rolling hardware tests on the machines of a document's pools.
@@ -418,7 +421,7 @@ impl PoolDriver {
     /// # Errors
     /// Errors of [`ServiceTargets::service`].
     pub fn service(&self, file: &PoolsFile, options: &ServiceOptions) -> Operation<ServicedPools> {
-        self.targets(file).service(options)
+        self.service_targets(file).service(options)
     }
 
     /// Lists the unhealthy machines and the next step that [`repair`](Self::repair) would take. Changes nothing.
@@ -430,7 +433,7 @@ impl PoolDriver {
         file: &'a PoolsFile,
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
-        Box::pin(async move { self.targets(file).preview_repair(options).await })
+        Box::pin(async move { self.service_targets(file).preview_repair(options).await })
     }
 
     /// Repairs the unhealthy machines of a document's pools.
@@ -438,7 +441,7 @@ impl PoolDriver {
     /// # Errors
     /// Errors of [`ServiceTargets::repair`].
     pub fn repair(&self, file: &PoolsFile, options: &RepairOptions) -> Operation<RepairedServers> {
-        self.targets(file).repair(options)
+        self.service_targets(file).repair(options)
     }
 
     /// Returns the machines of the pools that contain `hostname`. Without their document, only machines that you name
@@ -453,11 +456,11 @@ impl PoolDriver {
         Box::pin(targets_for_machine(&self.context, hostname))
     }
 
-    pub(crate) fn targets(&self, file: &PoolsFile) -> ServiceTargets {
+    pub(crate) fn service_targets(&self, file: &PoolsFile) -> ServiceTargets {
         ServiceTargets::for_pools(&self.context, file)
     }
 
-    pub(crate) fn asking(
+    pub(crate) fn forward_hooks(
         mut self,
         hooks: &[String],
     ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {

@@ -8,7 +8,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::desired::DesiredState;
-use super::nodes::read_workers;
+use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
 use super::store::annotations::{JOINED, agent_name, parse_owner, pool_tag};
 use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
@@ -52,11 +52,11 @@ pub(super) async fn read_snapshot(
     name: &str,
     spec: Option<&ClusterSpec>,
 ) -> Result<Snapshot, Error> {
-    read_snapshot_with_fixed(ctx, name, spec, None).await
+    list_machines_into_snapshot(ctx, name, spec, None).await
 }
 
 /// Reads a snapshot. `fixed` restricts the search for members without an agent name to known system IDs.
-async fn read_snapshot_with_fixed(
+async fn list_machines_into_snapshot(
     ctx: &Context,
     name: &str,
     spec: Option<&ClusterSpec>,
@@ -105,8 +105,8 @@ async fn read_snapshot_with_fixed(
     snapshot.fixed = fixed.iter().map(|it| it.system_id.clone()).collect();
     claimed.extend(fixed);
     claimed.extend(returning.into_iter().filter(is_annotated));
-    let caller = ctx.identity.caller(&claimed).await?;
-    snapshot.add_claimed(claimed, &caller);
+    let caller = ctx.identity.resolve_caller(&claimed).await?;
+    snapshot.add_claimed_members(claimed, &caller);
     deduplicate_node_names(&snapshot.machines, &mut snapshot.owners);
     for machine in free {
         snapshot.add_machine(machine, None);
@@ -117,7 +117,7 @@ async fn read_snapshot_with_fixed(
 /// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
 pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
     let snapshot = read_snapshot(ctx, name, None).await?;
-    for warning in snapshot.foreign_warnings() {
+    for warning in snapshot.other_user_warnings() {
         warn(&format!(
             "{}: {}",
             warning.message,
@@ -129,7 +129,7 @@ pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<
 
 /// Adds members of `same_machine` pools that another controller allocated between the snapshot's list requests.
 /// Otherwise an unrelated free machine would take their place.
-pub(super) async fn add_missed_members(
+pub(super) async fn add_just_allocated_members(
     ctx: &Context,
     document: &PoolsDocument,
     snapshot: &mut Snapshot,
@@ -148,8 +148,8 @@ pub(super) async fn add_missed_members(
             Err(error) if error.kind() == ErrorKind::BadRequest => {}
             listed => {
                 let claimed = listed?.complete()?;
-                let caller = ctx.identity.caller(&claimed).await?;
-                snapshot.add_claimed(claimed, &caller);
+                let caller = ctx.identity.resolve_caller(&claimed).await?;
+                snapshot.add_claimed_members(claimed, &caller);
             }
         }
     }
@@ -162,17 +162,18 @@ pub(super) async fn read_snapshot_with_nodes(
 ) -> Result<Snapshot, Error> {
     let name = &desired.spec.id;
     let mut snapshot = match &desired.manager {
-        Some(manager) => read_managed_workers(ctx, name, &**manager).await?,
+        Some(manager) => read_cluster_workers(ctx, name, &**manager).await?,
         None => read_snapshot(ctx, name, None).await?,
     };
     if let Some(api) = &desired.kubernetes {
-        snapshot.workers = Some(read_workers(api, &snapshot, desired.document.as_ref()).await?);
+        snapshot.workers =
+            Some(read_worker_nodes(api, &snapshot, desired.document.as_ref()).await?);
     }
     Ok(snapshot)
 }
 
 /// Reads the workers of a Palette or Cluster API cluster as if they were members of machine pools.
-async fn read_managed_workers(
+async fn read_cluster_workers(
     ctx: &Context,
     cluster: &str,
     manager: &dyn ClusterManager,
@@ -242,7 +243,7 @@ pub(super) struct Observer {
     /// The number of machines that are ready and up to date.
     up_to_date: u32,
     /// Whether a machine of a `same_machine` pool is about to become Ready.
-    awaits_member: bool,
+    awaits_redeploy: bool,
     /// Whether the caller has owned a member at any tick. Other users' machines cannot block the operation after that.
     has_had_members: bool,
 }
@@ -255,16 +256,16 @@ impl Observer {
     }
 
     /// Reads the members and the free machines that the pools could allocate.
-    pub(super) async fn read(
+    pub(super) async fn read_snapshot(
         &mut self,
         ctx: &Context,
         desired: &DesiredState,
     ) -> Result<Snapshot, Error> {
         let (spec, fixed) = (&desired.spec, self.fixed.as_deref());
-        let mut snapshot = read_snapshot_with_fixed(ctx, &spec.id, Some(spec), fixed).await?;
+        let mut snapshot = list_machines_into_snapshot(ctx, &spec.id, Some(spec), fixed).await?;
         self.fixed = Some(std::mem::take(&mut snapshot.fixed));
         if let Some(document) = &desired.document {
-            add_missed_members(ctx, document, &mut snapshot).await?;
+            add_just_allocated_members(ctx, document, &mut snapshot).await?;
         }
         Ok(snapshot)
     }
@@ -280,8 +281,7 @@ impl Observer {
         machines_with_new_events(maas, &mut self.last_event_id).await
     }
 
-    /// Returns the machines that were members at the last tick and are no longer.
-    pub(super) fn take_departed(&mut self, snapshot: &Snapshot) -> Hosts {
+    pub(super) fn take_departed_machines(&mut self, snapshot: &Snapshot) -> Hosts {
         let previous = self.last_status.machines.iter();
         let mut departed = std::mem::take(&mut self.initial_machines);
         departed.extend(previous.map(|it| (it.system_id.clone(), it.hostname.clone())));
@@ -289,7 +289,7 @@ impl Observer {
         departed
     }
 
-    pub(super) fn track_membership(&mut self, snapshot: &Snapshot) {
+    pub(super) fn update_has_had_members(&mut self, snapshot: &Snapshot) {
         self.has_had_members |= !snapshot.owners.is_empty();
     }
 
@@ -297,12 +297,12 @@ impl Observer {
         self.has_had_members
     }
 
-    pub(super) fn record_plan(&mut self, up_to_date: u32, awaits_member: bool) {
-        (self.up_to_date, self.awaits_member) = (up_to_date, awaits_member);
+    pub(super) fn set_plan_summary(&mut self, up_to_date: u32, awaits_redeploy: bool) {
+        (self.up_to_date, self.awaits_redeploy) = (up_to_date, awaits_redeploy);
     }
 
-    pub(super) const fn awaits_member(&self) -> bool {
-        self.awaits_member
+    pub(super) const fn awaits_redeploy(&self) -> bool {
+        self.awaits_redeploy
     }
 
     pub(super) const fn last_status(&self) -> &Look {

@@ -7,13 +7,13 @@ use lifecycle_core::Erase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use sdk_transport::{Error, ErrorKind};
 
-use super::codes::{NOT_MENTIONED, NOT_SERVICED};
 use super::context::Context;
 use super::desired::PoolsFile;
-use super::execute::testing::{list_test_scripts, unknown_tests};
+use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
+use super::execute::hardware_tests::{list_test_scripts, unknown_test_names};
 use super::observe::read_snapshot;
 use super::scale::resolve_sizes;
-use super::service::preflight::check_repair_tests;
+use super::servicing::preflight::check_repair_tests;
 use super::snapshot::{Snapshot, paused_error};
 use super::store::annotations::pause_tag;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
@@ -32,11 +32,11 @@ pub(super) async fn check_preconditions(
     file: &PoolsFile,
 ) -> Result<Snapshot, Error> {
     let name = &file.document.name;
-    check_region(ctx, &file.document).await?;
+    check_maas_support(ctx, &file.document).await?;
     let snapshot = read_snapshot(ctx, name, None).await?;
-    snapshot.check_pause()?;
+    snapshot.check_not_paused()?;
     if snapshot.owners.is_empty() {
-        check_pause_tag(ctx, name).await?;
+        check_not_paused_by_tag(ctx, name).await?;
     }
     Ok(snapshot)
 }
@@ -93,9 +93,12 @@ pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Ve
 /// # Errors
 /// [`Refused`](ErrorKind::Refused) for an unsupported setting. [`Forbidden`](ErrorKind::Forbidden) if a setting
 /// requires an administrator.
-pub(super) async fn check_region(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+pub(super) async fn check_maas_support(
+    ctx: &Context,
+    document: &PoolsDocument,
+) -> Result<(), Error> {
     check_erase_settings(ctx, document).await?;
-    check_in_memory(ctx, document).await?;
+    check_ephemeral_deploy(ctx, document).await?;
     check_test_scripts(ctx, document).await?;
     check_repair_tests(ctx, document).await?;
     check_admin_rights(ctx, document).await
@@ -112,12 +115,12 @@ fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
     used.next().map(|(field, _)| field)
 }
 
-/// Runs [`check_region`] for a preview, which reports a refusal as a blocker.
-pub(super) async fn region_blocker(
+/// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
+pub(super) async fn maas_support_blocker(
     ctx: &Context,
     document: &PoolsDocument,
 ) -> Result<Option<Problem>, Error> {
-    match check_region(ctx, document).await {
+    match check_maas_support(ctx, document).await {
         Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
             Ok(Some(Problem::from_error(&error)))
         }
@@ -125,7 +128,7 @@ pub(super) async fn region_blocker(
     }
 }
 
-async fn check_in_memory(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+async fn check_ephemeral_deploy(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
     let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
         return Ok(());
     };
@@ -142,7 +145,7 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
     }
     // The region erases the disks of every released machine.
     if let Some(pool) = preserving {
-        return Err(erases_preserved_disks_error(&pool.name));
+        return Err(erase_conflict_error(&pool.name));
     }
     let version = ctx.maas.version().await?.major_minor();
     // Before MAAS 3.5, the options of a release request took precedence over these settings.
@@ -182,7 +185,7 @@ pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
     Ok(configuration.get(ERASE_ON_RELEASE_SETTING).await? != false)
 }
 
-pub(super) fn erases_preserved_disks_error(pool: &str) -> Error {
+pub(super) fn erase_conflict_error(pool: &str) -> Error {
     let message =
         format!("MAAS erases the disks of every released machine, also those that {pool} keeps");
     Error::refused("E_UNSUPPORTED", message).with_hint(format!(
@@ -195,7 +198,7 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
     let tests = |pool: &&MachinePool| !pool.tests.is_empty();
     for pool in document.pools.iter().filter(tests) {
         let scripts = list_test_scripts(ctx, &pool.tests).await?;
-        if let Some(test) = unknown_tests(&pool.tests, &scripts).next() {
+        if let Some(test) = unknown_test_names(&pool.tests, &scripts).next() {
             let message = format!(
                 "MAAS has no testing script {test}, which machines of {} are to pass",
                 pool.name
@@ -215,8 +218,7 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
     Ok(())
 }
 
-/// Fails if pools without machines are paused.
-pub(super) async fn check_pause_tag(ctx: &Context, name: &str) -> Result<(), Error> {
+pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result<(), Error> {
     match ctx.maas.tags().get(&pause_tag(name)).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         Err(error) => Err(error),

@@ -10,20 +10,22 @@ use lifecycle_core::{
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped, write_line};
 
-use super::codes::LEFT_ALONE;
 use super::context::Context;
 use super::desired::PoolsFile;
-use super::engine_input::build_world;
-use super::execute::testing::test_duration_warning;
-use super::guard::{is_in_service, released_ids, with_affected_machines, with_allocations};
-use super::losses::without_repairs;
+use super::engine_input::build_engine_input;
+use super::error_codes::LEFT_ALONE;
+use super::execute::hardware_tests::test_duration_warning;
+use super::guard::{add_allocations_to_plan, add_machines_to_plan, ids_to_release, is_in_service};
 use super::nodes::check_cluster_access;
 use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
-use super::observe::{add_missed_members, read_snapshot};
-use super::preflight::{missing_images, region_blocker, resolve_document, unlisted_pools_problem};
+use super::observe::{add_just_allocated_members, read_snapshot};
+use super::preflight::{
+    maas_support_blocker, missing_images, resolve_document, unlisted_pools_problem,
+};
+use super::reconcile_state::ReconcileState;
+use super::release_limit::plan_without_repairs;
+use super::same_machine::{check_preserved_disks, pin_tagged_machines, reallocation_race_risk};
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
-use super::sticky::{check_preserved_disks, redeployment_risk, reserve_members};
 use super::store::annotations::{BY, CREATED, parse_timestamp};
 use super::store::lease::ControllerId;
 use super::store::ownership::RELEASE_STATUSES;
@@ -74,11 +76,11 @@ impl PoolsPreview {
         match (self.feasible, self.steps.is_empty()) {
             (false, _) => format!("{name} cannot be made like this"),
             (true, true) => format!("{name} is as described"),
-            (true, false) => self.describe_turnover(&Turnover::from_plan(&self.plan)),
+            (true, false) => self.describe_machine_changes(&Turnover::from_plan(&self.plan)),
         }
     }
 
-    fn describe_turnover(&self, turnover: &Turnover) -> String {
+    fn describe_machine_changes(&self, turnover: &Turnover) -> String {
         let name = &self.name;
         let replaced = turnover.replaced().min(self.releases.len());
         let released = self.releases.len() - replaced;
@@ -156,11 +158,11 @@ pub(super) fn preview_with_options<'a>(
         let texts = file.user_data()?;
         let missing = missing_images(ctx, file).await?;
         let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
-        add_missed_members(ctx, &file.document, &mut snapshot).await?;
-        let mut snapshot = snapshot.or_foreign();
+        add_just_allocated_members(ctx, &file.document, &mut snapshot).await?;
+        let mut snapshot = snapshot.or_any_owner();
         let no_access = check_cluster_access(file, &mut snapshot).await?;
-        let foreign = snapshot.owner_blocker();
-        let unsupported = region_blocker(ctx, &file.document).await?;
+        let foreign = snapshot.other_owner_blocker();
+        let unsupported = maas_support_blocker(ctx, &file.document).await?;
         let before = snapshot.to_status(None);
         let mut state = ReconcileState::default();
         let recovery = &mut state.recovery;
@@ -170,14 +172,16 @@ pub(super) fn preview_with_options<'a>(
         snapshot.mark_wrong_images_outdated(&file.document);
         state.memory.load(&snapshot);
         let (document, candidates) = (&file.document, &mut state.candidates);
-        candidates.refresh(ctx, document, &spec, &snapshot).await?;
-        let mut world = build_world(&snapshot, ctx, spec, &state);
+        candidates
+            .load_deploy_facts(ctx, document, &spec, &snapshot)
+            .await?;
+        let mut world = build_engine_input(&snapshot, ctx, spec, &state);
         // A pool with too few machines of its own will allocate others later.
-        reserve_members(document, &mut world, false);
-        state.candidates.restrict(document, &snapshot, &mut world);
+        pin_tagged_machines(document, &mut world, false);
+        state.candidates.hide_unfit(document, &snapshot, &mut world);
         let mut plan = preview(&world, None, &options);
         let decision = decide(&world);
-        let released = released_ids(plan.steps.iter().flat_map(|step| &step.actions));
+        let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
         let machines = before.machines.iter();
         let machines = machines.filter(|it| released.contains(&*it.system_id));
         let mut releases: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
@@ -186,10 +190,10 @@ pub(super) fn preview_with_options<'a>(
         let name = &file.document.name;
         let agreement = Agreement::new(Purpose::Apply, name, ctx.endpoints(), document);
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
-        let agreement = with_affected_machines(agreement, &snapshot, is_released);
-        let agreement = with_allocations(agreement, &plan);
-        let mut warnings: Vec<Problem> = snapshot.unassigned_warnings().collect();
-        warnings.extend(snapshot.foreign_warnings());
+        let agreement = add_machines_to_plan(agreement, &snapshot, is_released);
+        let agreement = add_allocations_to_plan(agreement, &plan);
+        let mut warnings: Vec<Problem> = snapshot.unknown_pool_warnings().collect();
+        warnings.extend(snapshot.other_user_warnings());
         warnings.extend(skipped_machine_warnings(&decision));
         warnings.extend(test_duration_warning(&file.document, &plan));
         let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
@@ -202,7 +206,7 @@ pub(super) fn preview_with_options<'a>(
         warnings.extend(unmanaged_pods_warning(&snapshot, &releases).await?);
         warnings.extend(drain_permission_warnings(&snapshot, &releases).await?);
         // An empty plan releases no machine, so it has no such risk.
-        let risk = redeployment_risk(&file.document);
+        let risk = reallocation_race_risk(&file.document);
         plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
         let hostnames = snapshot.machines.iter();
         let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
@@ -221,10 +225,10 @@ pub(super) fn preview_with_options<'a>(
         let missing = missing.chain(foreign).chain(unusable);
         let missing = missing.chain(unlisted_pools_problem(file, &snapshot));
         let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
-        state.candidates.explain_blockers(&mut blockers);
+        state.candidates.add_unusable_reasons(&mut blockers);
         let feasible = plan.feasible && blockers.is_empty();
         let in_use = count(snapshot.member_machines().filter(|it| is_in_service(it)));
-        let limited = without_repairs(&agreement, &snapshot);
+        let limited = plan_without_repairs(&agreement, &snapshot);
         let max_lost = file.document.max_lost;
         warnings.extend(ctx.limits.limit_warning(Some(&limited), in_use, max_lost));
         Ok(PoolsPreview {
@@ -307,7 +311,7 @@ mod tests {
 
     use super::*;
 
-    fn step(number: u32, actions: Vec<Action>) -> Step {
+    fn plan_step(number: u32, actions: Vec<Action>) -> Step {
         Step {
             at_ms: i64::from(number) * 60_000,
             actions,
@@ -316,7 +320,7 @@ mod tests {
     }
 
     /// Returns the preview of a rolling update that replaces every machine.
-    fn rollout_preview(machines: u32, at_a_time: u32) -> PoolsPreview {
+    fn rolling_update_preview(machines: u32, at_a_time: u32) -> PoolsPreview {
         let of_pool = |number: u32, verb| Action::new("lab", "workers", &number.to_string(), verb);
         let deploy = |number: u32| {
             let verb = Verb::Deploy {
@@ -338,8 +342,8 @@ mod tests {
         let steps = rounds.flat_map(|first| {
             let numbers = first..first + at_a_time;
             [
-                step(2 * first, numbers.clone().map(deploy).collect()),
-                step(2 * first + 1, numbers.map(release).collect()),
+                plan_step(2 * first, numbers.clone().map(deploy).collect()),
+                plan_step(2 * first + 1, numbers.map(release).collect()),
             ]
         });
         let plan = Plan {
@@ -369,8 +373,8 @@ mod tests {
     }
 
     #[test]
-    fn preview_of_300_machines_is_abbreviated() {
-        let preview = rollout_preview(300, 1);
+    fn preview_of_300_machines_truncates_its_lists() {
+        let preview = rolling_update_preview(300, 1);
         let ten = &preview.releases[..10].join(", ");
         let others = &preview.warnings[1..11];
         let others = others
@@ -407,7 +411,7 @@ mod tests {
                 "20 of 20 machines of lab will be replaced, 5 at a time; ",
             ),
         ] {
-            let text = rollout_preview(machines, at_a_time).to_string();
+            let text = rolling_update_preview(machines, at_a_time).to_string();
             assert!(text.starts_with(expected), "{text}");
             assert_eq!(
                 text.contains("`max_parallel`"),

@@ -28,14 +28,13 @@ pub(super) struct Readiness {
 }
 
 impl Readiness {
-    /// Whether an unready machine still has time to become ready.
-    pub(super) fn is_waiting(&self, now: Millis) -> bool {
+    pub(super) fn has_machine_within_timeout(&self, now: Millis) -> bool {
         self.unready.values().any(|it| !it.is_overdue(now))
     }
 
     /// Runs the ready checks, and returns the deployed machines that are not ready. `repairs` is not changed: it is
     /// borrowed mutably because it is not `Sync`.
-    pub(super) async fn check_members(
+    pub(super) async fn find_unready_members(
         &mut self,
         tick: Tick<'_>,
         hooks: &mut HookRuns,
@@ -43,7 +42,7 @@ impl Readiness {
     ) -> BTreeMap<String, Unready> {
         let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
         let deployed = snapshot.members().filter_map(|(machine, owner)| {
-            let template = desired.template_for(owner)?;
+            let template = desired.pool_template(owner)?;
             let has_joined = machine.workload_annotations.contains_key(JOINED);
             let machine = is_running(machine).then(|| snapshot.to_node_status(machine, owner))?;
             Some((machine, template, has_joined))
@@ -66,7 +65,7 @@ impl Readiness {
                 let ready = &template.ready;
                 let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
                 // If the pool has a repair policy, that policy decides when the machine is replaced.
-                let is_repaired = repairs.manages_pool(&machine.pool);
+                let is_repaired = repairs.has_policy_for(&machine.pool);
                 let is_redeploying = repairs.is_redeploying(&machine.uid);
                 let within_s = match is_redeploying {
                     true => 0,
@@ -76,7 +75,7 @@ impl Readiness {
                     reason,
                     since_ms: previous.map_or(snapshot.at_ms, |previous| previous.since_ms),
                     within_ms: Millis::from(within_s) * 1000,
-                    on_timeout: match (replace_after_s, &template.sticky_tag) {
+                    on_timeout: match (replace_after_s, &template.pool_tag) {
                         (None, _) => TimeoutAction::Keep,
                         _ if is_repaired && !is_redeploying => TimeoutAction::Keep,
                         (Some(_), Some(_)) => TimeoutAction::Redeploy,
@@ -89,7 +88,7 @@ impl Readiness {
                     continue;
                 }
                 let reason = format!("{} has not gone through", Hook::AfterDeploy);
-                Unready::pending(reason, snapshot.at_ms)
+                Unready::without_timeout(reason, snapshot.at_ms)
             };
             unready.insert(machine.uid, state);
         }
@@ -120,7 +119,7 @@ pub(super) async fn run_hook(
         }
     }
     let node = snapshot.to_node_status(machine, owner);
-    runs.ensure_succeeded(hook, &ctx.hooks, &node, report)
+    runs.start_unless_succeeded(hook, &ctx.hooks, &node, report)
 }
 
 /// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
@@ -165,21 +164,20 @@ pub(super) async fn unready_reason_for(
     if snapshot.shows_foreign {
         return None;
     }
-    let port = desired.template_for(owner).and_then(|it| it.ready.port);
+    let port = desired.pool_template(owner).and_then(|it| it.ready.port);
     let reason = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
     let workers = snapshot.workers.as_ref();
     reason.or_else(|| workers?.not_ready_reason(&machine.system_id))
 }
 
-/// Whether a port, a Node or a hook can show that this machine has booted.
-pub(super) fn has_ready_signal(
+pub(super) fn has_readiness_check(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,
     system_id: &str,
 ) -> bool {
     let owner = snapshot.owners.get(system_id);
-    let template = owner.and_then(|owner| desired.template_for(owner));
+    let template = owner.and_then(|owner| desired.pool_template(owner));
     let has_port = template.is_some_and(|template| template.ready.port.is_some());
-    has_port || snapshot.workers.is_some() || ctx.hooks.has(Hook::IsReady)
+    has_port || snapshot.workers.is_some() || ctx.hooks.is_registered(Hook::IsReady)
 }

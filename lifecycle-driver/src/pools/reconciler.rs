@@ -6,23 +6,23 @@ use lifecycle_core::{Decision, Millis, State, World, decide, ms_of};
 use maas_client::NodeStatus;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
-use super::codes::STUCK;
-use super::context::{Context, may_succeed_later};
+use super::context::{Context, is_worth_retrying};
 use super::desired::DesiredState;
-use super::engine_input::{build_world, spec_for_repair};
+use super::engine_input::{build_engine_input, repair_only_spec};
+use super::error_codes::STUCK;
 use super::execute::Executor;
-use super::execute::release::{drop_lease, release_own_allocations, renew_leases};
+use super::execute::release::{drop_drain_lease, release_own_allocations, renew_drain_leases};
 use super::guard::Guard;
-use super::losses::Losses;
 use super::observe::Tick;
+use super::reconcile_state::ReconcileState;
+use super::release_limit::ReleaseLimiter;
 use super::repair::state::Repairs;
+use super::same_machine::{is_member_being_released, pin_tagged_machines};
 use super::scale::{apply_size_overrides, save_size_overrides};
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
-use super::sticky::{is_member_returning, reserve_members};
-use super::store::annotations::to_holder;
-use super::store::lease::find_foreign_releases;
-use super::user_data::skip_unusable_replacements;
+use super::store::annotations::to_resource_holder;
+use super::store::lease::find_releases_by_others;
+use super::user_data::skip_bad_user_data_actions;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::count;
 use crate::{Look, Resource, WatchOptions};
@@ -60,8 +60,8 @@ impl TickPlan {
         })
     }
 
-    pub(super) fn take_refusal(&mut self, losses: &mut Losses) -> Option<Error> {
-        losses.take_refusal().or(self.user_data_error.take())
+    pub(super) fn take_blocker(&mut self, limiter: &mut ReleaseLimiter) -> Option<Error> {
+        limiter.take_blocker().or(self.user_data_error.take())
     }
 }
 
@@ -72,11 +72,11 @@ pub(super) async fn prepare_tick(
     state: &mut ReconcileState,
     report: &Reporter,
 ) {
-    state.lease.set_fingerprint(&desired.fingerprint);
+    state.lease.set_document_hash(&desired.fingerprint);
     state.repairs.load_policies(desired);
-    for system_id in state.hooks.take_refused() {
+    for system_id in state.hooks.take_blocked_releases() {
         // If this fails, the engine checks again whether the machine may be released.
-        drop(drop_lease(ctx, &system_id, &mut state.lease, report).await);
+        drop(drop_drain_lease(ctx, &system_id, &mut state.lease, report).await);
     }
 }
 
@@ -96,7 +96,7 @@ async fn normalize_snapshot(
             snapshot.assume_up_to_date(&desired.spec);
         }
     }
-    state.lease.track_unannotated(snapshot);
+    state.lease.track_unannotated_machines(snapshot);
     Ok(())
 }
 
@@ -109,43 +109,48 @@ pub(super) async fn sync_tick(
     report: &Reporter,
 ) -> Result<(), Error> {
     Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
-    state.observer.track_membership(snapshot);
+    state.observer.update_has_had_members(snapshot);
     for warning in snapshot.foreign.warnings(&snapshot.name) {
         state.reported.warn(warning, report);
     }
     if desired.document.is_some() {
-        snapshot.check_pause()?;
-        for warning in snapshot.unassigned_warnings() {
+        snapshot.check_not_paused()?;
+        for warning in snapshot.unknown_pool_warnings() {
             state.reported.warn(warning, report);
         }
     }
     // This read follows the recovery, which determines the members.
-    let mut departed = state.observer.take_departed(snapshot);
-    departed.retain(|(id, _)| !state.releases.take_released(id));
-    let releases = Box::pin(find_foreign_releases(ctx, snapshot, departed)).await?;
+    let mut departed = state.observer.take_departed_machines(snapshot);
+    departed.retain(|(id, _)| !state.releases.forget_released_machine(id));
+    let releases = Box::pin(find_releases_by_others(ctx, snapshot, departed)).await?;
     let lease = &mut state.lease;
     lease.detect_other_controllers(desired, snapshot, releases, report)?;
     let tick = Tick::new(ctx, desired, snapshot, report);
-    Box::pin(renew_leases(tick, lease)).await?;
+    Box::pin(renew_drain_leases(tick, lease)).await?;
     state.memory.load(snapshot);
     // The remaining reads follow the renewal, because ready checks can be slow and must not delay it.
-    Box::pin(check_health(ctx, desired, snapshot, state, report)).await?;
+    Box::pin(observe_readiness(ctx, desired, snapshot, state, report)).await?;
     let is_member = |id: &str| snapshot.owners.contains_key(id);
-    state.hooks.retain(is_member);
-    state.candidates.retain(is_member);
-    state.releases.retain(is_member);
+    state.hooks.forget_departed(is_member);
+    state.candidates.forget_departed(is_member);
+    state.releases.forget_departed(is_member);
     state.memory.load_provisioned_time(snapshot);
     if let Some(document) = &desired.document {
         let (mut spec, repairs) = (desired.spec.clone(), &state.repairs);
         spec.workers
-            .retain(|pool| repairs.covers_pool(Some(&pool.id)));
-        Box::pin(state.candidates.refresh(ctx, document, &spec, snapshot)).await?;
+            .retain(|pool| repairs.is_pool_in_scope(Some(&pool.id)));
+        Box::pin(
+            state
+                .candidates
+                .load_deploy_facts(ctx, document, &spec, snapshot),
+        )
+        .await?;
     }
     Ok(())
 }
 
 /// Adds the Kubernetes Nodes and the results of ready checks to a snapshot. Reads MAAS again if that took long.
-async fn check_health(
+async fn observe_readiness(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -155,12 +160,12 @@ async fn check_health(
     let started_ms = report.now_ms();
     let (drains, readiness) = (&mut state.drains, &mut state.readiness);
     let tick = Tick::new(ctx, desired, snapshot, report);
-    snapshot.workers = drains.observe_workers(tick, &mut state.reported).await?;
+    snapshot.workers = drains.observe_nodes(tick, &mut state.reported).await?;
     let tick = Tick::new(ctx, desired, snapshot, report);
-    let checks = readiness.check_members(tick, &mut state.hooks, &mut state.repairs);
+    let checks = readiness.find_unready_members(tick, &mut state.hooks, &mut state.repairs);
     snapshot.unready = checks.await;
     if report.now_ms() - started_ms > STALE_SNAPSHOT_MS {
-        let fresh = Box::pin(state.observer.read(ctx, desired)).await?;
+        let fresh = Box::pin(state.observer.read_snapshot(ctx, desired)).await?;
         let stale = std::mem::replace(snapshot, fresh);
         Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
         let checked = stale.running_ids();
@@ -181,26 +186,27 @@ pub(super) fn plan_tick(
 ) -> Box<TickPlan> {
     let (document, is_repair_only) = (desired.document.as_ref(), state.repairs.is_repair_only());
     let spec = match is_repair_only {
-        true => spec_for_repair(desired, &snapshot),
+        true => repair_only_spec(desired, &snapshot),
         false => desired.spec.clone(),
     };
-    let mut world = build_world(&snapshot, ctx, spec, state);
-    state.repairs.hide_uncovered_pools(&mut world);
+    let mut world = build_engine_input(&snapshot, ctx, spec, state);
+    state.repairs.hide_out_of_scope_pools(&mut world);
     if let Some(document) = document {
-        reserve_members(document, &mut world, true);
-        state.candidates.restrict(document, &snapshot, &mut world);
+        pin_tagged_machines(document, &mut world, true);
+        state.candidates.hide_unfit(document, &snapshot, &mut world);
     }
     let up_to_date = count(world.observed.nodes.iter().filter(|node| {
         let pool = desired.spec.pool(&node.pool);
         node.ready.is_true() && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
     }));
-    let losses = &mut state.losses;
+    let limiter = &mut state.limiter;
     let decision = match is_repair_only {
         true => decide(&world),
-        false => losses.decide(&ctx.limits, desired, &snapshot, &mut world),
+        false => limiter.plan_within_limit(&ctx.limits, desired, &snapshot, &mut world),
     };
-    let awaits_member = document.is_some_and(|it| is_member_returning(it, &snapshot, &decision));
-    state.observer.record_plan(up_to_date, awaits_member);
+    let awaits_redeploy =
+        document.is_some_and(|it| is_member_being_released(it, &snapshot, &decision));
+    state.observer.set_plan_summary(up_to_date, awaits_redeploy);
     state.memory.update(&decision);
     let cluster = decision.status.clusters.get(&desired.spec.id);
     let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
@@ -209,10 +215,11 @@ pub(super) fn plan_tick(
         Some(_) => is_running && is_settled(&snapshot, state),
         None => status.machines.is_empty(),
     };
-    let is_done = is_reached && !state.losses.is_exceeded();
+    let is_done = is_reached && !state.limiter.is_exceeded();
     let is_busy = || {
         let mut machines = snapshot.member_machines();
-        state.is_waiting(ctx, snapshot.at_ms) || machines.any(|it| is_transitional(it.status))
+        state.has_pending_work(ctx, snapshot.at_ms)
+            || machines.any(|it| is_transitional_status(it.status))
     };
     let has_changed = !status.changes(state.observer.last_status()).is_empty();
     Box::new(TickPlan {
@@ -230,13 +237,13 @@ pub(super) fn plan_tick(
 /// Whether all members are ready, and no hook, repair or Node deletion is outstanding.
 fn is_settled(snapshot: &Snapshot, state: &ReconcileState) -> bool {
     let is_ready = snapshot.members().all(|(machine, owner)| {
-        !state.repairs.covers_pool(owner.pool.as_ref())
+        !state.repairs.is_pool_in_scope(owner.pool.as_ref())
             || snapshot.is_in_maintenance(machine)
             || snapshot.to_node_status(machine, owner).ready
     });
     is_ready
-        && !state.hooks.is_waiting(snapshot.at_ms)
-        && !snapshot.has_leftover_nodes()
+        && !state.hooks.has_pending_hooks(snapshot.at_ms)
+        && !snapshot.has_orphaned_nodes()
         && state.repairs.is_done()
 }
 
@@ -253,7 +260,8 @@ pub(super) async fn persist_tick(
     // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
     for (machine, owner) in plan.snapshot.members().filter(|_| !ctx.is_continuous()) {
         let id = Some(machine.system_id.clone());
-        let resource = Resource::machine(&machine.hostname, id).with_holder(to_holder(owner));
+        let resource =
+            Resource::machine(&machine.hostname, id).with_holder(to_resource_holder(owner));
         report.update_created(|created| created.put(resource.clone()));
     }
     state.observer.report_changes(&plan.status, report);
@@ -271,12 +279,12 @@ pub(super) async fn execute_tick(
     let (snapshot, decision) = (&plan.snapshot, &mut plan.decision);
     let tick = Tick::new(ctx, desired, snapshot, report);
     if desired.document.is_some() {
-        Box::pin(Executor::new(tick, state).maintain_members()).await?;
+        Box::pin(Executor::new(tick, state).repair_and_retire_members()).await?;
     }
-    let (overrun, actions) = (&mut state.overrun, &mut decision.actions);
-    overrun.filter_actions(actions, Guard::new(ctx), snapshot, &desired.spec);
+    let (drift, actions) = (&mut state.drift, &mut decision.actions);
+    drift.drop_unapproved_actions(actions, Guard::new(ctx), snapshot, &desired.spec);
     if state.repairs.is_repair_only() {
-        plan.user_data_error = skip_unusable_replacements(desired, actions);
+        plan.user_data_error = skip_bad_user_data_actions(desired, actions);
     }
     if !plan.is_done {
         let mut executor = Executor::new(tick, state);
@@ -296,18 +304,18 @@ pub(super) async fn sleep_until_next_tick(
     report: &Reporter,
 ) {
     // Any MAAS user can allocate a returning machine as soon as it is Ready, so check for that often.
-    let awaits_member = state.observer.awaits_member();
-    let checks = match awaits_member {
+    let awaits_redeploy = state.observer.awaits_redeploy();
+    let checks = match awaits_redeploy {
         true => EVENT_CHECKS_PER_INTERVAL,
         false => 1,
     };
     for _ in 0..MAX_QUIET_INTERVALS {
-        let must_poll = !is_waiting_for_maas || state.is_waiting(ctx, report.now_ms());
+        let must_poll = !is_waiting_for_maas || state.has_pending_work(ctx, report.now_ms());
         for _ in 0..checks {
             let sleep = ctx.clock.sleep(ctx.watch.poll_interval() / checks);
-            let sleep = state.repairs.run_during(sleep);
-            state.hooks.run_during(sleep, report).await;
-            if must_poll && !awaits_member {
+            let sleep = state.repairs.poll_while_idle(sleep);
+            state.hooks.poll_while_idle(sleep, report).await;
+            if must_poll && !awaits_redeploy {
                 return;
             }
             let changed = state.observer.poll_events(&ctx.maas).await;
@@ -346,7 +354,7 @@ impl<'a> PoolsReconciler<'a> {
     pub(super) async fn run(mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
         let (ctx, desired) = (self.ctx, self.desired);
         let outcome = Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await;
-        if outcome.is_err() && self.state.lease.is_deleted_by_other() {
+        if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
             let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
             let repairs = &mut self.state.repairs;
             let cleanup = release_own_allocations(ctx, desired, lease, releases, repairs, report);
@@ -380,7 +388,7 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 
     async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        let snapshot = self.state.observer.read(self.ctx, self.desired);
+        let snapshot = self.state.observer.read_snapshot(self.ctx, self.desired);
         Box::pin(snapshot).await.map(Box::new)
     }
 
@@ -423,9 +431,9 @@ impl Reconciler for PoolsReconciler<'_> {
         Box::pin(execute_tick(ctx, desired, &mut plan, state, report)).await?;
         // A repair would wait forever for a replacement that cannot be deployed.
         let is_blocked = plan.user_data_error.is_some() && !state.repairs.has_running_steps();
-        let overrun = state.overrun.to_error(&desired.spec.id);
-        let refusal = overrun.or_else(|| plan.take_refusal(&mut state.losses));
-        if let Some(error) = refusal.filter(|_| is_blocked || !plan.is_progressing) {
+        let drift = state.drift.to_error(&desired.spec.id);
+        let error = drift.or_else(|| plan.take_blocker(&mut state.limiter));
+        if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {
             return Err(error);
         }
         let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
@@ -439,7 +447,7 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 
     fn is_transient(&self, error: &Error) -> bool {
-        may_succeed_later(error)
+        is_worth_retrying(error)
     }
 
     async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
@@ -459,8 +467,7 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 }
 
-/// Whether MAAS moves a machine out of this status without any request.
-fn is_transitional(status: NodeStatus) -> bool {
+fn is_transitional_status(status: NodeStatus) -> bool {
     matches!(
         status,
         NodeStatus::Commissioning

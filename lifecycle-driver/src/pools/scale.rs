@@ -8,12 +8,12 @@ use lifecycle_core::spec::PoolsDocument;
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
-use super::context::{Context, may_succeed_later};
+use super::context::{Context, is_worth_retrying};
 use super::desired::{DesiredState, DocumentSizes, PoolsFile};
 use super::observe::{read_snapshot, read_snapshot_and_warn};
 use super::snapshot::Snapshot;
 use super::store::annotations::SIZES;
-use super::store::{annotate_all, annotate_if_owned};
+use super::store::{annotate_if_owned, annotate_machines};
 
 /// The bounds of a pool, and the size that `scale` has set.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
@@ -105,16 +105,15 @@ pub(super) async fn write_size_override(
         }
         Some(entry) => (entry.size, entry.at_ms) = (Some(size), now),
     }
-    let targets = snapshot.annotatable("nothing is scaled")?;
+    let targets = snapshot.annotatable_members("nothing is scaled")?;
     let updates = [(SIZES, format_overrides(&sizes))];
-    if annotate_all(ctx, &targets, &updates).await? {
+    if annotate_machines(ctx, &targets, &updates).await? {
         return Ok(pool);
     }
     let message = format!("no machine of {name} stays on which the size could be noted");
     Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply its document first"))
 }
 
-/// Returns the document with the sizes that `scale` has set.
 pub(super) async fn resolve_sizes<'a>(
     ctx: &Context,
     file: Cow<'a, PoolsFile>,
@@ -157,12 +156,12 @@ pub(super) async fn save_size_overrides(
         Some((pool.name.clone(), unchanged.unwrap_or(changed)))
     });
     let wanted = format_overrides(&wanted.collect());
-    for machine in snapshot.stable_members() {
+    for machine in snapshot.writable_members() {
         let stored = machine.workload_annotations.get(SIZES);
         if stored.map_or("", |text| text) != wanted {
             let updates = vec![(SIZES, wanted.clone())];
             match annotate_if_owned(ctx, snapshot, machine, updates).await {
-                Err(error) if !may_succeed_later(&error) => return Err(error),
+                Err(error) if !is_worth_retrying(&error) => return Err(error),
                 _ => {}
             }
         }

@@ -8,17 +8,17 @@ use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::addresses;
-use super::codes::UNCLEAR_MACHINE;
 use super::context::Context;
+use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
-use super::service::annotation::is_being_serviced;
+use super::servicing::annotation::is_being_serviced;
 use super::store::annotations::{
     CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
     parse_timestamp,
 };
 use super::store::ownership::{
-    Caller, ForeignMachines, check_unlocked, claimed_owner, deduplicate_node_names, has_left_pool,
-    is_in_use, is_running, is_stable_member, runs_other_image,
+    Caller, ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names,
+    has_left_pool, is_in_use, is_running, is_writable_and_staying, runs_other_image,
 };
 use crate::cluster_manager::ManagedWorkers;
 use crate::inventory::to_engine_status;
@@ -44,26 +44,25 @@ pub(super) struct Snapshot {
     pub(super) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. They are never changed.
     pub(super) foreign: ForeignMachines,
-    /// Whether the foreign machines are shown as members: see [`Snapshot::or_foreign`].
+    /// Whether the foreign machines are shown as members: see [`Snapshot::or_any_owner`].
     pub(super) shows_foreign: bool,
     maintenance_tag: String,
 }
 
 impl Snapshot {
     /// For read-only calls: if the caller owns no member, shows the machines of other users instead.
-    pub(super) fn or_foreign(mut self) -> Self {
-        if self.is_foreign() {
+    pub(super) fn or_any_owner(mut self) -> Self {
+        if self.belongs_to_other_user() {
             self.shows_foreign = true;
             for machine in self.foreign.clone().machines() {
-                self.add_machine(machine.clone(), Some(claimed_owner(&self.name, machine)));
+                self.add_machine(machine.clone(), Some(annotated_owner(&self.name, machine)));
             }
             deduplicate_node_names(&self.machines, &mut self.owners);
         }
         self
     }
 
-    /// Whether other users have machine pools of this name, and the caller has none.
-    fn is_foreign(&self) -> bool {
+    fn belongs_to_other_user(&self) -> bool {
         let has_members = !self.owners.is_empty() || !self.unassigned.is_empty();
         self.shows_foreign || !has_members && !self.foreign.is_empty()
     }
@@ -73,19 +72,19 @@ impl Snapshot {
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) names the machines and their owners. `consequence` says what is not done.
     pub(super) fn check_owner(&self, consequence: &str) -> Result<(), Error> {
-        match self.is_foreign() {
+        match self.belongs_to_other_user() {
             true => Err(self.foreign.forbidden_error(consequence)),
             false => Ok(()),
         }
     }
 
-    pub(super) fn owner_blocker(&self) -> Option<Problem> {
-        let refusal = self.check_owner("nothing of these pools can be changed");
-        refusal.err().as_ref().map(Problem::from_error)
+    pub(super) fn other_owner_blocker(&self) -> Option<Problem> {
+        let checked = self.check_owner("nothing of these pools can be changed");
+        checked.err().as_ref().map(Problem::from_error)
     }
 
-    pub(super) fn foreign_warnings(&self) -> Vec<Problem> {
-        match self.is_foreign() {
+    pub(super) fn other_user_warnings(&self) -> Vec<Problem> {
+        match self.belongs_to_other_user() {
             true => Vec::new(),
             false => self.foreign.warnings(&self.name),
         }
@@ -136,7 +135,7 @@ impl Snapshot {
     }
 
     /// Hides in-use machines whose pool is unknown from the engine, which would release them.
-    pub(super) fn separate_unassigned(&mut self) {
+    pub(super) fn hide_members_without_pool(&mut self) {
         self.machines.retain(|machine| {
             let owner = self.owners.get(&machine.system_id);
             let is_unassigned = is_in_use(machine) && owner.is_some_and(|it| it.pool.is_none());
@@ -150,9 +149,9 @@ impl Snapshot {
     }
 
     /// Sorts machines that have the agent name or annotations of these pools into members and foreign machines.
-    pub(super) fn add_claimed(&mut self, machines: Vec<Machine>, caller: &Caller) {
+    pub(super) fn add_claimed_members(&mut self, machines: Vec<Machine>, caller: &Caller) {
         for machine in machines {
-            let owner = claimed_owner(&self.name, &machine);
+            let owner = annotated_owner(&self.name, &machine);
             // Deploying a machine that is already allocated overwrites its agent name.
             if owner.cluster != self.name || has_left_pool(&machine) {
                 continue;
@@ -195,16 +194,16 @@ impl Snapshot {
         members.filter_map(move |(it, owner)| (owner.pool.as_deref() == Some(pool)).then_some(it))
     }
 
-    pub(super) fn stable_members(&self) -> impl Iterator<Item = &Machine> {
-        self.member_machines().filter(|it| is_stable_member(it))
+    pub(super) fn writable_members(&self) -> impl Iterator<Item = &Machine> {
+        self.member_machines()
+            .filter(|it| is_writable_and_staying(it))
     }
 
     pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
         self.machine(system_id).zip(self.owners.get(system_id))
     }
 
-    /// Returns the timestamps that members have in this annotation.
-    pub(super) fn timestamps(&self, key: &str) -> impl Iterator<Item = Millis> {
+    pub(super) fn annotation_timestamps(&self, key: &str) -> impl Iterator<Item = Millis> {
         self.member_machines()
             .filter_map(move |it| parse_timestamp(&it.workload_annotations, key))
     }
@@ -215,7 +214,7 @@ impl Snapshot {
         found.map(|(machine, _)| machine)
     }
 
-    pub(super) fn target_of(&self, action: &Action) -> Option<&Machine> {
+    pub(super) fn action_target(&self, action: &Action) -> Option<&Machine> {
         match &action.verb {
             Verb::Allocate { system_id, .. }
             | Verb::Deploy { system_id, .. }
@@ -227,8 +226,7 @@ impl Snapshot {
         }
     }
 
-    /// Returns a spec with every pool that has members, each of size 0.
-    pub(super) fn to_empty_spec(&self) -> ClusterSpec {
+    pub(super) fn to_zero_size_spec(&self) -> ClusterSpec {
         let pools = self.members().filter_map(|(_, owner)| owner.pool.as_ref());
         let pools: BTreeSet<&String> = pools.collect();
         let mut spec = ClusterSpec::new(&self.name);
@@ -236,9 +234,8 @@ impl Snapshot {
         spec
     }
 
-    /// Returns the public status, whose state is `Paused` or absent.
     pub(super) fn to_status_with_pause(&self) -> Look {
-        let is_paused = self.check_pause().is_err();
+        let is_paused = self.check_not_paused().is_err();
         self.to_status(is_paused.then(|| "Paused".to_owned()))
     }
 
@@ -316,7 +313,7 @@ impl Snapshot {
         }
     }
 
-    pub(super) fn unassigned_warnings(&self) -> impl Iterator<Item = Problem> {
+    pub(super) fn unknown_pool_warnings(&self) -> impl Iterator<Item = Problem> {
         self.unassigned.values().map(|machine| {
             let (name, hostname, id) = (&self.name, &machine.hostname, &machine.system_id);
             let message = format!(
@@ -327,8 +324,7 @@ impl Snapshot {
         })
     }
 
-    /// Returns when each machine was last readmitted, by system ID.
-    pub(super) fn readmitted(&self) -> BTreeMap<String, Millis> {
+    pub(super) fn readmission_times(&self) -> BTreeMap<String, Millis> {
         let machines = self.member_machines();
         let values = machines.filter_map(|it| it.workload_annotations.get(READMITTED));
         let entries = values.flat_map(|text| text.split(' '));
@@ -344,7 +340,7 @@ impl Snapshot {
     ///
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or foreign. `consequence` says what is not done.
-    pub(super) fn annotatable(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
+    pub(super) fn annotatable_members(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
         self.check_owner(consequence)?;
         let unlocked: Vec<&Machine> = self.member_machines().filter(|it| !it.locked).collect();
         if unlocked.is_empty() {
@@ -353,8 +349,7 @@ impl Snapshot {
         Ok(unlocked)
     }
 
-    /// Fails if a member is in maintenance. Runs before a deletion.
-    pub(super) fn check_maintenance(&self) -> Result<(), Error> {
+    pub(super) fn check_none_in_maintenance(&self) -> Result<(), Error> {
         // `add_machine` gives machines that are being serviced the maintenance tag, but they do not block a deletion.
         let is_serviced = |it: &&Machine| is_being_serviced(&it.workload_annotations);
         let members = self.member_machines().filter(|it| !is_serviced(it));
@@ -363,8 +358,8 @@ impl Snapshot {
         inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
 
-    pub(super) fn check_pause(&self) -> Result<(), Error> {
-        let Some(since) = self.timestamps(PAUSED).next() else {
+    pub(super) fn check_not_paused(&self) -> Result<(), Error> {
+        let Some(since) = self.annotation_timestamps(PAUSED).next() else {
             return Ok(());
         };
         let since = format!(" since {}", moment_text(since));
@@ -384,12 +379,12 @@ impl Snapshot {
         });
         let new: Vec<String> = new.map(|(it, _)| it.system_id.clone()).collect();
         for system_id in new {
-            let unready = Unready::pending("it was not checked yet".to_owned(), self.at_ms);
+            let unready = Unready::without_timeout("it was not checked yet".to_owned(), self.at_ms);
             self.unready.insert(system_id, unready);
         }
     }
 
-    pub(super) fn has_leftover_nodes(&self) -> bool {
+    pub(super) fn has_orphaned_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
             let is_leftover = |it: &Machine| {
                 to_engine_status(it.status).is_returning() && workers.has_node(&it.system_id)
@@ -415,7 +410,7 @@ pub(super) struct Unready {
 
 impl Unready {
     /// Creates the state of a machine that has failed no check, and therefore never times out.
-    pub(super) fn pending(reason: String, since_ms: Millis) -> Self {
+    pub(super) fn without_timeout(reason: String, since_ms: Millis) -> Self {
         Self {
             reason,
             since_ms,
@@ -424,7 +419,7 @@ impl Unready {
         }
     }
 
-    pub(super) fn is_pending(&self) -> bool {
+    pub(super) fn has_no_timeout(&self) -> bool {
         self.within_ms == Millis::MAX
     }
 

@@ -23,14 +23,15 @@ pub(super) fn check_user_data(
             continue;
         };
         let deploys = |verb: &Verb| matches!(verb, Verb::Deploy { .. });
-        let may_deploy = has_action(plan, deploys, &pool.name) || is_unfinished(world, &pool.name);
+        let may_deploy =
+            has_action(plan, deploys, &pool.name) || lacks_up_to_date_machines(world, &pool.name);
         let is_fatal = may_deploy && user_data_error(text).is_some();
         problems.extend(
             user_data_problems(text)
                 .iter()
                 .map(|detail| match is_fatal {
-                    true => located_problem(file, index, detail),
-                    false => located_problem(file, index, detail).into_warning(),
+                    true => problem_with_position(file, index, detail),
+                    false => problem_with_position(file, index, detail).into_warning(),
                 }),
         );
     }
@@ -48,7 +49,7 @@ pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
         .filter(|(_, pool)| pool.size > 0)
         .filter_map(|(index, pool)| {
             let detail = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
-            Some(located_problem(file, index, &detail))
+            Some(problem_with_position(file, index, &detail))
         });
     match &*problems.collect::<Vec<_>>() {
         [] => Ok(()),
@@ -59,7 +60,7 @@ pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
 /// Removes the actions that would replace a machine with one that has unusable user data, and returns the reason.
 ///
 /// This is for repairs, which make no plan first and can still restart machines.
-pub(super) fn skip_unusable_replacements(
+pub(super) fn skip_bad_user_data_actions(
     desired: &DesiredState,
     actions: &mut Vec<Action>,
 ) -> Option<Error> {
@@ -80,23 +81,23 @@ pub(super) fn skip_unusable_replacements(
         let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
         if let Some(detail) = text.and_then(user_data_error) {
             actions.retain(|action| !replaces(action));
-            problems.push(unlocated_problem(&pool.name, index, &detail));
+            problems.push(user_data_problem(&pool.name, index, &detail));
         }
     }
     (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
-fn located_problem(file: &PoolsFile, index: usize, detail: &str) -> Problem {
-    unlocated_problem(&file.document.pools[index].name, index, detail).located(&file.positions)
+fn problem_with_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
+    user_data_problem(&file.document.pools[index].name, index, detail).located(&file.positions)
 }
 
-fn unlocated_problem(pool: &str, index: usize, detail: &str) -> Problem {
+fn user_data_problem(pool: &str, index: usize, detail: &str) -> Problem {
     let message = format!("`user_data` of {pool} {detail}");
     Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
 }
 
 /// Whether a pool lacks up-to-date machines. A watch deploys them later, even if no plan can do so now.
-fn is_unfinished(world: &World, pool: &str) -> bool {
+fn lacks_up_to_date_machines(world: &World, pool: &str) -> bool {
     let mut specs = world.desired.clusters.iter().filter_map(|it| it.pool(pool));
     specs.any(|spec| {
         let nodes = world.observed.nodes.iter().filter(|node| node.pool == pool);

@@ -1,31 +1,35 @@
 //! Executes the engine's actions on MAAS.
 
+pub(super) mod hardware_tests;
 pub(super) mod release;
-pub(super) mod testing;
 
 use lifecycle_core::{Action, Decision, Erase, Millis, RecordField, Verb, World, guard_holds};
 use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use self::release::{begin_drain, cancel_drain, release_machine};
-use self::testing::{describe_test_failure, ensure_tested, failed_initial_tests};
+use self::hardware_tests::{
+    describe_test_failure, ensure_tests_passed, has_failed_predeploy_tests,
+};
+use self::release::{acquire_drain_lease, cancel_drain, release_machine};
 use super::addresses;
 use super::candidates::is_deploy_rejected;
-use super::codes::TESTS_FAILED;
-use super::context::{Context, may_succeed_later};
+use super::context::{Context, is_worth_retrying};
 use super::desired::Template;
+use super::error_codes::TESTS_FAILED;
 use super::guard::Guard;
 use super::hooks::Hook;
 use super::observe::Tick;
 use super::readiness::run_hook;
+use super::reconcile_state::ReconcileState;
 use super::repair::remediation::Remediator;
+use super::same_machine::preserved_disks::{
+    check_disks_unregistered, reregister_disks, unregister_preserved_disks,
+};
+use super::same_machine::{add_to_pool_tag, check_disks_identifiable};
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
-use super::sticky::disks::{check_disks_hidden, hide_preserved_disks, restore_hidden_disks};
-use super::sticky::{add_to_pool_tag, check_redeployable};
 use super::store::annotations::{
-    AGREED, COMPLETE, CREATED, DeploymentRecord, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
-    REVISION, STARTED, TESTED, WORKER, agent_name,
+    COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT, REVISION,
+    SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
 };
 use super::store::lease::is_leased_by_other;
 use super::store::ownership::node_name;
@@ -47,26 +51,25 @@ impl<'a> Executor<'a> {
     }
 
     /// Does the work of each tick that is not an action of the engine.
-    pub(super) async fn maintain_members(&mut self) -> Result<(), Error> {
-        self.retire_failed_machines().await?;
-        Box::pin(self.reserve_released_addresses()).await?;
+    pub(super) async fn repair_and_retire_members(&mut self) -> Result<(), Error> {
+        self.mark_test_failures_broken().await?;
+        Box::pin(self.reserve_lost_member_ips()).await?;
         let (repairs, reported) = (&mut self.state.repairs, &mut self.state.reported);
         Box::pin(Remediator::new(self.tick, repairs, reported).repair_unhealthy()).await
     }
 
-    /// Reserves the addresses that members have lost in a failed test, which may have been started in MAAS itself.
-    async fn reserve_released_addresses(&mut self) -> Result<(), Error> {
+    async fn reserve_lost_member_ips(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let at_risk = snapshot.member_machines().filter(|machine| {
             matches!(
                 machine.status,
                 NodeStatus::Deployed | NodeStatus::FailedTesting
             ) && !machine.locked
-                && !addresses::unprotected(machine).is_empty()
+                && !addresses::unreserved_lost_ips(machine).is_empty()
         });
         for machine in at_risk {
             if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
-                && let Err(error) = addresses::reserve_released(ctx, &now, self.tick.report).await
+                && let Err(error) = addresses::reserve_lost_ips(ctx, &now, self.tick.report).await
             {
                 self.warn(Problem::from_error(&error));
             }
@@ -75,12 +78,12 @@ impl<'a> Executor<'a> {
     }
 
     /// Marks machines broken that failed their tests before deployment, so that no pool allocates them again.
-    pub(super) async fn retire_failed_machines(&mut self) -> Result<(), Error> {
+    pub(super) async fn mark_test_failures_broken(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let members = snapshot.member_machines();
-        for machine in members.filter(|machine| failed_initial_tests(machine)) {
+        for machine in members.filter(|machine| has_failed_predeploy_tests(machine)) {
             let now = reload_if_owned(ctx, snapshot, machine).await?;
-            let Some(now) = now.filter(failed_initial_tests) else {
+            let Some(now) = now.filter(has_failed_predeploy_tests) else {
                 continue;
             };
             let reason = describe_test_failure(ctx, &now).await?;
@@ -107,8 +110,9 @@ impl<'a> Executor<'a> {
         let (snapshot, report) = (self.tick.snapshot, self.tick.report);
         let mut acted = false;
         for action in &decision.actions {
-            let target = snapshot.target_of(action);
-            let has_changed = target.is_some_and(|it| self.state.repairs.is_stale(&it.system_id));
+            let target = snapshot.action_target(action);
+            let has_changed =
+                target.is_some_and(|it| self.state.repairs.changed_since_snapshot(&it.system_id));
             if has_changed || guard_holds(world, action).is_err() {
                 continue;
             }
@@ -119,8 +123,8 @@ impl<'a> Executor<'a> {
                     continue;
                 }
                 let (ctx, now) = (self.tick.ctx, report.now_ms());
-                let is_due = self.state.releases.is_due(system_id, ctx, now);
-                if !is_due || !self.run_before_release(system_id).await {
+                let is_due = self.state.releases.is_attempt_due(system_id, ctx, now);
+                if !is_due || !self.run_before_release_hook(system_id).await {
                     continue;
                 }
             }
@@ -131,7 +135,7 @@ impl<'a> Executor<'a> {
                     }
                     _ => report.announce(message).await,
                 }
-                self.state.overrun.record_action();
+                self.state.drift.mark_action_executed();
                 acted = true;
             }
             // These actions report themselves, because their own checks can still cancel them.
@@ -142,7 +146,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.
-    pub(super) async fn run_before_release(&mut self, system_id: &str) -> bool {
+    pub(super) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
         let snapshot = self.tick.snapshot;
         // The hook is only for machines that have been in use.
         let has_joined = |it: &Machine| it.workload_annotations.contains_key(JOINED);
@@ -156,9 +160,9 @@ impl<'a> Executor<'a> {
     /// Executes one action. An error that another machine or a later tick may resolve becomes a warning.
     pub(super) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
         // Without boxing, the future would contain every action's future and overflow the stack in unoptimised builds.
-        let result = Box::pin(self.dispatch(action)).await;
+        let result = Box::pin(self.dispatch_action(action)).await;
         match result {
-            Err(error) if may_succeed_later(&error) || is_deploy_rejected(&action.verb, &error) => {
+            Err(error) if is_worth_retrying(&error) || is_deploy_rejected(&action.verb, &error) => {
                 if let Verb::Release { system_id, .. } = &action.verb
                     && let Some(machine) = self.tick.snapshot.machine(system_id)
                 {
@@ -171,7 +175,7 @@ impl<'a> Executor<'a> {
                     return Ok(());
                 }
                 if let Verb::Deploy { system_id, .. } = &action.verb {
-                    self.state.candidates.record_refusal(system_id, &error);
+                    self.state.candidates.record_deploy_error(system_id, &error);
                 }
                 self.warn(Problem::from_error(&error));
                 Ok(())
@@ -180,12 +184,12 @@ impl<'a> Executor<'a> {
         }
     }
 
-    async fn dispatch(&mut self, action: &Action) -> Result<(), Error> {
+    async fn dispatch_action(&mut self, action: &Action) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let (tick, templates) = (self.tick, &self.tick.desired.templates);
         let template = action.pool().and_then(|pool| templates.get(pool));
         let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
-        match (&action.verb, snapshot.target_of(action)) {
+        match (&action.verb, snapshot.action_target(action)) {
             (Verb::Allocate { .. }, Some(machine)) => {
                 Box::pin(self.allocate(action, machine, template)).await
             }
@@ -198,10 +202,10 @@ impl<'a> Executor<'a> {
                     field, node, value, ..
                 },
                 _,
-            ) => self.record_timestamp(field, node.as_deref(), *value).await,
+            ) => self.save_timestamp(field, node.as_deref(), *value).await,
             (Verb::Drain { .. }, Some(machine)) => {
-                check_redeployable(ctx, machine, template).await?;
-                begin_drain(tick, lease, machine).await.map(drop)
+                check_disks_identifiable(ctx, machine, template).await?;
+                acquire_drain_lease(tick, lease, machine).await.map(drop)
             }
             (Verb::CancelDrain { .. }, Some(machine)) => {
                 cancel_drain(tick, lease, hooks, machine).await
@@ -232,14 +236,14 @@ impl<'a> Executor<'a> {
         if handle.query_power_state().await? != PowerState::Off {
             return Ok(());
         }
-        addresses::reserve_released(ctx, &now, self.tick.report).await?;
+        addresses::reserve_lost_ips(ctx, &now, self.tick.report).await?;
         let step = format!("switching {} on", now.hostname);
         self.tick.report.announce(step).await;
-        self.state.overrun.record_action();
+        self.state.drift.mark_action_executed();
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
 
-    async fn record_timestamp(
+    async fn save_timestamp(
         &mut self,
         field: &RecordField,
         node: Option<&str>,
@@ -250,7 +254,7 @@ impl<'a> Executor<'a> {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
                     let mut updates = vec![(JOINED, at_ms.to_string())];
-                    updates.extend(addresses::initial_annotation(machine));
+                    updates.extend(addresses::auto_addresses_annotation(machine));
                     if self.tick.desired.kubernetes.is_some() {
                         updates.push((WORKER, "yes".to_owned()));
                     }
@@ -258,7 +262,7 @@ impl<'a> Executor<'a> {
                 }
             }
             RecordField::ProvisionedMs => {
-                self.state.memory.set_provisioned(at_ms);
+                self.state.memory.set_provisioned_time(at_ms);
                 for machine in snapshot.member_machines() {
                     let updates = vec![(COMPLETE, at_ms.to_string())];
                     annotate_if_owned(ctx, snapshot, machine, updates).await?;
@@ -288,9 +292,9 @@ impl<'a> Executor<'a> {
             // Clear the value from an earlier allocation.
             (TESTED, String::new()),
         ];
-        updates.extend(self.state.lease.annotations(report));
-        let agreed = ctx.limits.agreement.as_ref();
-        updates.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
+        updates.extend(self.state.lease.holder_annotations(report));
+        let approved = ctx.limits.agreement.as_ref();
+        updates.extend(approved.map(|approved| (SAVED_PLAN_ID, approved.id.clone())));
         match template.map(|template| template.erase) {
             Some(Erase::Quick) => updates.push((ERASE, "quick".to_owned())),
             Some(Erase::Secure) => updates.push((ERASE, "secure".to_owned())),
@@ -298,7 +302,7 @@ impl<'a> Executor<'a> {
         }
         // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
         let hidden = match template.and_then(Template::preserved_disks) {
-            Some(preserved) => Some(hide_preserved_disks(ctx, system_id, preserved).await?),
+            Some(preserved) => Some(unregister_preserved_disks(ctx, system_id, preserved).await?),
             None => None,
         };
         let agent_name = agent_name(cluster);
@@ -307,14 +311,14 @@ impl<'a> Executor<'a> {
             .agent_name(&*agent_name);
         let allocated = Guard::new(ctx).allocate(&options).await;
         if let Err(error) = allocated
-            && !was_allocated(ctx, system_id, agent_name.clone(), &error).await?
+            && !did_allocation_succeed(ctx, system_id, agent_name.clone(), &error).await?
         {
             return Err(match &hidden {
-                Some(disks) => restore_hidden_disks(ctx, disks, &agent_name, error).await,
+                Some(disks) => reregister_disks(ctx, disks, &agent_name, error).await,
                 None => error,
             });
         }
-        let tag = template.and_then(|template| template.sticky_tag.as_ref());
+        let tag = template.and_then(|template| template.pool_tag.as_ref());
         if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
             updates.push((NEW, "yes".to_owned()));
         }
@@ -336,7 +340,7 @@ impl<'a> Executor<'a> {
         let Some(now) = now.filter(is_allocated) else {
             return Ok(());
         };
-        if !ensure_tested(self.tick, &now, template).await? {
+        if !ensure_tests_passed(self.tick, &now, template).await? {
             return Ok(());
         }
         let step = format!("deploying {}", now.hostname);
@@ -348,7 +352,7 @@ impl<'a> Executor<'a> {
         };
         prepare_deployment(self.tick, &now, template).await?;
         let node = now.workload_annotations.get(NODE_ANNOTATION);
-        let record = DeploymentRecord {
+        let record = DeployComment {
             node: node.cloned().unwrap_or_default(),
             revision: template.revision.clone(),
         };
@@ -365,7 +369,7 @@ impl<'a> Executor<'a> {
 }
 
 /// Whether an allocation with an unknown outcome succeeded. Another user or controller may have been faster.
-async fn was_allocated(
+async fn did_allocation_succeed(
     ctx: &Context,
     system_id: &str,
     agent_name: String,
@@ -379,7 +383,7 @@ async fn was_allocated(
         .agent_name([agent_name]);
     let found = ctx.list_machines(&filter).await?;
     let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE_ANNOTATION);
-    let caller = ctx.identity.caller(&found).await?;
+    let caller = ctx.identity.resolve_caller(&found).await?;
     Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
 }
 
@@ -390,13 +394,13 @@ async fn prepare_deployment(
     template: &Template,
 ) -> Result<(), Error> {
     // The tag makes the machine return to this pool after a release.
-    if let Some(tag) = &template.sticky_tag
+    if let Some(tag) = &template.pool_tag
         && !machine.tag_names.contains(tag)
     {
         add_to_pool_tag(tick.ctx, tag, &machine.system_id).await?;
     }
     match template.preserved_disks() {
-        Some(preserved) => check_disks_hidden(tick.ctx, machine, preserved).await,
+        Some(preserved) => check_disks_unregistered(tick.ctx, machine, preserved).await,
         None => Ok(()),
     }
 }
@@ -419,7 +423,7 @@ fn describe_action(snapshot: &Snapshot, action: &Action) -> Option<String> {
         Verb::CancelDrain { node } => format!("{} of {pool} stays after all", node_hostname(node)),
         Verb::Release { system_id, .. } => format!("giving {} back", hostname(system_id)),
         Verb::DeleteNodeObject { node } => {
-            let name = snapshot.workers.as_ref()?.node_name_for(node)?;
+            let name = snapshot.workers.as_ref()?.kubernetes_node_name(node)?;
             format!("deleting {name} from Kubernetes")
         }
         _ => return None,

@@ -13,14 +13,14 @@ use crate::pools::desired::{DesiredState, Template};
 use crate::pools::guard::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
 use crate::pools::observe::{Tick, read_snapshot};
-use crate::pools::preflight::{erases_preserved_disks_error, region_erases_disks};
-use crate::pools::repair::policy::history_for_release;
+use crate::pools::preflight::{erase_conflict_error, region_erases_disks};
+use crate::pools::repair::policy::history_release_comment;
 use crate::pools::repair::remediation::mark_broken_if_replaced;
 use crate::pools::repair::state::Repairs;
-use crate::pools::sticky::disks::parse_records;
+use crate::pools::same_machine::preserved_disks::parse_disk_lists;
 use crate::pools::store::annotations::{
-    BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, annotated_pool, format_comment,
-    parse_timestamp, pool_tag,
+    BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, annotated_pool,
+    encode_event_comment, parse_timestamp, pool_tag,
 };
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
@@ -48,7 +48,7 @@ impl Releases {
     }
 
     /// Forgets a departed machine, and returns whether this operation released it.
-    pub(crate) fn take_released(&mut self, system_id: &str) -> bool {
+    pub(crate) fn forget_released_machine(&mut self, system_id: &str) -> bool {
         self.released.remove(system_id)
     }
 
@@ -56,13 +56,13 @@ impl Releases {
         count(self.released.iter())
     }
 
-    pub(crate) fn retain(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(crate) fn forget_departed(&mut self, is_member: impl Fn(&str) -> bool) {
         self.pending.retain(|id, _| is_member(id));
     }
 
-    pub(crate) fn is_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
+    pub(crate) fn is_attempt_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
         let pending = self.pending.get(system_id);
-        pending.is_none_or(|it| it.is_due(ctx.is_continuous(), now))
+        pending.is_none_or(|it| it.is_attempt_due(ctx.is_continuous(), now))
     }
 
     pub(crate) fn has_pending_retry(&self, now: Millis) -> bool {
@@ -75,8 +75,8 @@ impl Releases {
         pending.record_attempt(machine, error, now);
     }
 
-    pub(crate) fn refusals(&self) -> impl Iterator<Item = String> {
-        self.pending.values().filter_map(PendingRelease::refusal)
+    pub(crate) fn failure_messages(&self) -> impl Iterator<Item = String> {
+        self.pending.values().filter_map(PendingRelease::error_text)
     }
 }
 
@@ -86,7 +86,7 @@ struct PendingRelease {
     since_ms: Millis,
     attempts: u32,
     next_ms: Millis,
-    refusal: Option<String>,
+    error: Option<String>,
 }
 
 impl PendingRelease {
@@ -96,39 +96,39 @@ impl PendingRelease {
             since_ms: now,
             attempts: 0,
             next_ms: now,
-            refusal: None,
+            error: None,
         }
     }
 
-    fn record_attempt(&mut self, machine: &Machine, refusal: Option<&Error>, now: Millis) {
+    fn record_attempt(&mut self, machine: &Machine, error: Option<&Error>, now: Millis) {
         self.attempts += 1;
-        self.refusal = match refusal {
+        self.error = match error {
             Some(error) => Some(error.message().to_owned()),
             // MAAS accepted an earlier request, but the machine did not power off.
             None if self.attempts > 1 => Some(format!("it is {} again", machine.status_name)),
             None => None,
         };
-        if refusal.is_some() {
+        if error.is_some() {
             let doublings = (self.attempts - 1).min(10);
             self.next_ms = now + (INITIAL_BACKOFF_MS << doublings).min(MAX_BACKOFF_MS);
         }
     }
 
     /// A continuous operation never gives up.
-    const fn is_due(&self, is_continuous: bool, now: Millis) -> bool {
-        now >= self.next_ms && (is_continuous || !self.is_abandoned(now))
+    const fn is_attempt_due(&self, is_continuous: bool, now: Millis) -> bool {
+        now >= self.next_ms && (is_continuous || !self.has_given_up(now))
     }
 
     const fn will_retry(&self, now: Millis) -> bool {
-        self.refusal.is_some() && !self.is_abandoned(now)
+        self.error.is_some() && !self.has_given_up(now)
     }
 
-    fn refusal(&self) -> Option<String> {
-        let (hostname, refusal) = (&self.hostname, self.refusal.as_ref()?);
-        Some(format!("MAAS does not take {hostname} back: {refusal}"))
+    fn error_text(&self) -> Option<String> {
+        let (hostname, error) = (&self.hostname, self.error.as_ref()?);
+        Some(format!("MAAS does not take {hostname} back: {error}"))
     }
 
-    const fn is_abandoned(&self, now: Millis) -> bool {
+    const fn has_given_up(&self, now: Millis) -> bool {
         self.attempts >= MIN_ATTEMPTS && now - self.since_ms >= GIVE_UP_AFTER_MS
     }
 }
@@ -138,7 +138,7 @@ impl PendingRelease {
 ///
 /// # Errors
 /// [`Refused`](ErrorKind::Refused) if the machine is in maintenance.
-pub(super) async fn begin_drain(
+pub(super) async fn acquire_drain_lease(
     tick: Tick<'_>,
     lease: &mut Lease,
     machine: &Machine,
@@ -158,7 +158,7 @@ pub(super) async fn begin_drain(
     let since = parse_timestamp(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
     let renewed_ms = parse_timestamp(&now.workload_annotations, RENEWED).unwrap_or(since);
     let is_renewed = renewed_ms.saturating_add(RENEW_INTERVAL_MS) > now_ms;
-    let identity = lease.annotations(report);
+    let identity = lease.holder_annotations(report);
     let has = |(key, value): &(&str, String)| now.workload_annotations.get(*key) == Some(value);
     let is_holder = identity.iter().all(has);
     if is_holder && is_renewed && now.workload_annotations.contains_key(LEAVING) {
@@ -170,7 +170,7 @@ pub(super) async fn begin_drain(
     Ok(true)
 }
 
-pub(crate) async fn renew_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<(), Error> {
+pub(crate) async fn renew_drain_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<(), Error> {
     let own = lease.controller_id(tick.report).clone();
     for machine in tick.snapshot.member_machines() {
         let annotations = &machine.workload_annotations;
@@ -178,7 +178,7 @@ pub(crate) async fn renew_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<()
         let is_leaving =
             annotations.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
         if is_own && is_leaving && !tick.snapshot.is_in_maintenance(machine) {
-            begin_drain(tick, lease, machine).await?;
+            acquire_drain_lease(tick, lease, machine).await?;
         }
     }
     Ok(())
@@ -197,8 +197,8 @@ pub(super) async fn cancel_drain(
     }
     let mut updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
     // `before_release` may have run already, so hooks treat the machine as newly deployed.
-    hooks.reset_machine(&machine.system_id);
-    if tick.ctx.hooks.has(Hook::AfterDeploy) {
+    hooks.clear_machine_results(&machine.system_id);
+    if tick.ctx.hooks.is_registered(Hook::AfterDeploy) {
         updates.push((JOINED, String::new()));
     }
     tick.ctx.annotate(&machine.system_id, updates).await
@@ -221,7 +221,7 @@ pub(super) async fn release_machine(
     {
         return Ok(());
     }
-    match begin_drain(tick, lease, machine).await {
+    match acquire_drain_lease(tick, lease, machine).await {
         Ok(true) => {}
         Ok(false) => return Ok(()),
         // MAAS rejects annotations on a machine that has just been released, or has changed its owner.
@@ -243,7 +243,7 @@ pub(super) async fn release_machine(
     let erase = described.map_or(annotated, |(_, erase)| erase);
     if mark_broken_if_replaced(tick, repairs, machine, erase).await? {
         releases.mark_released(&machine.system_id);
-        addresses::release_reserved(ctx, machine, report).await;
+        addresses::free_reserved_ips(ctx, machine, report).await;
         return Ok(());
     }
     let must_preserve =
@@ -251,9 +251,9 @@ pub(super) async fn release_machine(
     let pool = annotated_pool(machine);
     // An administrator may have enabled erasing since the preflight checks.
     if must_preserve && region_erases_disks(ctx).await? {
-        return Err(erases_preserved_disks_error(&pool));
+        return Err(erase_conflict_error(&pool));
     }
-    let tag = template.and_then(|template| template.sticky_tag.as_ref());
+    let tag = template.and_then(|template| template.pool_tag.as_ref());
     if let Some(tag) = tag.filter(|_| is_new) {
         remove_from_tag(ctx, tag, vec![machine.system_id.clone()]).await?;
     }
@@ -267,23 +267,23 @@ pub(super) async fn release_machine(
             .quick_erase(false),
     };
     // A release removes the annotations, but its comment stays in the event log.
-    let mut comment = lease.annotations(report).to_vec();
-    comment.extend(history_for_release(machine, report.now_ms()));
-    let options = options.comment(format_comment(&comment));
+    let mut comment = lease.holder_annotations(report).to_vec();
+    comment.extend(history_release_comment(machine, report.now_ms()));
+    let options = options.comment(encode_event_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
     if must_preserve && released.status == NodeStatus::DiskErasing {
         // Erasing was enabled just now. The machine takes minutes to boot, so there is time to abort.
         let handle = ctx.maas.machine(&machine.system_id);
         handle.abort(None).await?;
-        return Err(erases_preserved_disks_error(&pool));
+        return Err(erase_conflict_error(&pool));
     }
     releases.mark_released(&machine.system_id);
     releases.record_attempt(machine, None, report.now_ms());
-    addresses::release_reserved(ctx, machine, report).await;
+    addresses::free_reserved_ips(ctx, machine, report).await;
     Ok(())
 }
 
-/// Whether disk contents must survive the release. Without a template, the disk record in the pool's tag decides.
+/// Whether disk contents must survive the release. Without a template, the disk list in the pool's tag decides.
 async fn preserves_disks(
     tick: Tick<'_>,
     machine: &Machine,
@@ -297,12 +297,11 @@ async fn preserves_disks(
         return Ok(false);
     }
     let comment = read_tag_comment(tick.ctx, &tag).await?.unwrap_or_default();
-    let mut records = parse_records(&comment).into_iter();
-    Ok(records.any(|record| record.machine == machine.system_id && !record.keeps.is_empty()))
+    let mut lists = parse_disk_lists(&comment).into_iter();
+    Ok(lists.any(|record| record.machine == machine.system_id && !record.keeps.is_empty()))
 }
 
-/// Cancels the drain of a machine if this controller holds its lease.
-pub(crate) async fn drop_lease(
+pub(crate) async fn drop_drain_lease(
     ctx: &Context,
     system_id: &str,
     lease: &mut Lease,

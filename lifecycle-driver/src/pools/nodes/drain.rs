@@ -7,14 +7,14 @@ use lifecycle_core::{Decision, Millis, Verb, ms_of};
 use sdk_transport::{Error, ErrorKind};
 
 use super::workers::{DrainBlocker, Worker, Workers, cordon_patch, is_cordoned_by_driver};
-use super::{GRANT_HINT, forces_drain, read_workers};
+use super::{GRANT_HINT, forces_drain, read_worker_nodes};
 use crate::Problem;
 use crate::inventory::to_engine_status;
 use crate::kubernetes::core_v1::Pod;
 use crate::kubernetes::drain::{self, PodAction, PodRules};
-use crate::pools::codes::PODS_END;
 use crate::pools::context::ReportOnce;
 use crate::pools::desired::DesiredState;
+use crate::pools::error_codes::PODS_END;
 use crate::pools::observe::Tick;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{LEAVING, parse_timestamp};
@@ -45,7 +45,7 @@ impl Drains {
         self.blocked.values().any(|blocker| blocker.is_unreachable)
     }
 
-    pub(crate) async fn observe_workers(
+    pub(crate) async fn observe_nodes(
         &mut self,
         tick: Tick<'_>,
         reported: &mut ReportOnce,
@@ -54,10 +54,13 @@ impl Drains {
         let Some(api) = &desired.kubernetes else {
             return Ok(None);
         };
-        let mut workers = read_workers(api, snapshot, desired.document.as_ref()).await?;
+        let mut workers = read_worker_nodes(api, snapshot, desired.document.as_ref()).await?;
         for (machine, _) in snapshot.members() {
-            let (name, is_cordoned) = (&machine.hostname, workers.is_cordoned(&machine.system_id));
-            if is_cordoned && reported.is_new(format!("{name} is cordoned")) {
+            let (name, is_cordoned) = (
+                &machine.hostname,
+                workers.is_cordoned_by_user(&machine.system_id),
+            );
+            if is_cordoned && reported.insert_if_new(format!("{name} is cordoned")) {
                 report.step(format!(
                     "{name} is left alone: somebody has cordoned it; `kubectl uncordon` ends that"
                 ));
@@ -65,7 +68,7 @@ impl Drains {
         }
         self.blocked.retain(|id, _| workers.has_node(id));
         self.initial_pods.retain(|id, _| workers.has_node(id));
-        workers.ignore_new_pods(&mut self.initial_pods);
+        workers.ignore_pods_after_cordon(&mut self.initial_pods);
         Ok(Some(workers))
     }
 
@@ -124,14 +127,14 @@ impl Drains {
             is_progressing |= !is_late || is_forced || tick.ctx.is_continuous();
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
-                if reported.is_new(format!("{name}: {waiting}")) {
+                if reported.insert_if_new(format!("{name}: {waiting}")) {
                     report.step(format!("{name} is drained, and {waiting}"));
                 }
             }
             match workers.evict_pods(worker, is_forced).await? {
                 None => drop(self.blocked.remove(id)),
                 Some(blocker) => {
-                    if reported.is_new(format!("{name}: {}", blocker.cause)) {
+                    if reported.insert_if_new(format!("{name}: {}", blocker.cause)) {
                         report.step(format!("{name} is not drained yet: {}", blocker.describe()));
                     }
                     self.blocked.insert(id.clone(), blocker);
@@ -147,7 +150,7 @@ pub(crate) struct DrainWait {
     pub(crate) is_late: bool,
 }
 
-async fn load_pod_rules(
+async fn load_drain_rules(
     snapshot: &Snapshot,
     workers: &Workers,
     system_id: &str,
@@ -159,7 +162,7 @@ async fn load_pod_rules(
 /// Evicts pods from a machine whose service began at `since_ms`. Returns `None` when it is drained.
 ///
 /// `initial_pods` has the UIDs of the pods at the first call. Pods that arrive after the cordon are ignored.
-pub(crate) async fn drain_for_service(
+pub(crate) async fn drain_for_servicing(
     snapshot: &Snapshot,
     desired: &DesiredState,
     system_id: &str,
@@ -177,7 +180,7 @@ pub(crate) async fn drain_for_service(
     };
     let is_forced = forces_drain(desired.document.as_ref(), owner);
     let pods = workers.api.list_pods_on(&worker.node).await?;
-    let rules = load_pod_rules(snapshot, workers, system_id).await?;
+    let rules = load_drain_rules(snapshot, workers, system_id).await?;
     let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
     let initial_pods = initial_pods.get_or_insert_with(uids);
     let is_leaving = |pod: &Pod| {
@@ -234,7 +237,7 @@ pub(crate) async fn unmanaged_pods_warning(
     });
     let departing = departing.map(|(system_id, worker)| async move {
         let mut pods = workers.api.list_pods_on(&worker.node).await?;
-        let rules = load_pod_rules(snapshot, workers, system_id).await?;
+        let rules = load_drain_rules(snapshot, workers, system_id).await?;
         pods.retain(|pod| {
             let mut owners = pod.metadata.owner_references.iter();
             rules.blocks_drain(pod, true, snapshot.at_ms)

@@ -17,8 +17,8 @@ use sdk_transport::{Error, ErrorKind};
 
 use self::workers::{Worker, Workers};
 use super::addresses::addresses_of;
-use super::codes::OTHER_CLUSTER;
-use super::desired::{PoolsFile, load_api_server};
+use super::desired::{PoolsFile, load_kubernetes_client};
+use super::error_codes::OTHER_CLUSTER;
 use super::snapshot::Snapshot;
 use super::store::annotations::{
     JOINED, LEAVING, NODE_ANNOTATION, REMOVED, parse_owner, parse_timestamp,
@@ -49,7 +49,7 @@ const CONTROL_PLANE_LABELS: [&str; 2] = [
 /// The prefix of a provider ID such as `maas:///default/p77gwg`.
 const PROVIDER_ID_PREFIX: &str = "maas://";
 
-fn document_pool<'d>(
+fn find_pool_in_document<'d>(
     document: Option<&'d PoolsDocument>,
     owner: &Owner,
 ) -> Option<&'d MachinePool> {
@@ -57,19 +57,18 @@ fn document_pool<'d>(
     pools.find(|pool| Some(&pool.name) == owner.pool.as_ref())
 }
 
-/// Whether this member's pods are deleted when the drain deadline passes.
 pub(super) fn forces_drain(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
-    document_pool(document, owner)
+    find_pool_in_document(document, owner)
         .is_some_and(|pool| pool.on_drain_deadline == OnDrainDeadline::Force)
 }
 
-pub(super) async fn read_workers(
+pub(super) async fn read_worker_nodes(
     api: &ApiServer,
     snapshot: &Snapshot,
     document: Option<&PoolsDocument>,
 ) -> Result<Workers, Error> {
     let matched = NodeMatches::new(&snapshot.machines, api.list_nodes().await?);
-    matched.check_cluster(snapshot, &api.file)?;
+    matched.check_is_same_cluster(snapshot, &api.file)?;
     let NodeMatches {
         by_machine: mut found,
         others,
@@ -107,7 +106,7 @@ pub(super) async fn read_workers(
             let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
                 .into_iter()
                 .partition(|pod| rules.blocks_drain(pod, awaits_termination, snapshot.at_ms));
-            let pool = document_pool(document, owner);
+            let pool = find_pool_in_document(document, owner);
             let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
             let is_expired = since.is_none_or(|since| snapshot.at_ms - since >= deadline_ms);
             let worker = Worker {
@@ -152,7 +151,7 @@ pub(super) async fn check_cluster_access(
     file: &PoolsFile,
     snapshot: &mut Snapshot,
 ) -> Result<Option<Problem>, Error> {
-    let Some(api) = load_api_server(file)? else {
+    let Some(api) = load_kubernetes_client(file)? else {
         return Ok(None);
     };
     let document = &file.document;
@@ -165,7 +164,7 @@ pub(super) async fn check_cluster_access(
     let missing = results.filter(|(_, allowed)| !allowed);
     let missing = Vec::from_iter(missing.map(|((verb, resource), _)| format!("{verb} {resource}")));
     let error = if missing.is_empty() {
-        match read_workers(&api, snapshot, Some(document)).await {
+        match read_worker_nodes(&api, snapshot, Some(document)).await {
             Err(error) if error.kind() == ErrorKind::Refused => error,
             workers => {
                 snapshot.workers = Some(workers?);
@@ -181,7 +180,7 @@ pub(super) async fn check_cluster_access(
 }
 
 /// Returns the system ID in a Node's provider ID. IDs of other providers are ignored.
-fn provider_system_id(node: &Node) -> Option<&str> {
+fn system_id_from_provider_id(node: &Node) -> Option<&str> {
     let path = node.spec.provider_id.strip_prefix(PROVIDER_ID_PREFIX)?;
     path.rsplit('/').next().filter(|id| !id.is_empty())
 }
@@ -223,7 +222,7 @@ impl NodeMatches {
         };
         let mut unmatched = Vec::new();
         for node in nodes {
-            let Some(id) = provider_system_id(&node).map(str::to_owned) else {
+            let Some(id) = system_id_from_provider_id(&node).map(str::to_owned) else {
                 unmatched.push(node);
                 continue;
             };
@@ -237,11 +236,11 @@ impl NodeMatches {
                 matched.others.push(node);
             }
         }
-        matched.match_by(machines, &mut unmatched, |machine, node| {
+        matched.match_nodes_by(machines, &mut unmatched, |machine, node| {
             let known = machine_addresses(machine);
             node_addresses(node).iter().any(|it| known.contains(it))
         });
-        matched.match_by(machines, &mut unmatched, |machine, node| {
+        matched.match_nodes_by(machines, &mut unmatched, |machine, node| {
             let has_none = node_addresses(node).is_empty() || machine_addresses(machine).is_empty();
             has_none && has_machine_name(node, machine)
         });
@@ -249,7 +248,7 @@ impl NodeMatches {
         matched
     }
 
-    fn match_by(
+    fn match_nodes_by(
         &mut self,
         machines: &[Machine],
         nodes: &mut Vec<Node>,
@@ -269,7 +268,7 @@ impl NodeMatches {
     ///
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) if a Node with a member's name runs on another machine, or no member has a Node.
-    fn check_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
+    fn check_is_same_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
         let has_joined = |it: &&Machine| {
             let annotations = &it.workload_annotations;
             let is_leaving = annotations.contains_key(LEAVING) || annotations.contains_key(REMOVED);

@@ -50,7 +50,7 @@ pub(crate) struct Workers {
 
 impl Workers {
     /// Ignores pods that were scheduled after the cordon. They tolerate it, so they would return after every eviction.
-    pub(super) fn ignore_new_pods(
+    pub(super) fn ignore_pods_after_cordon(
         &mut self,
         initial_pods: &mut BTreeMap<String, BTreeSet<String>>,
     ) {
@@ -86,8 +86,7 @@ impl Workers {
         self.by_machine.contains_key(system_id)
     }
 
-    /// Whether a user has cordoned the Node.
-    pub(crate) fn is_cordoned(&self, system_id: &str) -> bool {
+    pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
         worker.is_some_and(|it| it.node.spec.unschedulable && !is_cordoned_by_driver(&it.node))
     }
@@ -125,7 +124,7 @@ impl Workers {
     }
 
     /// Returns the Nodes without a member. The engine deletes them once nothing can run there.
-    pub(crate) fn leftover_nodes(&self) -> impl Iterator<Item = Node> {
+    pub(crate) fn orphaned_nodes(&self) -> impl Iterator<Item = Node> {
         self.left_over.iter().map(|(node, _)| node.clone())
     }
 
@@ -137,8 +136,7 @@ impl Workers {
             .map(|(_, node)| node)
     }
 
-    /// Returns the Kubernetes name for one of the engine's node names.
-    pub(crate) fn node_name_for(&self, id: &str) -> Option<&str> {
+    pub(crate) fn kubernetes_node_name(&self, id: &str) -> Option<&str> {
         self.find_node(id).map(|node| &*node.metadata.name)
     }
 
@@ -189,7 +187,7 @@ impl Workers {
         Ok(blocked)
     }
 
-    pub(crate) async fn blocking_budgets(&self) -> Result<Vec<String>, Error> {
+    pub(crate) async fn blocking_pdbs(&self) -> Result<Vec<String>, Error> {
         self.api.list_blocking_budgets().await
     }
 
@@ -200,7 +198,7 @@ impl Workers {
     }
 
     /// Cordons a Node and marks it with the annotation `key`, or reverts that. A cordon set by a user is never removed.
-    pub(crate) async fn set_service_cordon(
+    pub(crate) async fn set_servicing_cordon(
         &self,
         system_id: &str,
         key: &str,
@@ -249,7 +247,7 @@ impl Workers {
         self.api.patch("kubernetes.annotate", &path, &change).await
     }
 
-    pub(crate) fn label(&self, system_id: &str, key: &str) -> Option<&str> {
+    pub(crate) fn node_label(&self, system_id: &str, key: &str) -> Option<&str> {
         let worker = self.by_machine.get(system_id)?;
         worker.node.metadata.labels.get(key).map(|value| &**value)
     }

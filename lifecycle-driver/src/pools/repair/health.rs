@@ -8,11 +8,11 @@ use super::policy::{RepairHistory, RepairPolicy};
 use super::state::Repairs;
 use crate::pools::observe::Tick;
 use crate::pools::readiness::unready_reason_for;
-use crate::pools::service::annotation::is_being_serviced;
-use crate::pools::service::repair::interrupted_repair;
-use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_comment};
+use crate::pools::servicing::annotation::is_being_serviced;
+use crate::pools::servicing::repair_step::find_interrupted_repair;
+use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_event_comment};
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
-use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_own_event};
+use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_event_by_caller};
 use crate::problem::{Problem, tolerate};
 use crate::status::count;
 
@@ -48,7 +48,7 @@ impl PoolHealth<'_> {
         self.in_progress += 1;
     }
 
-    pub(super) fn unavailable_except(&self, system_id: &str) -> u32 {
+    pub(super) fn count_other_unavailable(&self, system_id: &str) -> u32 {
         let down = self.unhealthy.iter().filter(|it| it.is_unreachable);
         let down = down.filter(|it| it.machine.system_id != system_id);
         self.in_progress + self.in_maintenance + count(down)
@@ -62,7 +62,7 @@ impl PoolHealth<'_> {
 }
 
 /// Checks the machines of a pool, and annotates each unhealthy machine with the time of first detection.
-pub(super) async fn find_unhealthy<'s>(
+pub(super) async fn find_unhealthy_machines<'s>(
     tick: Tick<'s>,
     repairs: &mut Repairs,
     policy: &RepairPolicy,
@@ -76,7 +76,7 @@ pub(super) async fn find_unhealthy<'s>(
         }
         if !annotations.contains_key(JOINED) || RELEASE_STATUSES.contains(&machine.status) {
             let reason = format!("it is {}", machine.status_name);
-            repairs.give_up(&machine.hostname, &reason);
+            repairs.abandon_manual_repair(&machine.hostname, &reason);
             repairs.redeploying.remove(id);
             if let Some(reason) = failed_redeployment_reason(tick, policy, machine).await? {
                 health.failed_redeploys.push((machine, reason));
@@ -84,11 +84,11 @@ pub(super) async fn find_unhealthy<'s>(
             continue;
         }
         health.total += 1;
-        let is_interrupted =
-            !repairs.has_step_for(id) && interrupted_repair(machine, snapshot.at_ms).is_some();
+        let is_interrupted = !repairs.has_active_step(id)
+            && find_interrupted_repair(machine, snapshot.at_ms).is_some();
         let is_in_progress = annotations.contains_key(LEAVING)
             || annotations.contains_key(REMOVED)
-            || repairs.has_step_for(id)
+            || repairs.has_active_step(id)
             || repairs.to_mark_broken.contains_key(id)
             || is_being_serviced(annotations);
         if is_in_progress && !is_interrupted {
@@ -98,7 +98,7 @@ pub(super) async fn find_unhealthy<'s>(
         if machine.locked || !is_interrupted && snapshot.is_in_maintenance(machine) {
             health.in_maintenance += 1;
             let reason = "it is locked, or somebody works on it";
-            repairs.give_up(&machine.hostname, reason);
+            repairs.abandon_manual_repair(&machine.hostname, reason);
             continue;
         }
         let reason = match snapshot.unready.get(id) {
@@ -112,7 +112,7 @@ pub(super) async fn find_unhealthy<'s>(
         if policy.only_requested && !is_requested {
             continue;
         }
-        let mut history = RepairHistory::from_machine(machine).without_expired(snapshot.at_ms);
+        let mut history = RepairHistory::from_machine(machine).without_old_attempts(snapshot.at_ms);
         let is_unreachable = reason.is_some();
         let reason = reason
             .or_else(|| is_interrupted.then(|| "it was being repaired".to_owned()))
@@ -132,7 +132,7 @@ pub(super) async fn find_unhealthy<'s>(
         let since_ms = match history.since_ms {
             Some(since_ms) => since_ms,
             None => {
-                history = previous_history(tick, machine).await?.unwrap_or(history);
+                history = restored_history(tick, machine).await?.unwrap_or(history);
                 history.since_ms = Some(snapshot.at_ms);
                 save_repair_annotation(tick, machine, &history).await?;
                 snapshot.at_ms
@@ -165,25 +165,25 @@ async fn failed_redeployment_reason(
         None => return Ok(None),
     };
     let is_removed = machine.workload_annotations.contains_key(REMOVED);
-    if !policy.is_sticky || policy.replace_after_s.is_none() || is_removed {
+    if !policy.is_same_machine || policy.replace_after_s.is_none() || is_removed {
         return Ok(None);
     }
-    let history = previous_history(tick, machine).await?;
+    let history = restored_history(tick, machine).await?;
     Ok(history.and_then(|it| it.installed_ms).map(|_| reason))
 }
 
 /// Reads the repair history from the comment of the machine's last release, unless the machine has the annotation.
-async fn previous_history(
+async fn restored_history(
     tick: Tick<'_>,
     machine: &Machine,
 ) -> Result<Option<RepairHistory>, Error> {
     if machine.workload_annotations.contains_key(REPAIR) {
         return Ok(None);
     }
-    let event = last_own_event(tick.ctx, &machine.system_id, RELEASE_EVENT).await?;
-    let text = event.and_then(|event| parse_comment(&event.description, REPAIR));
+    let event = last_event_by_caller(tick.ctx, &machine.system_id, RELEASE_EVENT).await?;
+    let text = event.and_then(|event| parse_event_comment(&event.description, REPAIR));
     let history: Option<RepairHistory> = text.and_then(|text| serde_json::from_str(&text).ok());
-    Ok(history.map(|history| history.without_expired(tick.snapshot.at_ms)))
+    Ok(history.map(|history| history.without_old_attempts(tick.snapshot.at_ms)))
 }
 
 /// Writes the repair history. Workers of managed clusters have no owner annotation, so their ownership is not checked.

@@ -3,8 +3,8 @@
 //! `Repair::next` in `lifecycle-core` selects the next step. Each step runs as a `service` job, during which the engine
 //! skips the machine. The engine performs the last step: it replaces a machine that is annotated for removal.
 
+mod cluster_workers;
 mod health;
-mod managed;
 pub(super) mod options;
 pub(super) mod policy;
 pub(super) mod remediation;
@@ -21,20 +21,20 @@ use self::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer}
 use self::policy::{RepairHistory, RepairPolicy};
 use self::remediation::Remediator;
 use self::state::Repairs;
-use super::codes::REPLACED;
 use super::context::{Context, ReportOnce};
+use super::continuous::run_continuously;
 use super::desired::{DesiredState, PoolsFile};
+use super::error_codes::REPLACED;
 use super::observe::{Tick, read_snapshot_with_nodes};
-use super::preflight::check_region;
+use super::preflight::check_maas_support;
 use super::readiness::unready_reason_for;
+use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
-use super::service::preflight::{skip_reason, skipped_warning};
-use super::service::resume_hint;
+use super::servicing::preflight::{machine_skip_reason, skipped_machine_warning};
+use super::servicing::resume_hint;
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
 use super::store::annotations::{JOINED, WORKER};
 use super::store::ownership::RELEASE_STATUSES;
-use super::watch::run_continuously;
 use crate::reconcile::{
     Next, Reconciler, Reporter, Requeue, is_transient, reconcile, without_timeout,
 };
@@ -71,7 +71,7 @@ async fn repair_once(
     let preview = preview_repairs(ctx, desired, &snapshot, options).await?;
     let mut reported = ReportOnce::default();
     for warning in preview.warnings {
-        reported.is_new(warning.message.clone());
+        reported.insert_if_new(warning.message.clone());
         report.warn(warning);
     }
     let machines = preview.machines.into_iter();
@@ -89,7 +89,7 @@ async fn repair_once(
                 Box::pin(reconciler.repair(report)).await?
             }
             None => {
-                let repairing = repair_managed_workers(ctx, desired, repairs, options, report);
+                let repairing = repair_cluster_workers(ctx, desired, repairs, options, report);
                 Box::pin(repairing).await?
             }
         };
@@ -122,9 +122,9 @@ pub(super) async fn preview_repairs(
 ) -> Result<RepairPreview, Error> {
     let name = &desired.spec.id;
     snapshot.require_members()?;
-    snapshot.check_pause()?;
+    snapshot.check_not_paused()?;
     if let Some(document) = &desired.document {
-        check_region(ctx, document).await?;
+        check_maas_support(ctx, document).await?;
     }
     let known: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
     if let Some(unknown) = options.machines.iter().find(|it| !known.contains(&&***it)) {
@@ -134,8 +134,8 @@ pub(super) async fn preview_repairs(
     }
     let requested = options.machines.iter().cloned().collect();
     let policies = RepairPolicy::for_pools(desired, options.allowed.as_ref(), &requested);
-    let (mut machines, mut warnings) = (Vec::new(), snapshot.foreign_warnings());
-    warnings.extend(snapshot.owner_blocker());
+    let (mut machines, mut warnings) = (Vec::new(), snapshot.other_user_warnings());
+    warnings.extend(snapshot.other_owner_blocker());
     let mut unreachable: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for (machine, owner) in snapshot.members() {
         let is_requested = requested.contains(&machine.hostname);
@@ -143,9 +143,9 @@ pub(super) async fn preview_repairs(
             owner.pool.as_ref() == Some(&policy.pool) && (!policy.only_requested || is_requested)
         };
         if policies.iter().any(applies)
-            && let Some(reason) = skip_reason(snapshot, machine)
+            && let Some(reason) = machine_skip_reason(snapshot, machine)
         {
-            warnings.push(skipped_warning(machine, &reason));
+            warnings.push(skipped_machine_warning(machine, &reason));
         }
         let is_in_use = machine.workload_annotations.contains_key(JOINED);
         if !is_in_use || RELEASE_STATUSES.contains(&machine.status) {
@@ -163,7 +163,7 @@ pub(super) async fn preview_repairs(
         if is_requested && desired.kubernetes.is_none() {
             reject_kubernetes_worker(machine)?;
         }
-        let history = RepairHistory::from_machine(machine).without_expired(snapshot.at_ms);
+        let history = RepairHistory::from_machine(machine).without_old_attempts(snapshot.at_ms);
         let policy = policies.iter().find(|it| it.pool == pool);
         let policy = policy.filter(|it| is_requested || !it.only_requested);
         let since_ms = history.since_ms.unwrap_or(snapshot.at_ms);
@@ -235,7 +235,7 @@ struct RepairReconciler<'a> {
     is_continuous: bool,
 }
 
-async fn repair_managed_workers(
+async fn repair_cluster_workers(
     ctx: &Context,
     desired: &DesiredState,
     repairs: Repairs,
@@ -296,7 +296,7 @@ impl Reconciler for RepairReconciler<'_> {
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         let interval = clock.sleep(options.poll_interval());
-        self.repairs.run_during(interval).await;
+        self.repairs.poll_while_idle(interval).await;
     }
 
     fn timeout_error(&self) -> Error {

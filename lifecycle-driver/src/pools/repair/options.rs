@@ -27,7 +27,7 @@ pub struct RepairOptions {
 }
 
 impl RepairOptions {
-    pub(super) fn policy_for_requested() -> Repair {
+    pub(super) fn manual_repair_policy() -> Repair {
         Repair::new()
             .restart_after_s(1)
             .power_cycle_after_s(2)
@@ -72,8 +72,8 @@ impl fmt::Display for SilentServer {
             write_escaped!(f, ", since {}", moment_text(since_ms))?;
         }
         match (&self.next, self.next_ms) {
-            (Some(next), Some(running_ids)) => {
-                write_escaped!(f, "; {next} at {}", moment_text(running_ids))
+            (Some(next), Some(next_ms)) => {
+                write_escaped!(f, "; {next} at {}", moment_text(next_ms))
             }
             (Some(next), None) => write_escaped!(f, "; {next}"),
             (None, _) => f.write_str("; nothing more is allowed"),

@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use super::options::RepairOptions;
 use crate::Problem;
-use crate::pools::codes::LEFT_ALONE;
 use crate::pools::desired::DesiredState;
+use crate::pools::error_codes::LEFT_ALONE;
 use crate::pools::store::annotations::REPAIR;
 
 pub(crate) struct RepairPolicy {
@@ -22,7 +22,7 @@ pub(crate) struct RepairPolicy {
     /// Seconds after which an unreachable machine is replaced.
     pub(crate) replace_after_s: Option<u32>,
     /// Whether the pool keeps its machines, so that a machine is redeployed before it is replaced.
-    pub(crate) is_sticky: bool,
+    pub(crate) is_same_machine: bool,
     /// Whether the pool has no policy of its own, so that only machines requested by hostname are repaired.
     pub(crate) only_requested: bool,
 }
@@ -65,15 +65,14 @@ impl RepairPolicy {
                 replace_after_s: template
                     .filter(|_| repair.is_some())
                     .and_then(|it| it.ready.replace_after_s),
-                repair: repair.unwrap_or_else(RepairOptions::policy_for_requested),
+                repair: repair.unwrap_or_else(RepairOptions::manual_repair_policy),
                 max_parallel: pool.max_parallel.max(1),
-                is_sticky: template.is_some_and(|it| it.sticky_tag.is_some()),
+                is_same_machine: template.is_some_and(|it| it.pool_tag.is_some()),
             })
         });
         pools.collect()
     }
 
-    /// Returns a warning if the unreachable `hostnames` exceed `max_unhealthy` in a pool of `total` machines.
     pub(super) fn max_unhealthy_warning(&self, hostnames: &[&str], total: u32) -> Option<Problem> {
         let limit = self.repair.max_unhealthy.down(total).max(1);
         let (pool, count, names) = (&self.pool, hostnames.len(), hostnames.join(", "));
@@ -84,7 +83,7 @@ impl RepairPolicy {
         (count > limit as usize).then(|| Problem::warning(LEFT_ALONE, message).hint(hint))
     }
 
-    pub(super) fn tests_for(&self, action: RepairAction) -> Vec<String> {
+    pub(super) fn tests_for_action(&self, action: RepairAction) -> Vec<String> {
         match action {
             RepairAction::Step(RepairStep::Test) => self.repair.tests.clone(),
             _ => Vec::new(),
@@ -106,7 +105,7 @@ impl RepairPolicy {
         if let Some(requested_ms) = requested_ms {
             let mut tried = history.tried.clone();
             tried.retain(|_, at_ms| *at_ms >= requested_ms);
-            let step = RepairOptions::policy_for_requested().next(0, &tried, now_ms);
+            let step = RepairOptions::manual_repair_policy().next(0, &tried, now_ms);
             return step.map(as_step);
         }
         let replace_at = |after_s| since_ms.saturating_add(ms_of(after_s));
@@ -154,8 +153,7 @@ impl RepairHistory {
         (REPAIR, text)
     }
 
-    /// Drops attempts that are old enough to be repeated.
-    pub(super) fn without_expired(mut self, now_ms: Millis) -> Self {
+    pub(super) fn without_old_attempts(mut self, now_ms: Millis) -> Self {
         let is_recent = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
         self.tried.retain(|_, at_ms| is_recent(at_ms));
         self.installed_ms = self.installed_ms.filter(is_recent);
@@ -164,7 +162,7 @@ impl RepairHistory {
 }
 
 /// Returns the history to store in the release comment of an unhealthy machine, with the redeployment recorded.
-pub(crate) fn history_for_release(
+pub(crate) fn history_release_comment(
     machine: &Machine,
     now_ms: Millis,
 ) -> Option<(&'static str, String)> {

@@ -5,17 +5,23 @@ use lifecycle_core::{Erase, Millis};
 use maas_client::{Client, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::health::{PoolHealth, UnhealthyMachine, find_unhealthy, save_repair_annotation};
-use super::managed::{find_quarantined, mark_released_broken, replace_managed_worker};
+use super::cluster_workers::{
+    mark_broken_once_released, queue_quarantined, replace_cluster_worker,
+};
+use super::health::{
+    PoolHealth, UnhealthyMachine, find_unhealthy_machines, save_repair_annotation,
+};
 use super::policy::{RepairAction, RepairHistory, RepairPolicy};
 use super::state::{FinishedStep, Repairs, StepOutcome};
 use crate::pools::context::ReportOnce;
-use crate::pools::execute::testing::describe_test_failure;
+use crate::pools::execute::hardware_tests::describe_test_failure;
 use crate::pools::guard::Guard;
 use crate::pools::observe::Tick;
-use crate::pools::service::preflight::{repair_blocker, replacement_blocker};
-use crate::pools::service::repair::{RepairTarget, interrupted_repair, run_repair_step};
-use crate::pools::sticky::remove_from_pool_tag;
+use crate::pools::same_machine::remove_from_pool_tag;
+use crate::pools::servicing::preflight::{unrepairable_reason, unreplaceable_reason};
+use crate::pools::servicing::repair_step::{
+    RepairTarget, find_interrupted_repair, run_repair_step,
+};
 use crate::pools::store::annotations::{BROKEN, REMOVED};
 use crate::pools::store::{annotate_if_owned, remove_annotations};
 use crate::problem::{Problem, tolerate};
@@ -40,11 +46,11 @@ impl<'a> Remediator<'a> {
     }
 
     /// Starts a step, which runs while the operation sleeps and is cancelled with it.
-    fn start_step(&mut self, target: RepairTarget, label: Option<String>) {
+    fn start_repair_step(&mut self, target: RepairTarget, label: Option<String>) {
         let tick = self.tick;
         let (ctx, desired, report) = (tick.ctx.clone(), tick.desired.clone(), tick.report.clone());
         let (system_id, hostname) = (target.system_id.clone(), target.hostname.clone());
-        self.repairs.add_step(system_id.clone(), async move {
+        self.repairs.spawn_step(system_id.clone(), async move {
             let outcome = Box::pin(run_repair_step(&ctx, &desired, target, &report)).await;
             FinishedStep {
                 system_id,
@@ -61,7 +67,7 @@ impl<'a> Remediator<'a> {
             return Ok(());
         }
         if self.tick.desired.manager.is_some() && !self.repairs.has_checked {
-            find_quarantined(self.tick.ctx, self.repairs).await?;
+            queue_quarantined(self.tick.ctx, self.repairs).await?;
         }
         self.process_finished_steps().await?;
         let now_ms = self.tick.snapshot.at_ms;
@@ -75,8 +81,8 @@ impl<'a> Remediator<'a> {
     }
 
     async fn repair_pool(&mut self, policy: &RepairPolicy) -> Result<(), Error> {
-        let mut health = find_unhealthy(self.tick, self.repairs, policy).await?;
-        self.handle_label_requests(policy, &mut health).await?;
+        let mut health = find_unhealthy_machines(self.tick, self.repairs, policy).await?;
+        self.handle_node_label_requests(policy, &mut health).await?;
         if let Some(problem) = health.max_unhealthy_warning(policy) {
             self.reported.warn(problem, self.tick.report);
             health.unhealthy.retain(|it| it.is_requested);
@@ -90,16 +96,16 @@ impl<'a> Remediator<'a> {
             // An unreachable machine is already unavailable, so only work in progress can delay its repair.
             let others = match unhealthy.is_unreachable {
                 true => health.in_progress,
-                false => health.unavailable_except(&unhealthy.machine.system_id),
+                false => health.count_other_unavailable(&unhealthy.machine.system_id),
             };
             if others >= policy.max_parallel {
                 if unhealthy.is_requested {
                     let pool = &policy.pool;
                     let message = format!("{hostname} waits: {others} others of {pool} are away");
-                    self.reported.step(message, self.tick.report);
+                    self.reported.report_step(message, self.tick.report);
                 }
                 // Retry on the next tick.
-                self.repairs.schedule_at(self.tick.snapshot.at_ms);
+                self.repairs.schedule_check_at(self.tick.snapshot.at_ms);
                 continue;
             }
             if self.start_next_action(policy, unhealthy).await? {
@@ -121,7 +127,7 @@ impl<'a> Remediator<'a> {
         let (hostname, now_ms) = (&machine.hostname, snapshot.at_ms);
         let has_failed = machine.status == NodeStatus::FailedTesting;
         let requested_ms = self.repairs.started_ms.filter(|_| is_requested);
-        let next = if let Some((step, tests)) = interrupted_repair(machine, now_ms) {
+        let next = if let Some((step, tests)) = find_interrupted_repair(machine, now_ms) {
             Some((RepairAction::Step(step), now_ms, tests))
         } else if has_failed {
             reason = describe_test_failure(ctx, machine).await?;
@@ -129,24 +135,24 @@ impl<'a> Remediator<'a> {
             replace_after_s.map(|_| (RepairAction::Replace, now_ms, Vec::new()))
         } else {
             let next = policy.next_action(unhealthy.since_ms, requested_ms, &history, now_ms);
-            next.map(|(next, at_ms)| (next, at_ms, policy.tests_for(next)))
+            next.map(|(next, at_ms)| (next, at_ms, policy.tests_for_action(next)))
         };
         let (step, tests) = match next {
             Some((_, at_ms, _)) if at_ms > now_ms => {
-                self.repairs.schedule_at(at_ms);
+                self.repairs.schedule_check_at(at_ms);
                 return Ok(false);
             }
-            Some(_) if !is_requested && is_wrongly_shown_off(&ctx.maas, machine).await => {
-                self.repairs.schedule_at(now_ms);
+            Some(_) if !is_requested && has_stale_power_off_state(&ctx.maas, machine).await => {
+                self.repairs.schedule_check_at(now_ms);
                 return Ok(false);
             }
             Some((RepairAction::Step(step), _, tests)) => (step, tests),
             Some((RepairAction::Replace, ..)) => {
-                if let Some(reason) = replacement_blocker(ctx, machine).await? {
-                    self.report_skipped(machine, &reason);
+                if let Some(reason) = unreplaceable_reason(ctx, machine).await? {
+                    self.report_skipped_machine(machine, &reason);
                     return Ok(false);
                 }
-                let can_redeploy = policy.is_sticky && history.installed_ms.is_none();
+                let can_redeploy = policy.is_same_machine && history.installed_ms.is_none();
                 if can_redeploy && !has_failed && !is_requested {
                     self.repairs.redeploying.insert(machine.system_id.clone());
                 } else {
@@ -158,14 +164,14 @@ impl<'a> Remediator<'a> {
                 self.repairs.requested.remove(hostname);
                 let message =
                     format!("{hostname} stays as it is, and nothing more may be done: {reason}");
-                self.reported.step(message, report);
+                self.reported.report_step(message, report);
                 self.repairs.given_up.insert(hostname.clone(), reason);
                 return Ok(false);
             }
         };
-        if let Some(reason) = repair_blocker(ctx, snapshot, machine).await? {
-            self.report_skipped(machine, &reason);
-            self.repairs.give_up(hostname, &reason);
+        if let Some(reason) = unrepairable_reason(ctx, snapshot, machine).await? {
+            self.report_skipped_machine(machine, &reason);
+            self.repairs.abandon_manual_repair(hostname, &reason);
             return Ok(false);
         }
         report.step(format!("{hostname} of {}: {reason}", policy.pool));
@@ -179,13 +185,13 @@ impl<'a> Remediator<'a> {
             is_unreachable: unhealthy.is_unreachable,
             may_cut_power: true,
         };
-        self.start_step(target, None);
+        self.start_repair_step(target, None);
         Ok(true)
     }
 
-    fn report_skipped(&mut self, machine: &Machine, reason: &str) {
+    fn report_skipped_machine(&mut self, machine: &Machine, reason: &str) {
         let message = format!("{} is left alone: {reason}", machine.hostname);
-        self.reported.step(message, self.tick.report);
+        self.reported.report_step(message, self.tick.report);
     }
 
     /// Requests the replacement of a machine, which is marked broken once it has left its pool.
@@ -195,7 +201,7 @@ impl<'a> Remediator<'a> {
         self.tick.report.announce(message).await;
         self.repairs.replaced.insert(machine.hostname.clone());
         if let Some(manager) = &self.tick.desired.manager {
-            replace_managed_worker(ctx, &**manager, &snapshot.name, machine).await?;
+            replace_cluster_worker(ctx, &**manager, &snapshot.name, machine).await?;
             let broken = (machine.system_id.clone(), reason.to_owned());
             self.repairs.to_mark_broken.extend([broken]);
             return Ok(());
@@ -233,7 +239,7 @@ impl<'a> Remediator<'a> {
                 StepOutcome::Failed(error) => Some(error),
             };
             if let Some(label) = finished.label {
-                self.finish_request(&label, &system_id, failure.as_ref())
+                self.finish_label_request(&label, &system_id, failure.as_ref())
                     .await?;
             }
             if let Some(error) = failure {
@@ -241,11 +247,11 @@ impl<'a> Remediator<'a> {
                 report.warn(Problem::from_error(&error).into_warning().hint(""));
             }
         }
-        mark_released_broken(self.tick.ctx, self.repairs).await
+        mark_broken_once_released(self.tick.ctx, self.repairs).await
     }
 
     /// Starts the restarts and replacements that node labels request, within the pool's `max_parallel`.
-    async fn handle_label_requests(
+    async fn handle_node_label_requests(
         &mut self,
         policy: &RepairPolicy,
         health: &mut PoolHealth<'_>,
@@ -256,12 +262,12 @@ impl<'a> Remediator<'a> {
         };
         for (machine, owner) in snapshot.members() {
             let (id, hostname) = (&machine.system_id, &machine.hostname);
-            if owner.pool.as_ref() != Some(&policy.pool) || self.repairs.has_step_for(id) {
+            if owner.pool.as_ref() != Some(&policy.pool) || self.repairs.has_active_step(id) {
                 continue;
             }
             let matching_key = |label: &str| {
                 let (key, value) = label_of(label)?;
-                (workers.label(id, key) == Some(value)).then(|| key.to_owned())
+                (workers.node_label(id, key) == Some(value)).then(|| key.to_owned())
             };
             if let Some(key) = matching_key(&policy.repair.replace_label) {
                 if machine.workload_annotations.contains_key(REMOVED) {
@@ -269,7 +275,7 @@ impl<'a> Remediator<'a> {
                 }
                 let reason = match self.label_request_blocker(policy, machine, health, true) {
                     Some(reason) => Some(reason),
-                    None => replacement_blocker(ctx, machine).await?,
+                    None => unreplaceable_reason(ctx, machine).await?,
                 };
                 match reason {
                     None => {
@@ -277,7 +283,10 @@ impl<'a> Remediator<'a> {
                         self.replace_machine(machine, &reason).await?;
                         health.mark_in_progress(id);
                     }
-                    Some(reason) => self.reject_request(machine, "NotReplaced", &reason).await?,
+                    Some(reason) => {
+                        self.reject_label_request(machine, "NotReplaced", &reason)
+                            .await?
+                    }
                 }
                 continue;
             }
@@ -291,20 +300,20 @@ impl<'a> Remediator<'a> {
             if let Some((at_ms, old_boot_id)) = &history.restart_request {
                 if *old_boot_id != boot_id && workers.not_ready_reason(id).is_none() {
                     // The node has rebooted, but the previous process exited before it removed the label.
-                    self.finish_request(&key, id, None).await?;
+                    self.finish_label_request(&key, id, None).await?;
                     continue;
                 }
                 if snapshot.at_ms.saturating_sub(*at_ms) < RESTART_RETRY_MS {
-                    self.repairs.schedule_at(at_ms + RESTART_RETRY_MS);
+                    self.repairs.schedule_check_at(at_ms + RESTART_RETRY_MS);
                     continue;
                 }
             }
             let reason = match self.label_request_blocker(policy, machine, health, false) {
                 Some(reason) => Some(reason),
-                None => repair_blocker(ctx, snapshot, machine).await?,
+                None => unrepairable_reason(ctx, snapshot, machine).await?,
             };
             if let Some(reason) = reason {
-                self.reject_request(machine, "NotRestarted", &reason)
+                self.reject_label_request(machine, "NotRestarted", &reason)
                     .await?;
                 continue;
             }
@@ -320,7 +329,7 @@ impl<'a> Remediator<'a> {
                 may_cut_power: policy.repair.power_cycle_after_s.is_some(),
             };
             health.mark_in_progress(id);
-            self.start_step(target, Some(key));
+            self.start_repair_step(target, Some(key));
         }
         Ok(())
     }
@@ -332,7 +341,7 @@ impl<'a> Remediator<'a> {
         health: &PoolHealth<'_>,
         is_replacement: bool,
     ) -> Option<String> {
-        let others = health.unavailable_except(&machine.system_id);
+        let others = health.count_other_unavailable(&machine.system_id);
         if machine.locked {
             Some("it is locked".to_owned())
         } else if self.tick.snapshot.is_in_maintenance(machine) {
@@ -349,7 +358,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Reports a rejected label request once, in the output and as an event on the node. The label stays.
-    async fn reject_request(
+    async fn reject_label_request(
         &mut self,
         machine: &Machine,
         event_reason: &str,
@@ -357,7 +366,7 @@ impl<'a> Remediator<'a> {
     ) -> Result<(), Error> {
         let (snapshot, hostname, id) = (self.tick.snapshot, &machine.hostname, &machine.system_id);
         let message = format!("{hostname} is asked for by a label and stays as it is: {reason}");
-        if self.reported.step(message, self.tick.report)
+        if self.reported.report_step(message, self.tick.report)
             && let Some(workers) = &snapshot.workers
         {
             let event = workers.create_event(id, event_reason, reason, snapshot.at_ms);
@@ -367,7 +376,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Removes the label after a successful restart, or records the failure as an event on the node.
-    async fn finish_request(
+    async fn finish_label_request(
         &mut self,
         label: &str,
         id: &str,
@@ -413,7 +422,7 @@ pub(crate) async fn mark_broken_if_replaced(
 }
 
 /// Whether MAAS shows a deployed machine as off although its BMC reports on. The query corrects the stored state.
-async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
+async fn has_stale_power_off_state(maas: &Client, machine: &Machine) -> bool {
     let handle = maas.machine(&machine.system_id);
     machine.status == NodeStatus::Deployed
         && machine.power_state == PowerState::Off

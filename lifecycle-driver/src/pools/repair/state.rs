@@ -68,15 +68,13 @@ impl Repairs {
         }
     }
 
-    /// Abandons the repair of a machine if the user requested it by hostname.
-    pub(super) fn give_up(&mut self, hostname: &str, reason: &str) {
+    pub(super) fn abandon_manual_repair(&mut self, hostname: &str, reason: &str) {
         if self.requested.remove(hostname) {
             self.given_up.insert(hostname.to_owned(), reason.to_owned());
         }
     }
 
-    /// Returns an empty state with the same settings, for use with another document.
-    pub(crate) fn reset(&self) -> Self {
+    pub(crate) fn clone_settings(&self) -> Self {
         Self {
             is_repair_only: self.is_repair_only,
             allowed: self.allowed.clone(),
@@ -103,34 +101,33 @@ impl Repairs {
         self.pools = pools.collect();
     }
 
-    /// Whether repairs decide when the unreachable machines of a pool are replaced.
-    pub(crate) fn manages_pool(&self, pool: &str) -> bool {
+    pub(crate) fn has_policy_for(&self, pool: &str) -> bool {
         self.pools.contains_key(pool)
     }
 
     /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
-    pub(crate) fn manages_power(&self, pool: &str) -> bool {
+    pub(crate) fn handles_power_on(&self, pool: &str) -> bool {
         let powers_on = self.pools.get(pool);
         powers_on.is_some_and(|powers_on| *powers_on || self.is_repair_only)
     }
 
     /// Whether the operation covers a pool. A repair-only operation skips pools that allow no repairs.
-    pub(crate) fn covers_pool(&self, pool: Option<&String>) -> bool {
-        !self.is_repair_only || pool.is_some_and(|pool| self.manages_pool(pool))
+    pub(crate) fn is_pool_in_scope(&self, pool: Option<&String>) -> bool {
+        !self.is_repair_only || pool.is_some_and(|pool| self.has_policy_for(pool))
     }
 
-    pub(crate) fn hide_uncovered_pools(&self, world: &mut World) {
+    pub(crate) fn hide_out_of_scope_pools(&self, world: &mut World) {
         for spec in &mut world.desired.clusters {
-            spec.workers.retain(|pool| self.covers_pool(Some(&pool.id)));
+            spec.workers
+                .retain(|pool| self.is_pool_in_scope(Some(&pool.id)));
         }
         let (nodes, machines) = (&mut world.observed.nodes, &mut world.observed.machines);
-        nodes.retain(|node| self.covers_pool(Some(&node.pool)));
-        let is_shown = |owner: &Owner| self.covers_pool(owner.pool.as_ref());
+        nodes.retain(|node| self.is_pool_in_scope(Some(&node.pool)));
+        let is_shown = |owner: &Owner| self.is_pool_in_scope(owner.pool.as_ref());
         machines.retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
     }
 
-    /// Whether a repair changed this machine after the current snapshot was read.
-    pub(crate) fn is_stale(&self, system_id: &str) -> bool {
+    pub(crate) fn changed_since_snapshot(&self, system_id: &str) -> bool {
         self.just_changed.contains(system_id)
     }
 
@@ -138,11 +135,11 @@ impl Repairs {
         !self.is_enabled || self.has_checked && !self.has_pending_work()
     }
 
-    pub(super) fn has_step_for(&self, system_id: &str) -> bool {
+    pub(super) fn has_active_step(&self, system_id: &str) -> bool {
         self.running_ids.contains(system_id) || self.just_changed.contains(system_id)
     }
 
-    pub(super) fn schedule_at(&mut self, at_ms: Millis) {
+    pub(super) fn schedule_check_at(&mut self, at_ms: Millis) {
         self.next_due_ms = Some(self.next_due_ms.map_or(at_ms, |next| next.min(at_ms)));
     }
 
@@ -162,7 +159,7 @@ impl Repairs {
     }
 
     /// Drives the running steps until `sleep` completes or a step finishes.
-    pub(crate) async fn run_during(&mut self, sleep: impl Future<Output = ()>) {
+    pub(crate) async fn poll_while_idle(&mut self, sleep: impl Future<Output = ()>) {
         if self.running.is_empty() {
             return sleep.await;
         }
@@ -171,8 +168,8 @@ impl Repairs {
         }
     }
 
-    /// Registers a step for a machine. The step runs during [`Self::run_during`].
-    pub(super) fn add_step(
+    /// Registers a step for a machine. The step runs during [`Self::poll_while_idle`].
+    pub(super) fn spawn_step(
         &mut self,
         system_id: String,
         step: impl Future<Output = FinishedStep> + Send + 'static,

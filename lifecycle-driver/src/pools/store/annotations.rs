@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use lifecycle_core::{Millis, Owner};
 use maas_client::Machine;
 
-use crate::pools::service::annotation::masked_service_annotation;
+use crate::pools::servicing::annotation::masked_service_annotation;
 use crate::status::resources::Holder;
 
 pub(crate) use crate::status::resources::NODE_ANNOTATION;
@@ -48,7 +48,7 @@ pub(crate) const RENEWED: &str = "palette-maas.renewed";
 /// The fingerprint of that controller's document.
 pub(super) const DOCUMENT: &str = "palette-maas.document";
 /// The ID of the saved plan under which it was allocated.
-pub(crate) const AGREED: &str = "palette-maas.agreed";
+pub(crate) const SAVED_PLAN_ID: &str = "palette-maas.agreed";
 /// The bounds and size overrides of the pools, as JSON.
 pub(crate) const SIZES: &str = "palette-maas.sizes";
 /// The automatic IP addresses that the installed system uses, separated by spaces.
@@ -68,7 +68,7 @@ pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
 const SNAPSHOT_KEYS: &[&str] = &[
     ADDRESSES,
-    AGREED,
+    SAVED_PLAN_ID,
     BY,
     COMPLETE,
     CREATED,
@@ -133,7 +133,7 @@ pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str)
     annotations.get(key)?.parse().ok()
 }
 
-pub(crate) fn to_holder(owner: &Owner) -> Holder {
+pub(crate) fn to_resource_holder(owner: &Owner) -> Holder {
     let mut parts = vec![owner.cluster.as_str()];
     parts.extend(owner.pool.iter().chain(&owner.node).map(String::as_str));
     Holder {
@@ -158,7 +158,7 @@ pub(crate) fn pause_tag(name: &str) -> String {
 }
 
 /// Encodes annotations as a request comment, which stays in the MAAS event log after the annotations are gone.
-pub(crate) fn format_comment(annotations: &[(&str, String)]) -> String {
+pub(crate) fn encode_event_comment(annotations: &[(&str, String)]) -> String {
     let annotations = annotations.iter().map(|(key, value)| {
         let value = value.replace(' ', "@");
         format!("{key}={value}")
@@ -167,7 +167,7 @@ pub(crate) fn format_comment(annotations: &[(&str, String)]) -> String {
 }
 
 /// Reads one annotation from an event description of the form `(user) - comment`.
-pub(crate) fn parse_comment(description: &str, key: &str) -> Option<String> {
+pub(crate) fn parse_event_comment(description: &str, key: &str) -> Option<String> {
     let mut tokens = description.split(' ');
     let value = tokens.find_map(|word| word.strip_prefix(key)?.strip_prefix('='))?;
     Some(value.replace('@', " "))
@@ -175,15 +175,15 @@ pub(crate) fn parse_comment(description: &str, key: &str) -> Option<String> {
 
 /// The comment of a deployment. It restores annotations that a controller did not get to write, or that were removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct DeploymentRecord {
+pub(crate) struct DeployComment {
     /// `document/pool/node`.
     pub(crate) node: String,
     pub(crate) revision: String,
 }
 
-impl DeploymentRecord {
+impl DeployComment {
     pub(crate) fn to_comment(&self) -> String {
-        format_comment(&[
+        encode_event_comment(&[
             (NODE_ANNOTATION, self.node.clone()),
             (REVISION, self.revision.clone()),
         ])
@@ -191,8 +191,8 @@ impl DeploymentRecord {
 
     pub(crate) fn from_event(description: &str) -> Option<Self> {
         Some(Self {
-            node: parse_comment(description, NODE_ANNOTATION)?,
-            revision: parse_comment(description, REVISION)?,
+            node: parse_event_comment(description, NODE_ANNOTATION)?,
+            revision: parse_event_comment(description, REVISION)?,
         })
     }
 }

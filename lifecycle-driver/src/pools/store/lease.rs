@@ -12,13 +12,13 @@ use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::annotations::{
-    BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, parse_comment, parse_timestamp,
+    BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, parse_event_comment, parse_timestamp,
 };
-use super::{RELEASE_EVENT, last_own_event};
+use super::{RELEASE_EVENT, last_event_by_caller};
 use crate::Problem;
-use crate::pools::codes::{OTHER_DOCUMENT, OTHER_PROGRAM};
 use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
+use crate::pools::error_codes::{OTHER_DOCUMENT, OTHER_PROGRAM};
 use crate::pools::observe::Hosts;
 use crate::pools::snapshot::Snapshot;
 use crate::reconcile::Reporter;
@@ -141,7 +141,7 @@ impl ForeignWrite {
         let annotations = &machine.workload_annotations;
         let created = parse_timestamp(annotations, CREATED);
         let leaving = parse_timestamp(annotations, LEAVING);
-        let template = desired.template_for(owner);
+        let template = desired.pool_template(owner);
         // A departing machine's revision says nothing about the controller that drains it.
         let revision = annotations.get(REVISION).filter(|_| leaving.is_none());
         let compared = template.zip(revision);
@@ -156,17 +156,17 @@ impl ForeignWrite {
 }
 
 /// Finds the controllers that released the `departed` machines. For a Ready machine, only the event log shows that.
-pub(crate) async fn find_foreign_releases(
+pub(crate) async fn find_releases_by_others(
     ctx: &Context,
     snapshot: &Snapshot,
     departed: Hosts,
 ) -> Result<Vec<ForeignWrite>, Error> {
     let mut writes = Vec::new();
     for (id, hostname) in departed {
-        let Some(event) = last_own_event(ctx, &id, RELEASE_EVENT).await? else {
+        let Some(event) = last_event_by_caller(ctx, &id, RELEASE_EVENT).await? else {
             continue;
         };
-        let by = parse_comment(&event.description, BY);
+        let by = parse_event_comment(&event.description, BY);
         let Some(controller) = by.and_then(|by| ControllerId::parse(&by)) else {
             continue;
         };
@@ -176,7 +176,7 @@ pub(crate) async fn find_foreign_releases(
             at_ms: event
                 .created
                 .map_or(snapshot.at_ms, Timestamp::as_millisecond),
-            fingerprint: parse_comment(&event.description, DOCUMENT),
+            fingerprint: parse_event_comment(&event.description, DOCUMENT),
             differs: false,
         });
     }
@@ -192,21 +192,21 @@ pub(crate) struct Lease {
     known_controllers: BTreeSet<String>,
     /// When each allocated machine without annotations was first observed, by system ID.
     just_allocated: BTreeMap<String, Millis>,
-    is_deleted_by_other: bool,
+    are_pools_deleted_by_other: bool,
 }
 
 impl Lease {
-    pub(crate) fn set_fingerprint(&mut self, fingerprint: &str) {
+    pub(crate) fn set_document_hash(&mut self, fingerprint: &str) {
         fingerprint.clone_into(&mut self.fingerprint);
     }
 
     /// Drops the controller ID, so that a changed document counts as newer than those of other controllers.
-    pub(crate) fn restart(&mut self) {
+    pub(crate) fn reset_controller_id(&mut self) {
         self.controller = None;
     }
 
-    pub(crate) const fn is_deleted_by_other(&self) -> bool {
-        self.is_deleted_by_other
+    pub(crate) const fn are_pools_deleted_by_other(&self) -> bool {
+        self.are_pools_deleted_by_other
     }
 
     /// Whether another controller may be about to annotate any machine that it has allocated.
@@ -216,7 +216,7 @@ impl Lease {
     }
 
     /// Sets the start time by which concurrent controllers are ordered.
-    pub(crate) fn start(&mut self, since_ms: Millis) {
+    pub(crate) fn set_start_time(&mut self, since_ms: Millis) {
         self.controller = Some(ActiveController::register(since_ms));
     }
 
@@ -225,8 +225,7 @@ impl Lease {
         &self.controller.get_or_insert_with(register).id
     }
 
-    /// Returns the annotations that identify this controller and its document.
-    pub(crate) fn annotations(&mut self, report: &Reporter) -> [(&'static str, String); 2] {
+    pub(crate) fn holder_annotations(&mut self, report: &Reporter) -> [(&'static str, String); 2] {
         let by = self.controller_id(report).to_string();
         [(BY, by), (DOCUMENT, self.fingerprint.clone())]
     }
@@ -237,7 +236,7 @@ impl Lease {
         since.is_none_or(|since| now.saturating_sub(*since) < ANNOTATION_GRACE_MS)
     }
 
-    pub(crate) fn track_unannotated(&mut self, snapshot: &Snapshot) {
+    pub(crate) fn track_unannotated_machines(&mut self, snapshot: &Snapshot) {
         let known = std::mem::take(&mut self.just_allocated);
         let unannotated = snapshot.members().filter(|(_, owner)| owner.node.is_none());
         let since = unannotated.map(|(machine, _)| {
@@ -276,8 +275,8 @@ impl Lease {
             let is_later = (write.controller.since_ms, deletes, instance)
                 > (own.since_ms, own_deletes, &own.instance);
             if differs && is_later {
-                self.is_deleted_by_other = deletes;
-                let activity = if self.is_deleted_by_other {
+                self.are_pools_deleted_by_other = deletes;
+                let activity = if self.are_pools_deleted_by_other {
                     format!("gives the machines of {name} back")
                 } else {
                     format!("applies another document named {name}")
@@ -300,7 +299,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn controller_with_same_hostname_and_pid_is_not_treated_as_ended() {
+    fn other_process_with_same_hostname_and_pid_is_not_assumed_dead() {
         let own = ActiveController::register(0).id;
         assert!(own.has_ended());
         let (process, _) = own.instance.rsplit_once('.').unwrap();

@@ -9,7 +9,7 @@ use maas_client::{CreateTag, Event, EventFilter, Machine, MachineFilter, UpdateT
 use sdk_transport::{Error, ErrorKind};
 
 use self::annotations::{NODE_ANNOTATION, PREFIX, agent_name};
-use self::ownership::{RELEASE_STATUSES, is_same_node};
+use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use super::snapshot::Snapshot;
 use crate::problem::{if_found, tolerate};
@@ -26,7 +26,7 @@ pub(super) async fn reload_if_owned(
 ) -> Result<Option<Machine>, Error> {
     let system_id = &machine.system_id;
     let now = if_found(ctx.maas.machine(system_id).get().await)?;
-    let Some(now) = now.filter(|now| is_same_node(machine, now)) else {
+    let Some(now) = now.filter(|now| is_same_allocation(machine, now)) else {
         return Ok(None);
     };
     if !ctx.identity.owns(&now).await? {
@@ -56,7 +56,6 @@ pub(super) async fn annotate_if_owned(
     }
 }
 
-/// Removes the driver's annotations from a machine that leaves its pool without a release.
 pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Result<(), Error> {
     let keys = machine.workload_annotations.keys();
     let own_keys = keys.filter(|key| key.starts_with(PREFIX));
@@ -65,7 +64,7 @@ pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Resu
 }
 
 /// Annotates several machines. Returns whether at least one of them will keep the annotations.
-pub(super) async fn annotate_all(
+pub(super) async fn annotate_machines(
     ctx: &Context,
     machines: &[&Machine],
     updates: &[(&str, String)],
@@ -111,7 +110,7 @@ pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<
     Ok(found.map(|tag| tag.comment))
 }
 
-pub(super) async fn last_own_event(
+pub(super) async fn last_event_by_caller(
     ctx: &Context,
     system_id: &str,
     kind: &str,
@@ -122,7 +121,7 @@ pub(super) async fn last_own_event(
         .limit(1000);
     let mut events = ctx.maas.events().query(&filter).await?.events.into_iter();
     match events.find(|event| event.kind == kind) {
-        Some(event) if ctx.identity.caused(&event).await? => Ok(Some(event)),
+        Some(event) if ctx.identity.is_event_author(&event).await? => Ok(Some(event)),
         _ => Ok(None),
     }
 }

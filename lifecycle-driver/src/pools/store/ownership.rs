@@ -16,7 +16,7 @@ use super::annotations::{
     CREATED, LEAVING, NODE_ANNOTATION, REMOVED, STARTED, agent_name, parse_owner, parse_timestamp,
 };
 use crate::Problem;
-use crate::pools::codes::OTHER_USER;
+use crate::pools::error_codes::OTHER_USER;
 
 /// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
 pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
@@ -45,8 +45,8 @@ impl Identity {
     ///
     /// The cached username is used only if it owns all of them. Otherwise MAAS is asked again, because a user can be
     /// renamed during a watch.
-    pub(crate) async fn caller(&self, machines: &[Machine]) -> Result<Caller, Error> {
-        let cached = self.cached();
+    pub(crate) async fn resolve_caller(&self, machines: &[Machine]) -> Result<Caller, Error> {
+        let cached = self.cached_caller();
         if machines.iter().all(|machine| cached.owns(machine)) {
             return Ok(cached);
         }
@@ -54,17 +54,17 @@ impl Identity {
     }
 
     pub(crate) async fn owns(&self, machine: &Machine) -> Result<bool, Error> {
-        let caller = self.caller(std::slice::from_ref(machine)).await?;
+        let caller = self.resolve_caller(std::slice::from_ref(machine)).await?;
         Ok(caller.owns(machine))
     }
 
     /// Whether the caller caused this event. Comments in other users' events must not be trusted.
-    pub(crate) async fn caused(&self, event: &Event) -> Result<bool, Error> {
+    pub(crate) async fn is_event_author(&self, event: &Event) -> Result<bool, Error> {
         let is_author = |caller: Caller| caller.username.as_ref() == Some(&event.username);
-        Ok(is_author(self.cached()) || is_author(self.fetch_caller().await?))
+        Ok(is_author(self.cached_caller()) || is_author(self.fetch_caller().await?))
     }
 
-    fn cached(&self) -> Caller {
+    fn cached_caller(&self) -> Caller {
         let cached = self.cached.lock();
         cached.unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -111,8 +111,7 @@ impl ForeignMachines {
         self.by_system_id.values()
     }
 
-    /// The sorted hostnames, by owner.
-    fn by_owner(&self) -> BTreeMap<&str, Vec<&str>> {
+    fn hostnames_by_owner(&self) -> BTreeMap<&str, Vec<&str>> {
         let mut by_owner: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for machine in self.machines() {
             let owner = machine.owner.as_deref().unwrap_or_default();
@@ -126,7 +125,7 @@ impl ForeignMachines {
 
     /// One warning per owner. Its message does not change with the machines, so a watch reports it once.
     pub(crate) fn warnings(&self, name: &str) -> Vec<Problem> {
-        let warnings = self.by_owner().into_iter().map(|(owner, hostnames)| {
+        let warnings = self.hostnames_by_owner().into_iter().map(|(owner, hostnames)| {
             let message = format!(
                 "ignoring machines of the MAAS user {owner} that are annotated as members of {name}"
             );
@@ -142,7 +141,7 @@ impl ForeignMachines {
     /// The error for a caller who owns none of the machines. `consequence` says what is not done.
     pub(crate) fn forbidden_error(&self, consequence: &str) -> Error {
         let (mut reasons, mut hints) = (Vec::new(), Vec::new());
-        for (owner, hostnames) in self.by_owner() {
+        for (owner, hostnames) in self.hostnames_by_owner() {
             let verb = match hostnames.len() {
                 1 => "belongs",
                 _ => "belong",
@@ -163,7 +162,7 @@ pub(crate) fn is_running(machine: &Machine) -> bool {
 }
 
 /// Whether two reads of a machine show the same allocation. It may have been released and allocated again in between.
-pub(crate) fn is_same_node(before: &Machine, now: &Machine) -> bool {
+pub(crate) fn is_same_allocation(before: &Machine, now: &Machine) -> bool {
     let value = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
     [NODE_ANNOTATION, CREATED]
         .iter()
@@ -212,7 +211,7 @@ pub(crate) fn deduplicate_node_names(machines: &[Machine], owners: &mut BTreeMap
 }
 
 /// Returns the annotated owner, or an owner without a pool if the machine has only the agent name.
-pub(crate) fn claimed_owner(name: &str, machine: &Machine) -> Owner {
+pub(crate) fn annotated_owner(name: &str, machine: &Machine) -> Owner {
     parse_owner(&machine.workload_annotations).unwrap_or_else(|| Owner {
         cluster: name.to_owned(),
         pool: None,
@@ -229,8 +228,7 @@ pub(crate) fn has_left_pool(machine: &Machine) -> bool {
     }
 }
 
-/// Whether a member accepts annotations and is not about to leave.
-pub(crate) fn is_stable_member(machine: &Machine) -> bool {
+pub(crate) fn is_writable_and_staying(machine: &Machine) -> bool {
     let annotations: &BTreeMap<String, String> = &machine.workload_annotations;
     let is_allocated = matches!(
         machine.status,
@@ -287,7 +285,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn error_names_only_the_locked_machines() {
+    fn lock_error_lists_only_the_locked_machines() {
         let machines = [("node01", false), ("node02", true)].map(|(hostname, locked)| {
             let id = format!("id-of-{hostname}");
             let fields = json!({"system_id": id, "hostname": hostname, "locked": locked});

@@ -9,19 +9,19 @@ use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::annotations::{
-    COMPLETE, CREATED, DeploymentRecord, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
+    COMPLETE, CREATED, DeployComment, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
     parse_timestamp,
 };
 use super::ownership::{is_in_use, node_name};
-use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_own_event};
-use crate::pools::context::{Context, may_succeed_later};
+use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_event_by_caller};
+use crate::pools::context::{Context, is_worth_retrying};
 use crate::pools::snapshot::Snapshot;
 
 /// A cache of the deployment events from which lost annotations are restored.
 #[derive(Default)]
 pub(crate) struct Recovery {
     /// By system ID. `None` if the machine has no such event.
-    deployments: BTreeMap<String, Option<DeploymentRecord>>,
+    deployments: BTreeMap<String, Option<DeployComment>>,
 }
 
 impl Recovery {
@@ -46,7 +46,7 @@ impl Recovery {
             let id = &machine.system_id;
             if !self.deployments.contains_key(id) {
                 self.deployments
-                    .insert(id.clone(), read_deployment_record(ctx, id).await?);
+                    .insert(id.clone(), read_deploy_comment(ctx, id).await?);
             }
             let deployment = self.deployments.get(id).and_then(Option::as_ref);
             let found = missing_annotations(&machine, deployment, &snapshot.name, spec);
@@ -58,7 +58,7 @@ impl Recovery {
             }
             snapshot.add_annotations(id, found);
         }
-        snapshot.separate_unassigned();
+        snapshot.hide_members_without_pool();
         Ok(())
     }
 }
@@ -66,7 +66,7 @@ impl Recovery {
 /// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.
 fn missing_annotations(
     machine: &Machine,
-    deployment: Option<&DeploymentRecord>,
+    deployment: Option<&DeployComment>,
     name: &str,
     spec: &ClusterSpec,
 ) -> Vec<(&'static str, String)> {
@@ -91,12 +91,12 @@ fn missing_annotations(
     found
 }
 
-async fn read_deployment_record(
+async fn read_deploy_comment(
     ctx: &Context,
     system_id: &str,
-) -> Result<Option<DeploymentRecord>, Error> {
-    let last = last_own_event(ctx, system_id, DEPLOYMENT_EVENT).await?;
-    Ok(last.and_then(|event| DeploymentRecord::from_event(&event.description)))
+) -> Result<Option<DeployComment>, Error> {
+    let last = last_event_by_caller(ctx, system_id, DEPLOYMENT_EVENT).await?;
+    Ok(last.and_then(|event| DeployComment::from_event(&event.description)))
 }
 
 /// The state that the engine carries from one decision to the next.
@@ -122,13 +122,13 @@ impl EngineMemory {
         self.record.provisioned_ms
     }
 
-    pub(crate) fn set_provisioned(&mut self, at_ms: Millis) {
+    pub(crate) fn set_provisioned_time(&mut self, at_ms: Millis) {
         self.record.provisioned_ms = Some(at_ms);
     }
 
     /// Copies the time from the members, so that new machines get it even if all old ones are released first.
     pub(crate) fn load_provisioned_time(&mut self, snapshot: &Snapshot) {
-        let annotated = snapshot.timestamps(COMPLETE).min();
+        let annotated = snapshot.annotation_timestamps(COMPLETE).min();
         self.record.provisioned_ms = self.record.provisioned_ms.or(annotated);
     }
 
@@ -146,8 +146,8 @@ impl EngineMemory {
 
     /// Merges the memory that any controller has stored, and clears the failures of readmitted machines.
     pub(crate) fn load(&mut self, snapshot: &Snapshot) {
-        self.merge_stored(snapshot);
-        for (id, at_ms) in snapshot.readmitted() {
+        self.merge_stored_memory(snapshot);
+        for (id, at_ms) in snapshot.readmission_times() {
             if let Some(it) = self.memory.machines.get_mut(&id) {
                 it.failures.retain(|failed_ms| *failed_ms > at_ms);
                 // Keep a quarantine that started after the readmission.
@@ -158,7 +158,7 @@ impl EngineMemory {
         }
     }
 
-    fn merge_stored(&mut self, snapshot: &Snapshot) {
+    fn merge_stored_memory(&mut self, snapshot: &Snapshot) {
         let machines = snapshot.member_machines();
         let annotations = machines.filter_map(read_memory_annotation);
         let Some((_, text)) = annotations.max() else {
@@ -195,12 +195,14 @@ impl EngineMemory {
 
     /// Writes the memory to the oldest stable member, unless a stable member already has it.
     pub(crate) async fn save(&mut self, ctx: &Context, snapshot: &Snapshot) -> Result<(), Error> {
-        let persistent = persistent_part(&self.memory);
+        let persistent = failures_to_persist(&self.memory);
         let text = serde_json::to_string(&persistent).unwrap_or_default();
         let is_known = if persistent == Memory::default() {
             self.stored.is_empty() || self.stored == text
         } else {
-            let mut annotations = snapshot.stable_members().filter_map(read_memory_annotation);
+            let mut annotations = snapshot
+                .writable_members()
+                .filter_map(read_memory_annotation);
             annotations.any(|(_, stored)| stored == text)
         };
         if is_known {
@@ -210,10 +212,10 @@ impl EngineMemory {
             let created = parse_timestamp(&it.workload_annotations, CREATED);
             (created, it.system_id.clone())
         };
-        if let Some(machine) = snapshot.stable_members().min_by_key(oldest) {
+        if let Some(machine) = snapshot.writable_members().min_by_key(oldest) {
             let updates = vec![(MEMORY, format!("{} {text}", snapshot.at_ms))];
             match annotate_if_owned(ctx, snapshot, machine, updates).await {
-                Err(error) if !may_succeed_later(&error) => return Err(error),
+                Err(error) if !is_worth_retrying(&error) => return Err(error),
                 Err(_) => {}
                 Ok(()) => self.stored = text,
             }
@@ -223,7 +225,7 @@ impl EngineMemory {
 }
 
 /// Returns the failures of machines and rolling updates. The engine can derive the rest of its memory from MAAS.
-fn persistent_part(memory: &Memory) -> Memory {
+fn failures_to_persist(memory: &Memory) -> Memory {
     let machines = memory.machines.iter().filter_map(|(id, it)| {
         let persistent = MachineMemory {
             failures: it.failures.clone(),

@@ -5,12 +5,12 @@ use lifecycle_core::{Decision, Millis, Verdict};
 use super::candidates::Candidates;
 use super::context::{Context, ReportOnce};
 use super::execute::release::Releases;
-use super::guard::AgreementOverrun;
+use super::guard::SavedPlanDrift;
 use super::hooks::HookRuns;
-use super::losses::Losses;
 use super::nodes::drain::Drains;
 use super::observe::Observer;
 use super::readiness::Readiness;
+use super::release_limit::ReleaseLimiter;
 use super::repair::state::Repairs;
 use super::store::lease::Lease;
 use super::store::recovery::{EngineMemory, Recovery};
@@ -28,8 +28,8 @@ pub(super) struct ReconcileState {
     pub(super) repairs: Repairs,
     pub(super) drains: Drains,
     pub(super) releases: Releases,
-    pub(super) overrun: AgreementOverrun,
-    pub(super) losses: Losses,
+    pub(super) drift: SavedPlanDrift,
+    pub(super) limiter: ReleaseLimiter,
     pub(super) reported: ReportOnce,
 }
 
@@ -42,10 +42,10 @@ impl ReconcileState {
     }
 
     /// Whether the operation is waiting for something that ends without intervention.
-    pub(super) fn is_waiting(&self, ctx: &Context, now: Millis) -> bool {
-        self.readiness.is_waiting(now)
+    pub(super) fn has_pending_work(&self, ctx: &Context, now: Millis) -> bool {
+        self.readiness.has_machine_within_timeout(now)
             || self.lease.awaits_annotations(now)
-            || self.hooks.is_waiting(now)
+            || self.hooks.has_pending_hooks(now)
             || self.releases.has_pending_retry(now)
             || self.repairs.is_busy()
             || !ctx.is_continuous() && self.repairs.has_pending_work()
@@ -55,7 +55,7 @@ impl ReconcileState {
         let waits = decision.explain.iter();
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);
         let waits = waits.map(|entry| format!("{}: {}", entry.subject, entry.message));
-        let waits = self.releases.refusals().chain(waits);
-        waits.chain(self.candidates.reasons()).collect()
+        let waits = self.releases.failure_messages().chain(waits);
+        waits.chain(self.candidates.unusable_reasons()).collect()
     }
 }

@@ -10,20 +10,20 @@ use sdk_transport::{Clock, Error};
 
 use super::context::{Context, Mode};
 use super::desired::{DesiredState, PoolsFile};
-use super::losses::without_repairs;
 use super::nodes::check_cluster_access;
 use super::observe::FULL_POLL_INTERVAL;
 use super::preflight::{
     check_preconditions, missing_images, resolve_document, unlisted_pools_problem,
 };
 use super::preview::{preview_apply, skipped_machine_warnings};
+use super::reconcile_state::ReconcileState;
 use super::reconciler::{
     TickPlan, execute_tick, persist_tick, plan_tick, prepare_tick, sleep_until_next_tick, sync_tick,
 };
+use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
+use super::same_machine::untag_released_machines;
 use super::snapshot::Snapshot;
-use super::state::ReconcileState;
-use super::sticky::untag_released_machines;
 use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
@@ -52,7 +52,7 @@ impl PoolsSource {
             Self::Document(file) => (**file).clone(),
             Self::File(path) => PoolsFile::read(path)?,
         };
-        file.check()?;
+        file.validate()?;
         let texts = file.user_data()?;
         Ok((file, texts))
     }
@@ -132,12 +132,11 @@ impl ContinuousReconciler<'_> {
     }
 
     /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
-    fn recover<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
+    fn catch_failure<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
         let record = |error| self.record_failure(&error, report);
         result.map_err(record).ok()
     }
 
-    /// Runs the preflight checks, and computes the desired state.
     async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
         let ctx = self.ctx;
         let file = &resolve_document(ctx, &self.loaded.0).await?.into_owned();
@@ -147,22 +146,22 @@ impl ContinuousReconciler<'_> {
         problems.extend(unlisted_pools_problem(file, &snapshot));
         problems.extend(check_cluster_access(file, &mut snapshot).await?);
         let has_had_members = self.state.observer.has_had_members();
-        problems.extend(snapshot.owner_blocker().filter(|_| !has_had_members));
+        problems.extend(snapshot.other_owner_blocker().filter(|_| !has_had_members));
         problems.extend(user_data_blockers(ctx, file).await?);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
         let desired = DesiredState::from_file(file)?;
         if !self.state.repairs.is_repair_only() {
-            self.check_losses(file, &snapshot, desired.fingerprint.clone())
+            self.check_release_limit(file, &snapshot, desired.fingerprint.clone())
                 .await?;
         }
         Ok(desired)
     }
 
     /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
-    /// yet, are limited by [`Losses`](super::losses::Losses) alone.
-    async fn check_losses(
+    /// yet, are limited by [`ReleaseLimiter`](super::release_limit::ReleaseLimiter) alone.
+    async fn check_release_limit(
         &mut self,
         file: &PoolsFile,
         snapshot: &Snapshot,
@@ -176,7 +175,7 @@ impl ContinuousReconciler<'_> {
         let preview = preview_apply(self.ctx, file).await?;
         if let Some(needed) = &preview.agreement {
             limits.check_saved_plan(needed)?;
-            let counted = without_repairs(needed, snapshot);
+            let counted = plan_without_repairs(needed, snapshot);
             limits.check_limit(&counted, preview.in_use, document_limit)?;
         }
         self.within_limit = Some(fingerprint);
@@ -194,7 +193,7 @@ impl ContinuousReconciler<'_> {
         let members: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
         for _ in 0..polls {
             let sleep = self.ctx.clock.sleep(IDLE_INTERVAL);
-            self.state.repairs.run_during(sleep).await;
+            self.state.repairs.poll_while_idle(sleep).await;
             let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
             match self.state.observer.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(is_relevant) => {}
@@ -213,10 +212,10 @@ impl ContinuousReconciler<'_> {
                 report.step(format!("{} is described anew", now.0.document.name));
                 // The state belongs to the pools with the previous name.
                 if now.0.document.name != self.loaded.0.document.name {
-                    self.state = ReconcileState::with_repairs(self.state.repairs.reset());
+                    self.state = ReconcileState::with_repairs(self.state.repairs.clone_settings());
                     self.within_limit = None;
                 }
-                self.state.lease.restart();
+                self.state.lease.reset_controller_id();
                 self.state.reported.clear();
                 (self.loaded, self.desired, self.failures) = (now, None, 0);
                 self.reported.clear();
@@ -243,7 +242,7 @@ impl ContinuousReconciler<'_> {
     }
 
     /// Reports why the pools are waiting. If they are up to date, reports that and untags released machines.
-    async fn report_idle(&mut self, plan: &TickPlan, report: &Reporter) {
+    async fn report_idle_status(&mut self, plan: &TickPlan, report: &Reporter) {
         if !plan.is_done {
             for reason in self.state.waiting_reasons(&plan.decision) {
                 if self.reported.insert(reason.clone()) {
@@ -276,7 +275,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             self.reload_document(report);
         }
         let result = Box::pin(self.begin_tick(report)).await;
-        self.recover(result, report);
+        self.catch_failure(result, report);
         Ok(())
     }
 
@@ -284,8 +283,8 @@ impl Reconciler for ContinuousReconciler<'_> {
         let Some(desired) = &self.desired else {
             return Ok(None);
         };
-        let result = Box::pin(self.state.observer.read(self.ctx, desired)).await;
-        Ok(self.recover(result, report).map(Box::new))
+        let result = Box::pin(self.state.observer.read_snapshot(self.ctx, desired)).await;
+        Ok(self.catch_failure(result, report).map(Box::new))
     }
 
     async fn sync(
@@ -298,7 +297,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         };
         let syncing = sync_tick(self.ctx, desired, &mut snapshot, &mut self.state, report);
         let result = Box::pin(syncing).await;
-        Ok(self.recover(result, report).map(|()| snapshot))
+        Ok(self.catch_failure(result, report).map(|()| snapshot))
     }
 
     fn plan(&mut self, snapshot: Self::Observation) -> Result<Next<Self::Step>, Error> {
@@ -320,7 +319,9 @@ impl Reconciler for ContinuousReconciler<'_> {
         let state = &mut self.state;
         let result = Box::pin(persist_tick(self.ctx, desired, plan, state, report)).await;
         self.is_rescaled = result.is_ok() && plan.is_rescaled(desired);
-        Ok(self.recover(result, report).map_or(Next::Wait, |()| next))
+        Ok(self
+            .catch_failure(result, report)
+            .map_or(Next::Wait, |()| next))
     }
 
     async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
@@ -335,8 +336,8 @@ impl Reconciler for ContinuousReconciler<'_> {
                 return Ok(Requeue::AfterInterval);
             }
         }
-        if let Some(refusal) = plan.take_refusal(&mut self.state.losses) {
-            let problem = Problem::from_error(&refusal);
+        if let Some(error) = plan.take_blocker(&mut self.state.limiter) {
+            let problem = Problem::from_error(&error);
             self.state.reported.warn(problem, report);
         }
         if self.failures > 0 {
@@ -347,7 +348,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         if plan.is_progressing && !plan.is_done {
             self.reported.clear();
         } else {
-            self.report_idle(&plan, report).await;
+            self.report_idle_status(&plan, report).await;
         }
         self.last = Some(plan);
         Ok(Requeue::AfterInterval)

@@ -12,15 +12,15 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::context::{Context, ReportOnce};
-use super::desired::deployed_fields;
+use super::desired::pool_fields_from_machine;
 use super::observe::{
     FULL_POLL_INTERVAL, machines_with_new_events, read_snapshot, read_snapshot_and_warn,
 };
-use super::preflight::check_pause_tag;
+use super::preflight::check_not_paused_by_tag;
+use super::same_machine::list_pool_tags;
+use super::same_machine::preserved_disks::parse_disk_lists;
 use super::scale::size_bounds;
 use super::snapshot::Snapshot;
-use super::sticky::disks::parse_records;
-use super::sticky::list_pool_tags;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
 use super::store::ownership::RELEASE_STATUSES;
 use crate::document::pools_of;
@@ -43,14 +43,14 @@ const MEMBER_STATUSES: [NodeStatus; 11] = [
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
     let snapshot = read_snapshot_and_warn(ctx, name).await?;
-    Ok(snapshot.or_foreign().to_status_with_pause())
+    Ok(snapshot.or_any_owner().to_status_with_pause())
 }
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
     let in_use = MachineFilter::new().status(MEMBER_STATUSES);
     let mut machines = ctx.list_machines(&in_use).await?;
     machines.retain(|it| parse_owner(&it.workload_annotations).is_some());
-    let caller = ctx.identity.caller(&machines).await?;
+    let caller = ctx.identity.resolve_caller(&machines).await?;
     let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
     for machine in machines {
         if let Some(owner) = parse_owner(&machine.workload_annotations) {
@@ -59,24 +59,24 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, 
     }
     let statuses = by_name.into_iter().map(|(name, machines)| {
         let mut snapshot = Snapshot::empty(ctx, &name);
-        snapshot.add_claimed(machines, &caller);
-        (name, snapshot.or_foreign().to_status_with_pause())
+        snapshot.add_claimed_members(machines, &caller);
+        (name, snapshot.or_any_owner().to_status_with_pause())
     });
     Ok(statuses.collect())
 }
 
-pub(super) async fn get_pools(ctx: &Context, name: &str) -> Result<Look, Error> {
-    check_exists(ctx, name).await?;
+pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+    check_pools_exist(ctx, name).await?;
     read_status(ctx, name).await
 }
 
-pub(super) async fn check_exists(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_foreign();
+pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
+    let snapshot = read_snapshot(ctx, name, None).await?.or_any_owner();
     // After an interrupted deletion, only the tags may remain.
     if snapshot.members().next().is_some() || !list_pool_tags(ctx, name).await?.is_empty() {
         return Ok(());
     }
-    let (names, is_paused) = tokio::join!(list_pools(ctx), check_pause_tag(ctx, name));
+    let (names, is_paused) = tokio::join!(list_pools(ctx), check_not_paused_by_tag(ctx, name));
     if is_paused.is_err_and(|error| error.kind() == ErrorKind::Refused) {
         return Ok(());
     }
@@ -89,8 +89,8 @@ pub(super) async fn check_exists(ctx: &Context, name: &str) -> Result<(), Error>
     Err(Error::new(ErrorKind::NotFound, message).with_hint(hint))
 }
 
-pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?.or_foreign();
+pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
+    let snapshot = read_snapshot_and_warn(ctx, name).await?.or_any_owner();
     let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
         let is_staying = !machine.workload_annotations.contains_key(LEAVING)
@@ -100,7 +100,7 @@ pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDoc
         }
     }
     if pools.is_empty() {
-        check_exists(ctx, name).await?;
+        check_pools_exist(ctx, name).await?;
         let message = format!("no machine of {name} stays: there is nothing to describe");
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
@@ -108,7 +108,7 @@ pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDoc
     for (pool, machines) in &pools {
         let tag = pool_tag(name, pool);
         let disks = preserved_disk_names(ctx, &tag, machines).await?;
-        let mut entry = pool_fields(pool, machines, disks);
+        let mut entry = infer_pool_fields(pool, machines, disks);
         if let Some((min, max)) = size_bounds(&snapshot, pool) {
             (entry["min_size"], entry["max_size"]) = (min.into(), max.into());
         }
@@ -117,7 +117,7 @@ pub(super) async fn describe_pools(ctx: &Context, name: &str) -> Result<PoolsDoc
     let fields = json!({"schema_version": 1, "name": name, "pools": fields});
     let mut document = pools_of(&fields, &Positions::default())?;
     for (pool, machines) in document.pools.iter_mut().zip(pools.values()) {
-        match_annotated_revision(pool, machines[0]);
+        adjust_to_deployed_revision(pool, machines[0]);
     }
     warn(
         "MAAS does not know conditions for machines, their tests, ready checks, rolling updates, limits and the Kubernetes cluster of these pools: add what you need",
@@ -136,16 +136,16 @@ async fn preserved_disk_names(
         return Ok(None);
     }
     let comment = ctx.maas.tags().get(tag).await?.comment;
-    let records = parse_records(&comment).into_iter();
-    let records = records.filter(|record| record.pool == tag);
-    let disks = BTreeSet::from_iter(records.flat_map(|record| record.keeps.into_keys()));
+    let lists = parse_disk_lists(&comment).into_iter();
+    let lists = lists.filter(|record| record.pool == tag);
+    let disks = BTreeSet::from_iter(lists.flat_map(|record| record.keeps.into_keys()));
     Ok(Some(disks.into_iter().collect()))
 }
 
 /// Reconstructs a pool's fields from its machines. `preserved` is present for a `same_machine` pool.
-fn pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<String>>) -> Value {
+fn infer_pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<String>>) -> Value {
     let annotations = &machines[0].workload_annotations;
-    let mut fields = deployed_fields(machines[0]);
+    let mut fields = pool_fields_from_machine(machines[0]);
     fields["name"] = name.into();
     fields["size"] = machines.len().into();
     fields["erase"] = annotations.get(ERASE).map_or("none", |erase| erase).into();
@@ -161,7 +161,7 @@ fn pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<String>>
 }
 
 /// Adjusts the image's spelling or adds a `user_data` file, so that the machine does not become outdated.
-fn match_annotated_revision(pool: &mut MachinePool, machine: &Machine) {
+fn adjust_to_deployed_revision(pool: &mut MachinePool, machine: &Machine) {
     let annotated = machine.workload_annotations.get(REVISION);
     let found = pool.image.clone();
     for image in [&found, &machine.distro_series] {
@@ -189,7 +189,7 @@ pub(super) async fn follow_status(
     name: &str,
     report: &Reporter,
 ) -> Result<(), Error> {
-    check_exists(ctx, name).await?;
+    check_pools_exist(ctx, name).await?;
     let mut follower = StatusFollower {
         ctx,
         name,
@@ -223,13 +223,13 @@ impl Reconciler for StatusFollower<'_> {
         let snapshot = read_snapshot(self.ctx, self.name, None).await?;
         let has_members = !snapshot.owners.is_empty();
         if *self.follows_own.get_or_insert(has_members) {
-            for warning in snapshot.foreign_warnings() {
+            for warning in snapshot.other_user_warnings() {
                 self.reported.warn(warning, report);
             }
         }
         let mut status = match self.follows_own {
             Some(true) => snapshot.to_status_with_pause(),
-            _ => snapshot.or_foreign().to_status_with_pause(),
+            _ => snapshot.or_any_owner().to_status_with_pause(),
         };
         // The status of pools that are not paused has no state.
         status.state.get_or_insert_with(|| "Active".to_owned());

@@ -6,7 +6,7 @@ pub(super) mod annotation;
 mod job;
 pub(super) mod options;
 pub(super) mod preflight;
-pub(super) mod repair;
+pub(super) mod repair_step;
 mod scheduler;
 pub(super) mod targets;
 
@@ -58,24 +58,23 @@ impl ServiceRun<'_> {
         self.poll_until(poll).await
     }
 
-    fn lock_out_of_service(&self) -> MutexGuard<'_, BTreeSet<String>> {
+    fn out_of_service_hostnames(&self) -> MutexGuard<'_, BTreeSet<String>> {
         let lock = self.out_of_service.lock();
         lock.unwrap_or_else(PoisonError::into_inner)
     }
 
     fn set_out_of_service(&self, hostname: &str, is_out: bool) {
         match is_out {
-            true => self.lock_out_of_service().insert(hostname.to_owned()),
-            false => self.lock_out_of_service().remove(hostname),
+            true => self.out_of_service_hostnames().insert(hostname.to_owned()),
+            false => self.out_of_service_hostnames().remove(hostname),
         };
     }
 
-    /// Whether the job cuts the power without attempting a graceful shutdown.
-    fn cuts_power(&self) -> bool {
+    fn uses_hard_power_off(&self) -> bool {
         self.is_unreachable && self.job.repair > Some(RepairStep::Restart)
     }
 
-    fn off_timeout_s(&self) -> u32 {
+    fn shutdown_wait_s(&self) -> u32 {
         self.job.repair.map_or(RESTART_TIMEOUT_S, |_| REPAIR_OFF_S)
     }
 
@@ -98,7 +97,7 @@ const REPAIR_OFF_S: u32 = 600;
 /// Maximum time for a repaired machine to become ready. Firmware alone takes ten minutes on machines with much memory.
 const REPAIR_READY_S: u32 = 1800;
 
-async fn clear_record(ctx: &Context, system_id: &str) -> Result<(), Error> {
+async fn clear_job_annotation(ctx: &Context, system_id: &str) -> Result<(), Error> {
     let annotations = vec![(SERVICE, String::new())];
     ctx.annotate(system_id, annotations).await
 }

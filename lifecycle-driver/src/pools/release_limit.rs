@@ -38,13 +38,13 @@ impl Change {
 /// A system ID with the time of allocation, because a released machine can join its pool again.
 type Allocation = (String, Option<Millis>);
 
-fn allocation(machine: &Machine) -> Allocation {
+fn allocation_key(machine: &Machine) -> Allocation {
     let allocated_ms = parse_timestamp(&machine.workload_annotations, CREATED);
     (machine.system_id.clone(), allocated_ms)
 }
 
 /// Returns a plan without the machines that a repair or an operator has removed. They do not count as losses.
-pub(super) fn without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreement {
+pub(super) fn plan_without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreement {
     let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
     let mut plan = plan.clone();
     plan.lost
@@ -69,7 +69,7 @@ struct Member<'a> {
 }
 
 #[derive(Default)]
-pub(super) struct Losses {
+pub(super) struct ReleaseLimiter {
     ignores_document_limit: bool,
     change: Option<Change>,
     /// The machines that were in use when the change began.
@@ -78,26 +78,26 @@ pub(super) struct Losses {
     admitted: BTreeMap<Allocation, bool>,
     /// Up-to-date members that have been unhealthy. If one recovers after its replacement, the surplus is no loss.
     were_unhealthy: BTreeSet<Allocation>,
-    refusal: Option<Error>,
+    error: Option<Error>,
 }
 
-impl Losses {
+impl ReleaseLimiter {
     /// For deletions, to which the limit of a document does not apply.
     pub(super) fn ignore_document_limit(&mut self) {
         self.ignores_document_limit = true;
     }
 
-    pub(super) fn take_refusal(&mut self) -> Option<Error> {
-        self.refusal.take()
+    pub(super) fn take_blocker(&mut self) -> Option<Error> {
+        self.error.take()
     }
 
     pub(super) const fn is_exceeded(&self) -> bool {
-        self.refusal.is_some()
+        self.error.is_some()
     }
 
     /// Runs the engine. If the change as a whole exceeds the limit, `world` is changed so that the engine decides only
     /// about repairs and about replacements that have started.
-    pub(super) fn decide(
+    pub(super) fn plan_within_limit(
         &mut self,
         limits: &OperationLimits,
         desired: &DesiredState,
@@ -105,21 +105,21 @@ impl Losses {
         world: &mut World,
     ) -> Decision {
         let mut decision = decide(world);
-        self.enforce(limits, desired, snapshot, world, &mut decision.actions);
-        let Some(refusal) = self.refusal.take() else {
+        self.drop_actions_over_limit(limits, desired, snapshot, world, &mut decision.actions);
+        let Some(error) = self.error.take() else {
             return decision;
         };
         // Omitting the actions is not enough: a machine that may not leave would keep the slot that a repair needs.
         let actual = world.clone();
-        self.suspend_change(snapshot, world);
+        self.freeze_rollout(snapshot, world);
         let mut decision = decide(world);
-        self.enforce(limits, desired, snapshot, &actual, &mut decision.actions);
-        self.refusal = Some(refusal);
+        self.drop_actions_over_limit(limits, desired, snapshot, &actual, &mut decision.actions);
+        self.error = Some(error);
         decision
     }
 
     /// Makes the desired state match the members that have to stay: their revision, their number and their zones.
-    fn suspend_change(&self, snapshot: &Snapshot, world: &mut World) {
+    fn freeze_rollout(&self, snapshot: &Snapshot, world: &mut World) {
         let stays = |node: &Node| {
             let system_id = node.system_id.as_deref();
             let machine = system_id.and_then(|id| snapshot.machine(id));
@@ -127,7 +127,7 @@ impl Losses {
                 snapshot.owners.contains_key(&machine.system_id)
                     && !RELEASE_STATUSES.contains(&machine.status)
                     && !machine.workload_annotations.contains_key(LEAVING)
-                    && !self.admitted.contains_key(&allocation(machine))
+                    && !self.admitted.contains_key(&allocation_key(machine))
             }) && node.must_go.is_none()
                 && node.failed.is_none()
         };
@@ -149,7 +149,7 @@ impl Losses {
     }
 
     /// Removes the actions that would start or prepare a loss, if the change as a whole exceeds the limit.
-    fn enforce(
+    fn drop_actions_over_limit(
         &mut self,
         limits: &OperationLimits,
         desired: &DesiredState,
@@ -157,19 +157,19 @@ impl Losses {
         world: &World,
         actions: &mut Vec<Action>,
     ) {
-        self.track(Change::from_desired(desired), snapshot);
-        let members = self.members(&desired.spec, snapshot, world, actions);
-        self.forget_cancelled(&members);
+        self.reset_if_spec_changed(Change::from_desired(desired), snapshot);
+        let members = self.classify_members(&desired.spec, snapshot, world, actions);
+        self.forget_cancelled_drains(&members);
         let mut pending = Pending::default();
         let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
         for pool in pools {
             let size = desired.spec.pool(pool).map_or(0, |pool| pool.size);
             let of_pool: Vec<&Member<'_>> = members.iter().filter(|it| it.pool == pool).collect();
-            self.assess(&of_pool, size, &mut pending);
+            self.count_pool_releases(&of_pool, size, &mut pending);
         }
         let max_lost = desired.document.as_ref().and_then(|it| it.max_lost);
         let limit = limits.loss_limit(max_lost.filter(|_| !self.ignores_document_limit));
-        self.refusal = limit.filter(|_| pending.count > 0).and_then(|limit| {
+        self.error = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
             // A change that created the pools began without any machine.
             let in_use = match count(self.baseline.iter()) {
@@ -180,7 +180,7 @@ impl Losses {
             let consequence = "no further machine is released for this change";
             limit.check(&snapshot.name, lost, in_use, consequence).err()
         });
-        if self.refusal.is_none() {
+        if self.error.is_none() {
             let starting = pending.starting.into_iter();
             self.admitted.extend(starting.map(|it| (it, true)));
             return;
@@ -190,12 +190,11 @@ impl Losses {
                 .full_pools
                 .contains(action.pool().unwrap_or_default()),
             _ => removal_target(action, snapshot)
-                .is_none_or(|it| !pending.starting.contains(&allocation(it))),
+                .is_none_or(|it| !pending.starting.contains(&allocation_key(it))),
         });
     }
 
-    /// Starts counting again if the desired state has changed.
-    fn track(&mut self, change: Change, snapshot: &Snapshot) {
+    fn reset_if_spec_changed(&mut self, change: Change, snapshot: &Snapshot) {
         if self.change.as_ref() == Some(&change) {
             return;
         }
@@ -203,12 +202,12 @@ impl Losses {
         *self = Self {
             ignores_document_limit: self.ignores_document_limit,
             change: Some(change),
-            baseline: in_use.map(allocation).collect(),
+            baseline: in_use.map(allocation_key).collect(),
             ..Self::default()
         };
     }
 
-    fn members<'a>(
+    fn classify_members<'a>(
         &self,
         spec: &ClusterSpec,
         snapshot: &'a Snapshot,
@@ -223,7 +222,8 @@ impl Losses {
         let members = snapshot.members();
         let present = members.filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
         let members = present.map(|(machine, owner)| {
-            let (allocation, annotations) = (allocation(machine), &machine.workload_annotations);
+            let (allocation, annotations) =
+                (allocation_key(machine), &machine.workload_annotations);
             let pool = owner.pool.as_deref().unwrap_or_default();
             let node = nodes.get(&*machine.system_id);
             let is = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
@@ -250,15 +250,14 @@ impl Losses {
         members.collect()
     }
 
-    /// A machine whose drain was cancelled is not lost.
-    fn forget_cancelled(&mut self, members: &[Member<'_>]) {
+    fn forget_cancelled_drains(&mut self, members: &[Member<'_>]) {
         for member in members.iter().filter(|member| !member.is_leaving) {
             self.admitted.remove(&member.allocation);
         }
     }
 
     /// Adds the losses that one pool still faces, and admits the machines that leave for a repair.
-    fn assess(&mut self, members: &[&Member<'_>], size: u32, pending: &mut Pending) {
+    fn count_pool_releases(&mut self, members: &[&Member<'_>], size: u32, pending: &mut Pending) {
         let mut members = members.to_vec();
         members.retain(|member| !self.admitted.contains_key(&member.allocation));
         let is_failing =
@@ -271,7 +270,7 @@ impl Losses {
         let failing = members.iter().filter(|it| is_failing(it));
         let failing = failing.map(|member| member.allocation.clone());
         self.were_unhealthy.extend(failing);
-        let mut surplus = self.surplus(&members, size);
+        let mut surplus = self.count_scale_down(&members, size);
         pending.count += surplus;
         for member in &members {
             let is_expected = member.is_outdated && !member.needs_replacing && !member.is_pinned;
@@ -286,7 +285,8 @@ impl Losses {
             } else if surplus > 0 {
                 surplus -= 1;
                 true
-            } else if is_failing(member) || usable > size && self.ends_repair(&members) {
+            } else if is_failing(member) || usable > size && self.consume_recovered_member(&members)
+            {
                 false
             } else {
                 pending.count += 1;
@@ -302,7 +302,7 @@ impl Losses {
     }
 
     /// How many up-to-date machines must leave because the pool is smaller than it was when the change began.
-    fn surplus(&self, members: &[&Member<'_>], size: u32) -> u32 {
+    fn count_scale_down(&self, members: &[&Member<'_>], size: u32) -> u32 {
         let current = members.iter().filter(|member| {
             !member.is_outdated
                 && !member.needs_replacing
@@ -313,7 +313,7 @@ impl Losses {
     }
 
     /// Whether a member has recovered, which excuses one surplus machine.
-    fn ends_repair(&mut self, members: &[&Member<'_>]) -> bool {
+    fn consume_recovered_member(&mut self, members: &[&Member<'_>]) -> bool {
         let mut ready = members.iter().filter(|member| member.is_ready);
         ready.any(|member| self.were_unhealthy.remove(&member.allocation))
     }
@@ -331,7 +331,7 @@ struct Pending {
 
 fn removal_target<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
     match action.verb {
-        Verb::Drain { .. } | Verb::Release { .. } => snapshot.target_of(action),
+        Verb::Drain { .. } | Verb::Release { .. } => snapshot.action_target(action),
         _ => None,
     }
 }

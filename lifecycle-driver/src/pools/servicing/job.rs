@@ -10,18 +10,18 @@ use maas_client::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerStat
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, WaitOptions, message};
 use tokio::sync::Mutex;
 
-use super::annotation::{Phase, SERVICE, ServiceRecord};
+use super::annotation::{JobProgress, Phase, SERVICE};
 use super::preflight::{needs_power_cut, power_cut_error};
-use super::{REPAIR_OFF_S, ServiceRun, clear_record};
+use super::{REPAIR_OFF_S, ServiceRun, clear_job_annotation};
 use crate::pools::addresses;
-use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::context::Context;
-use crate::pools::execute::testing::has_passed_since;
+use crate::pools::error_codes::{NOT_SERVICED, OTHER_PROGRAM};
+use crate::pools::execute::hardware_tests::has_passed_tests_since;
 use crate::pools::guard::Guard;
 use crate::pools::hooks::Hook;
-use crate::pools::nodes::drain::drain_for_service;
+use crate::pools::nodes::drain::drain_for_servicing;
 use crate::pools::observe::read_snapshot_with_nodes;
-use crate::pools::readiness::{has_ready_signal, unready_reason_for};
+use crate::pools::readiness::{has_readiness_check, unready_reason_for};
 use crate::pools::store::lease::{ControllerId, LEASE_MS, RENEW_INTERVAL_MS};
 use crate::problem::{Problem, tolerate};
 use crate::reconcile::{Reporter, is_transient};
@@ -44,7 +44,7 @@ pub(super) struct ServiceJob<'a> {
     pub(super) system_id: String,
     pub(super) hostname: String,
     /// The current value of the annotation. The lock is held during writes.
-    current_record: Mutex<Option<ServiceRecord>>,
+    current_record: Mutex<Option<JobProgress>>,
 }
 
 impl<'a> ServiceJob<'a> {
@@ -59,8 +59,8 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Runs the job while renewing its lease. `previous` is the record of an interrupted run to resume.
-    pub(super) async fn run(&self, previous: Option<ServiceRecord>) -> Result<(), Error> {
+    /// Runs the job while renewing its lease. `previous` is the progress of an interrupted run to resume.
+    pub(super) async fn run(&self, previous: Option<JobProgress>) -> Result<(), Error> {
         let mut work = std::pin::pin!(self.run_phases(previous));
         loop {
             let pause = Duration::from_millis(RENEW_INTERVAL_MS.unsigned_abs());
@@ -72,10 +72,10 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    async fn run_phases(&self, previous: Option<ServiceRecord>) -> Result<(), Error> {
+    async fn run_phases(&self, previous: Option<JobProgress>) -> Result<(), Error> {
         let name = &self.hostname;
         if let Some(record) = &previous {
-            self.wait_for_lease(record).await?;
+            self.wait_for_lease_expiry(record).await?;
             *self.current_record.lock().await = previous.clone();
         }
         let working = match previous.filter(|record| record.phase == Phase::Working) {
@@ -86,24 +86,24 @@ impl<'a> ServiceJob<'a> {
                 self.call_hook(Hook::BeforeService).await?;
                 self.service.set_out_of_service(name, true);
                 self.save_phase(Phase::Draining, None).await?;
-                self.check_claim().await?;
-                self.set_hold(true).await?;
+                self.check_lease_still_held().await?;
+                self.set_remediation_hold(true).await?;
                 if !self.service.is_unreachable {
                     self.drain().await?;
                 }
                 let boot_id = self.boot_id().await?;
                 let record = self.save_phase(Phase::Working, boot_id).await?;
-                self.start_work().await?;
+                self.start_restart_or_tests().await?;
                 record
             }
         };
-        self.wait_for_work(&working).await?;
+        self.wait_for_restart_or_tests(&working).await?;
         if !self.wait_until_ready(&working).await? {
-            self.set_hold(false).await?;
-            return Err(self.replaced_error().await);
+            self.set_remediation_hold(false).await?;
+            return Err(self.machine_replaced_error().await);
         }
         self.set_cordoned(false).await?;
-        self.set_hold(false).await?;
+        self.set_remediation_hold(false).await?;
         self.service.set_out_of_service(name, false);
         self.call_hook(Hook::AfterService).await?;
         self.save_phase(Phase::Done, None).await?;
@@ -111,14 +111,14 @@ impl<'a> ServiceJob<'a> {
         Ok(())
     }
 
-    pub(super) fn machine(&self) -> MachineHandle {
+    pub(super) fn maas_handle(&self) -> MachineHandle {
         self.ctx.maas.machine(&self.system_id)
     }
 
     /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
-    async fn current_machine(&self) -> Result<Machine, Error> {
-        self.machine().query_power_state().await?;
-        self.machine().get().await
+    async fn refresh_power_and_read(&self) -> Result<Machine, Error> {
+        self.maas_handle().query_power_state().await?;
+        self.maas_handle().get().await
     }
 
     /// Calls a hook with the machine's current status, unless the machine now has another owner.
@@ -133,8 +133,7 @@ impl<'a> ServiceJob<'a> {
         }
     }
 
-    /// Suspends or resumes the cluster's own remediation of the machine.
-    pub(super) async fn set_hold(&self, is_held: bool) -> Result<(), Error> {
+    pub(super) async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
         let Some(manager) = &self.service.desired.manager else {
             return Ok(());
         };
@@ -145,7 +144,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Waits until the previous controller has exited or its lease has expired. Fails if it keeps renewing the lease.
-    async fn wait_for_lease(&self, record: &ServiceRecord) -> Result<(), Error> {
+    async fn wait_for_lease_expiry(&self, record: &JobProgress) -> Result<(), Error> {
         let other = ControllerId::parse(&record.holder);
         let Some(other) = other.filter(|_| record.holder != self.service.holder) else {
             return Ok(());
@@ -155,8 +154,8 @@ impl<'a> ServiceJob<'a> {
             if other.has_ended() {
                 return Ok(ControlFlow::Break(()));
             }
-            let machine = self.machine().get().await?;
-            let current = ServiceRecord::parse(&machine.workload_annotations);
+            let machine = self.maas_handle().get().await?;
+            let current = JobProgress::parse(&machine.workload_annotations);
             let renewed_ms = current.map_or(0, |current| current.renewed_ms);
             let before_ms = newest_ms.fetch_max(renewed_ms, Ordering::Relaxed);
             if renewed_ms > before_ms && before_ms != record.renewed_ms {
@@ -178,10 +177,10 @@ impl<'a> ServiceJob<'a> {
         &self,
         phase: Phase,
         boot_id: Option<String>,
-    ) -> Result<ServiceRecord, Error> {
+    ) -> Result<JobProgress, Error> {
         let mut current_record = self.current_record.lock().await;
         let now_ms = self.report.now_ms();
-        let record = ServiceRecord {
+        let record = JobProgress {
             job: self.service.job.clone(),
             phase,
             since_ms: now_ms,
@@ -216,8 +215,8 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Powers the machine off, then starts the tests if there are any.
-    async fn start_work(&self) -> Result<(), Error> {
-        if self.service.cuts_power() {
+    async fn start_restart_or_tests(&self) -> Result<(), Error> {
+        if self.service.uses_hard_power_off() {
             self.cut_power().await?;
             return match &*self.service.job.tests {
                 [] => Ok(()),
@@ -244,15 +243,15 @@ impl<'a> ServiceJob<'a> {
                 options.parameters.insert(format!("{script}_{name}"), value);
             }
         }
-        let machine = self.machine().get().await?;
-        addresses::track(self.ctx, &machine).await?;
+        let machine = self.maas_handle().get().await?;
+        addresses::annotate_auto_ips(self.ctx, &machine).await?;
         let guard = Guard::new(self.ctx);
-        guard.test(&machine, &options).await.map(drop)
+        guard.run_tests(&machine, &options).await.map(drop)
     }
 
     /// Waits until the machine is off or its tests have finished. Restarts work that an earlier call left unfinished.
-    async fn wait_for_work(&self, record: &ServiceRecord) -> Result<(), Error> {
-        let (machine, is_resumed) = (self.machine(), record.holder != self.service.holder);
+    async fn wait_for_restart_or_tests(&self, record: &JobProgress) -> Result<(), Error> {
+        let (machine, is_resumed) = (self.maas_handle(), record.holder != self.service.holder);
         if is_resumed {
             // The previous controller's last request may still take effect.
             let elapsed_ms = self.report.now_ms().saturating_sub(record.since_ms);
@@ -261,14 +260,14 @@ impl<'a> ServiceJob<'a> {
             self.ctx.clock.sleep(remaining).await;
         }
         if record.job.tests.is_empty() {
-            let current = self.current_machine().await?;
+            let current = self.refresh_power_and_read().await?;
             // A machine that has rebooted in the meantime needs no further restart.
             let has_rebooted = record.boot_id.is_some() && self.boot_id().await? != record.boot_id;
             if current.power_state != PowerState::Off && !has_rebooted {
                 if is_resumed {
-                    self.start_work().await?;
+                    self.start_restart_or_tests().await?;
                 }
-                self.wait_until_off(self.service.off_timeout_s()).await?;
+                self.wait_until_off(self.service.shutdown_wait_s()).await?;
             }
             return Ok(());
         }
@@ -279,21 +278,21 @@ impl<'a> ServiceJob<'a> {
             let guard = Guard::new(self.ctx);
             current = guard.override_failed_testing(&current).await?;
         }
-        addresses::reserve_released(self.ctx, &current, self.report).await?;
+        addresses::reserve_lost_ips(self.ctx, &current, self.report).await?;
         if has_failed {
             // Only MAAS's test system can be running, so no shutdown is needed.
             self.start_tests().await?;
         } else if current.status == NodeStatus::Deployed {
-            let has_passed = has_passed_since(self.ctx, &self.system_id, record.since_ms);
+            let has_passed = has_passed_tests_since(self.ctx, &self.system_id, record.since_ms);
             if !has_passed.await? {
-                self.start_work().await?;
+                self.start_restart_or_tests().await?;
             }
         }
         let tested = machine.wait_tested(&WaitOptions::new()).await;
         if tested.is_ok() {
-            return self.wait_for_test_system().await;
+            return self.wait_for_post_test_power_off().await;
         }
-        if let Err(error) = Box::pin(self.preserve_addresses()).await {
+        if let Err(error) = Box::pin(self.keep_ips_after_failed_test()).await {
             self.report.warn(Problem::from_error(&error));
         }
         tested.map(drop).map_err(|error| match error.kind() {
@@ -307,7 +306,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Waits until the machine is ready and its node has rebooted. Returns false if its cluster has replaced it.
-    async fn wait_until_ready(&self, record: &ServiceRecord) -> Result<bool, Error> {
+    async fn wait_until_ready(&self, record: &JobProgress) -> Result<bool, Error> {
         let (ctx, desired, report) = (self.ctx, self.service.desired, self.report);
         let (name, since_ms) = (&self.hostname, report.now_ms());
         let check_deadline = |reason: &str| {
@@ -338,7 +337,7 @@ impl<'a> ServiceJob<'a> {
                 return Ok(false);
             }
             let snapshot = self.service.read_snapshot().await?;
-            if !has_ready_signal(ctx, desired, &snapshot, &self.system_id) {
+            if !has_readiness_check(ctx, desired, &snapshot, &self.system_id) {
                 let time = duration_text(BOOT_GRACE_S);
                 let message = format!("giving {name} {time} to start: nothing says when it has");
                 report.step(message);
@@ -346,7 +345,7 @@ impl<'a> ServiceJob<'a> {
                 ctx.clock.sleep(grace).await;
             }
             // If the BMC does not respond, the stored power state is all there is.
-            let power = self.machine().query_power_state().await;
+            let power = self.maas_handle().query_power_state().await;
             if !matches!(power, Ok(PowerState::Off)) {
                 return Ok(true);
             }
@@ -356,7 +355,7 @@ impl<'a> ServiceJob<'a> {
 
     /// Powers the machine on if needed. Breaks with true if it is ready, or with false if its cluster has replaced it.
     /// Otherwise continues with the reason.
-    async fn poll_ready(&self, record: &ServiceRecord) -> Result<ControlFlow<bool, String>, Error> {
+    async fn poll_ready(&self, record: &JobProgress) -> Result<ControlFlow<bool, String>, Error> {
         let (ctx, desired) = (self.ctx, self.service.desired);
         let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
         let Some((machine, owner)) = snapshot.member(&self.system_id) else {
@@ -388,7 +387,7 @@ impl<'a> ServiceJob<'a> {
         };
         let id = &self.system_id;
         workers.set_scale_down_disabled(id, is_cordoned).await?;
-        workers.set_service_cordon(id, SERVICE, is_cordoned).await
+        workers.set_servicing_cordon(id, SERVICE, is_cordoned).await
     }
 
     /// Drains the node. If the drain deadline passes, returns the machine to service and fails.
@@ -399,7 +398,7 @@ impl<'a> ServiceJob<'a> {
         let poll = async || {
             let snapshot = self.service.read_snapshot().await?;
             let (desired, mut rules) = (self.service.desired, pod_rules.lock().await);
-            let drain = drain_for_service(&snapshot, desired, id, since_ms, &mut rules);
+            let drain = drain_for_servicing(&snapshot, desired, id, since_ms, &mut rules);
             Ok(match drain.await? {
                 None => ControlFlow::Break(None),
                 Some(drain) if drain.is_late => ControlFlow::Break(Some(drain.reason)),
@@ -412,8 +411,8 @@ impl<'a> ServiceJob<'a> {
             return Ok(());
         };
         self.set_cordoned(false).await?;
-        self.set_hold(false).await?;
-        clear_record(self.ctx, id).await?;
+        self.set_remediation_hold(false).await?;
+        clear_job_annotation(self.ctx, id).await?;
         self.service.set_out_of_service(name, false);
         let message = format!("{name} cannot be taken out of service: {reason}");
         Err(Error::refused(NOT_SERVICED, message).with_hint(
@@ -423,24 +422,24 @@ impl<'a> ServiceJob<'a> {
 
     /// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power.
     async fn request_shutdown(&self) -> Result<(), Error> {
-        let machine = self.current_machine().await?;
+        let machine = self.refresh_power_and_read().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
         let (ctx, options) = (self.ctx, self.service.options);
         let name = &machine.hostname;
         let needs_power_cut = needs_power_cut(&machine);
-        if needs_power_cut && !ctx.hooks.has(Hook::ShutDown) && !options.allow_power_cut {
+        if needs_power_cut && !ctx.hooks.is_registered(Hook::ShutDown) && !options.allow_power_cut {
             return Err(power_cut_error(name));
         }
         self.report.announce(format!("shutting {name} down")).await;
-        if needs_power_cut && ctx.hooks.has(Hook::ShutDown) {
+        if needs_power_cut && ctx.hooks.is_registered(Hook::ShutDown) {
             return self.call_hook(Hook::ShutDown).await;
         }
         // The response is unreliable: only the power state shows whether the shutdown worked.
         let soft = PowerOffOptions::new().stop_mode("soft");
         match Guard::new(ctx).power_off(&machine, &soft).await {
-            Err(error) if may_be_in_progress(&error) => Ok(()),
+            Err(error) if may_still_power_off(&error) => Ok(()),
             result => result.map(drop),
         }
     }
@@ -464,15 +463,15 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Waits until the test system has powered off, so that it is not mistaken for the installed system.
-    async fn wait_for_test_system(&self) -> Result<(), Error> {
+    async fn wait_for_post_test_power_off(&self) -> Result<(), Error> {
         let off = self.wait_until_off(TEST_SYSTEM_OFF_S).await;
         tolerate(&[ErrorKind::Timeout], off).map(drop)
     }
 
     /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.
-    async fn preserve_addresses(&self) -> Result<(), Error> {
-        let machine = self.machine().get().await?;
-        if machine.status != NodeStatus::FailedTesting || !addresses::are_tracked(&machine) {
+    async fn keep_ips_after_failed_test(&self) -> Result<(), Error> {
+        let machine = self.maas_handle().get().await?;
+        if machine.status != NodeStatus::FailedTesting || !addresses::has_recorded_ips(&machine) {
             return Ok(());
         }
         // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose
@@ -481,13 +480,13 @@ impl<'a> ServiceJob<'a> {
             // If this fails, the addresses are reserved below.
             drop(Guard::new(self.ctx).override_failed_testing(&machine).await);
         }
-        self.wait_for_test_system().await?;
-        let machine = self.machine().get().await?;
-        addresses::reserve_released(self.ctx, &machine, self.report).await
+        self.wait_for_post_test_power_off().await?;
+        let machine = self.maas_handle().get().await?;
+        addresses::reserve_lost_ips(self.ctx, &machine, self.report).await
     }
 
     /// Builds the error for a machine that its cluster replaced, including the cluster's remediation limit.
-    async fn replaced_error(&self) -> Error {
+    async fn machine_replaced_error(&self) -> Error {
         let (name, service) = (&self.hostname, self.service);
         service.set_out_of_service(name, false);
         let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await;
@@ -501,13 +500,13 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Fails a repair job if another controller has overwritten its annotation.
-    async fn check_claim(&self) -> Result<(), Error> {
+    async fn check_lease_still_held(&self) -> Result<(), Error> {
         if self.service.job.repair.is_none() {
             return Ok(());
         }
         self.ctx.clock.sleep(CLAIM_SETTLE_TIME).await;
-        let machine = self.machine().get().await?;
-        let record = ServiceRecord::parse(&machine.workload_annotations);
+        let machine = self.maas_handle().get().await?;
+        let record = JobProgress::parse(&machine.workload_annotations);
         if record.is_some_and(|record| record.holder == self.service.holder) {
             return Ok(());
         }
@@ -516,7 +515,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     async fn cut_power(&self) -> Result<(), Error> {
-        let machine = self.current_machine().await?;
+        let machine = self.refresh_power_and_read().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
@@ -529,13 +528,16 @@ impl<'a> ServiceJob<'a> {
 
     async fn wait_until_off(&self, timeout_s: u32) -> Result<(), Error> {
         let options = WaitOptions::new().timeout(Duration::from_secs(timeout_s.into()));
-        let off = self.machine().wait_power(PowerState::Off, &options).await;
+        let off = self
+            .maas_handle()
+            .wait_power(PowerState::Off, &options)
+            .await;
         off.map(drop)
     }
 }
 
 /// Whether a power-off may still be in progress. MAAS responds once the machine is off, or fails after some minutes.
-fn may_be_in_progress(error: &Error) -> bool {
+fn may_still_power_off(error: &Error) -> bool {
     matches!(
         error.kind(),
         ErrorKind::OutcomeUnknown

@@ -56,7 +56,7 @@ pub(super) enum Phase {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct ServiceRecord {
+pub(super) struct JobProgress {
     #[serde(flatten)]
     pub(super) job: JobSpec,
     pub(super) phase: Phase,
@@ -71,7 +71,7 @@ pub(super) struct ServiceRecord {
     pub(super) boot_id: Option<String>,
 }
 
-impl ServiceRecord {
+impl JobProgress {
     /// Returns `None` if the annotation is missing or unreadable.
     pub(super) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
         serde_json::from_str(annotations.get(SERVICE)?).ok()
@@ -85,7 +85,7 @@ impl ServiceRecord {
 /// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.
 pub(crate) fn is_being_serviced(annotations: &BTreeMap<String, String>) -> bool {
     annotations.contains_key(SERVICE)
-        && ServiceRecord::parse(annotations).is_none_or(|record| record.phase != Phase::Done)
+        && JobProgress::parse(annotations).is_none_or(|record| record.phase != Phase::Done)
 }
 
 /// Returns the key and value of the service annotation with every parameter masked.
@@ -95,7 +95,7 @@ pub(crate) fn masked_service_annotation(
     annotations: &BTreeMap<String, String>,
 ) -> Option<(&'static str, String)> {
     annotations.get(SERVICE)?;
-    let Some(mut record) = ServiceRecord::parse(annotations) else {
+    let Some(mut record) = JobProgress::parse(annotations) else {
         return Some((SERVICE, "{}".to_owned()));
     };
     for (_, value) in record.job.parameters.values_mut().flatten() {
@@ -111,28 +111,27 @@ pub(super) type Parameters = BTreeMap<String, BTreeMap<String, String>>;
 pub(super) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Parameters {
     let mut masked = parameters.clone();
     for (name, value) in masked.values_mut().flatten() {
-        *value = match is_secret(name, scripts) {
+        *value = match is_secret_parameter(name, scripts) {
             true => MASK.to_owned(),
-            false => without_credentials(value).into_owned(),
+            false => strip_url_credentials(value).into_owned(),
         };
     }
     masked
 }
 
-/// Returns the values that are secret as a whole.
 pub(super) fn secret_parameters<'a>(
     parameters: &'a Parameters,
     scripts: &'a [Script],
 ) -> impl Iterator<Item = &'a str> {
     let all = parameters.values().flatten();
-    all.filter(|(name, _)| is_secret(name, scripts))
+    all.filter(|(name, _)| is_secret_parameter(name, scripts))
         .map(|(_, value)| &**value)
 }
 
 /// Returns whether two sets of parameters can belong to the same call. Either set may be masked.
 fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
     let is_same = |one: &str, other: &str| {
-        one == MASK || other == MASK || without_credentials(one) == without_credentials(other)
+        one == MASK || other == MASK || strip_url_credentials(one) == strip_url_credentials(other)
     };
     let values_match = |(one, other): (&BTreeMap<String, String>, &BTreeMap<String, String>)| {
         let mut values = one.values().zip(other.values());
@@ -142,12 +141,12 @@ fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
 }
 
 /// Checks all scripts, so that a password stays secret if its script name is misspelled.
-fn is_secret(name: &str, scripts: &[Script]) -> bool {
+fn is_secret_parameter(name: &str, scripts: &[Script]) -> bool {
     let mut declarations = scripts.iter().filter_map(|it| it.parameters.get(name));
     names_secret(name) || declarations.any(|declaration| declaration["type"] == "password")
 }
 
-fn without_credentials(value: &str) -> Cow<'_, str> {
+fn strip_url_credentials(value: &str) -> Cow<'_, str> {
     let Some(mut url) = Url::parse(value).ok().filter(Url::has_host) else {
         return value.into();
     };
@@ -175,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn masked_parameters_identify_the_call_without_its_secrets() {
+    fn masked_parameters_hide_secrets_and_still_match_the_originals() {
         let script = json!({"name": "fw", "parameters": {"login": {"type": "password"}}});
         let scripts = [serde_json::from_value(script).unwrap()];
         let masked = mask_parameters(&parameters("2.19"), &scripts);

@@ -9,14 +9,16 @@ use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
 use super::annotation::{
-    JobSpec, Phase, ServiceRecord, is_being_serviced, mask_parameters, secret_parameters,
+    JobProgress, JobSpec, Phase, is_being_serviced, mask_parameters, secret_parameters,
 };
 use super::options::{ServiceOptions, ServicePreview};
-use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
 use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
-use crate::pools::execute::testing::{is_passing, list_test_scripts, test_results, unknown_tests};
-use crate::pools::guard::with_affected_machines;
+use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
+use crate::pools::execute::hardware_tests::{
+    is_passing, list_test_scripts, test_results, unknown_test_names,
+};
+use crate::pools::guard::add_machines_to_plan;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use crate::pools::observe::read_snapshot_with_nodes;
@@ -43,32 +45,32 @@ pub(super) struct PendingJob {
     pub(super) system_id: String,
     pub(super) hostname: String,
     /// The record of an interrupted run to resume.
-    pub(super) previous: Option<ServiceRecord>,
+    pub(super) previous: Option<JobProgress>,
 }
 
-pub(super) async fn plan_service(
+pub(super) async fn plan_servicing(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
 ) -> Result<ServicePlan, Error> {
     let name = &desired.spec.id;
-    let snapshot = read_snapshot_with_nodes(ctx, desired).await?.or_foreign();
+    let snapshot = read_snapshot_with_nodes(ctx, desired).await?.or_any_owner();
     snapshot.require_members()?;
-    snapshot.check_pause()?;
+    snapshot.check_not_paused()?;
     let mut blockers = unknown_pool_blockers(desired, options);
-    blockers.extend(snapshot.owner_blocker());
+    blockers.extend(snapshot.other_owner_blocker());
     let mut job = JobSpec::from_options(options);
     let scripts = list_test_scripts(ctx, &job.tests).await?;
     secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
     job.parameters = mask_parameters(&options.parameters, &scripts);
-    blockers.extend(script_blockers(&job.tests, &scripts));
+    blockers.extend(test_script_blockers(&job.tests, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
         let message = "only tests leave results in MAAS by which older ones are known".to_owned();
-        blockers.push(blocker(message, "name tests, or service all servers"));
+        blockers.push(to_blocker(message, "name tests, or service all servers"));
     }
     let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
     if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
-        blockers.push(blocker(reason.clone(), "its servers can be restarted"));
+        blockers.push(to_blocker(reason.clone(), "its servers can be restarted"));
     }
     if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
         let message = "only administrators of MAAS may test servers";
@@ -83,13 +85,13 @@ pub(super) async fn plan_service(
     };
     // Interrupted machines go first, because they are already out of service.
     members.sort_by_key(|(machine, owner)| {
-        let is_started = ServiceRecord::parse(&machine.workload_annotations)
+        let is_started = JobProgress::parse(&machine.workload_annotations)
             .is_some_and(|record| record.job.is_same_as(&job) && record.phase != Phase::Done);
         let pool = pool_index(&owner.pool);
         (!is_started, pool, machine.hostname.clone())
     });
     let (mut pending, mut done) = (Vec::new(), Vec::new());
-    let (mut warnings, mut unavailable) = (snapshot.foreign_warnings(), Vec::new());
+    let (mut warnings, mut unavailable) = (snapshot.other_user_warnings(), Vec::new());
     let mut power_cuts = Vec::new();
     for (machine, owner) in members {
         let unavailable_for = unavailable_reason(&snapshot, machine, owner, options);
@@ -99,14 +101,14 @@ pub(super) async fn plan_service(
         if !options.selects_pool(owner) {
             continue;
         }
-        if let Some(reason) = unavailable_for.or_else(|| skip_reason(&snapshot, machine)) {
-            warnings.push(skipped_warning(machine, &reason));
+        if let Some(reason) = unavailable_for.or_else(|| machine_skip_reason(&snapshot, machine)) {
+            warnings.push(skipped_machine_warning(machine, &reason));
             continue;
         }
-        let record = ServiceRecord::parse(&machine.workload_annotations);
+        let record = JobProgress::parse(&machine.workload_annotations);
         // An earlier release may have stored secrets, which must not be written again.
         let own = record.filter(|record| record.job.is_same_as(&job));
-        let own = own.map(|record| ServiceRecord {
+        let own = own.map(|record| JobProgress {
             job: job.clone(),
             ..record
         });
@@ -115,14 +117,15 @@ pub(super) async fn plan_service(
             done.push(machine.hostname.clone());
             continue;
         }
-        if own.is_none() && has_passed_recently(ctx, machine, &job, &scripts, options).await? {
+        if own.is_none() && has_passed_tests_recently(ctx, machine, &job, &scripts, options).await?
+        {
             continue;
         }
-        if let Some(reason) = service_blocker(machine, own.is_some(), &hosts) {
-            blockers.push(machine_blocker(machine, &reason));
+        if let Some(reason) = unserviceable_reason(machine, own.is_some(), &hosts) {
+            blockers.push(unserviceable_problem(machine, &reason));
         }
         let is_working = phase == Some(Phase::Working);
-        if needs_power_cut(machine) && !is_working && !ctx.hooks.has(Hook::ShutDown) {
+        if needs_power_cut(machine) && !is_working && !ctx.hooks.is_registered(Hook::ShutDown) {
             power_cuts.push(&*machine.hostname);
         }
         pending.push(PendingJob {
@@ -143,15 +146,15 @@ pub(super) async fn plan_service(
     warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
     if let Some(reason) = &cluster.busy_reason {
         let message = format!("the first server waits: {reason}");
-        warnings.push(left_alone_warning(message));
+        warnings.push(skip_or_delay_warning(message));
     }
     if let Some(workers) = &snapshot.workers {
-        let budgets = workers.blocking_budgets().await?;
+        let budgets = workers.blocking_pdbs().await?;
         warnings.extend(budgets.iter().map(|budget| {
             let message = format!(
                 "the disruption budget {budget} lets no pod go now: servers that run one wait for it"
             );
-            left_alone_warning(message)
+            skip_or_delay_warning(message)
         }));
     }
     let leaving: Vec<String> = pending.iter().map(|it| it.hostname.clone()).collect();
@@ -179,7 +182,7 @@ pub(super) async fn plan_service(
     };
     let digest = fingerprint(&masked);
     let agreement = Agreement::new(Purpose::Service, name, ctx.endpoints(), digest);
-    let agreement = with_affected_machines(agreement, &snapshot, is_planned);
+    let agreement = add_machines_to_plan(agreement, &snapshot, is_planned);
     let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
     Ok(ServicePlan {
         job,
@@ -207,7 +210,7 @@ pub(crate) async fn check_repair_tests(
 ) -> Result<(), Error> {
     for repair in document.pools.iter().filter_map(|it| it.repair.as_ref()) {
         let scripts = list_test_scripts(ctx, &repair.tests).await?;
-        let problems = script_blockers(&repair.tests, &scripts);
+        let problems = test_script_blockers(&repair.tests, &scripts);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
@@ -215,23 +218,23 @@ pub(crate) async fn check_repair_tests(
     Ok(())
 }
 
-pub(crate) async fn repair_blocker(
+pub(crate) async fn unrepairable_reason(
     ctx: &Context,
     snapshot: &Snapshot,
     machine: &Machine,
 ) -> Result<Option<String>, Error> {
-    if let Some(reason) = skip_reason(snapshot, machine) {
+    if let Some(reason) = machine_skip_reason(snapshot, machine) {
         return Ok(Some(reason));
     }
     let hosts = list_vm_host_ids(ctx).await?;
-    Ok(service_blocker(machine, true, &hosts))
+    Ok(unserviceable_reason(machine, true, &hosts))
 }
 
-pub(crate) async fn replacement_blocker(
+pub(crate) async fn unreplaceable_reason(
     ctx: &Context,
     machine: &Machine,
 ) -> Result<Option<String>, Error> {
-    let reason = power_off_blocker(machine, &list_vm_host_ids(ctx).await?);
+    let reason = unsafe_power_off_reason(machine, &list_vm_host_ids(ctx).await?);
     Ok(reason.map(str::to_owned))
 }
 
@@ -245,8 +248,7 @@ async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
     Ok(ids.collect())
 }
 
-/// Whether a machine has passed all applicable scripts within `older_than_s`.
-async fn has_passed_recently(
+async fn has_passed_tests_recently(
     ctx: &Context,
     machine: &Machine,
     job: &JobSpec,
@@ -284,7 +286,7 @@ fn is_for_other_hardware(script: &Script, tests: &[String], sets: &[ScriptSet]) 
         && sets.iter().any(|set| set.started > created)
 }
 
-fn blocker(message: String, hint: impl Into<Message>) -> Problem {
+fn to_blocker(message: String, hint: impl Into<Message>) -> Problem {
     Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
@@ -296,20 +298,20 @@ fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Ve
         if desired.manager.is_some() && *name == "control-plane" {
             let message = format!("the control plane of {} is not serviced", desired.spec.id);
             let hint = "etcd could lose its majority with each server of it";
-            return blocker(message, hint);
+            return to_blocker(message, hint);
         }
         let message = format!("{} has no pool {name}", desired.spec.id);
-        blocker(message, format!("it has {}", known.join(", ")))
+        to_blocker(message, format!("it has {}", known.join(", ")))
     });
     problems.collect()
 }
 
 /// Reports scripts that do not exist, or that could destroy the data or addresses of an in-use machine.
-fn script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
-    let missing = unknown_tests(tests, scripts).map(|test| {
+fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
+    let missing = unknown_test_names(tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
-        blocker(message, hint)
+        to_blocker(message, hint)
     });
     let unsafe_scripts = scripts.iter().filter_map(|script| {
         let reason = match (script.destructive, script.apply_configured_networking) {
@@ -318,18 +320,25 @@ fn script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
             _ => return None,
         };
         let message = format!("the script {} cannot be run: {reason}", script.name);
-        Some(blocker(message, "test with it before a server is deployed"))
+        Some(to_blocker(
+            message,
+            "test with it before a server is deployed",
+        ))
     });
     missing.chain(unsafe_scripts).collect()
 }
 
 /// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
-fn service_blocker(machine: &Machine, resumes: bool, hosts: &BTreeSet<String>) -> Option<String> {
+fn unserviceable_reason(
+    machine: &Machine,
+    resumes: bool,
+    hosts: &BTreeSet<String>,
+) -> Option<String> {
     let has_valid_status = machine.status == NodeStatus::Deployed
         || resumes && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
     Some(if !has_valid_status {
         format!("it is {}", machine.status_name)
-    } else if let Some(reason) = power_off_blocker(machine, hosts) {
+    } else if let Some(reason) = unsafe_power_off_reason(machine, hosts) {
         reason.to_owned()
     } else if machine.osystem.is_empty() {
         "MAAS has forgotten what runs on it, and would take it for a free one after a failure"
@@ -340,7 +349,7 @@ fn service_blocker(machine: &Machine, resumes: bool, hosts: &BTreeSet<String>) -
 }
 
 /// Returns the reason why powering the machine off would destroy its system or stop its VMs.
-fn power_off_blocker(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
+fn unsafe_power_off_reason(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
     if machine.ephemeral_deploy {
         Some("it runs from memory, and nothing of it is there after a restart")
     } else if hosts.contains(&machine.system_id) {
@@ -350,10 +359,10 @@ fn power_off_blocker(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'st
     }
 }
 
-fn machine_blocker(machine: &Machine, reason: &str) -> Problem {
+fn unserviceable_problem(machine: &Machine, reason: &str) -> Problem {
     let message = format!("{} cannot be serviced: {reason}", machine.hostname);
     let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
-    blocker(message, hint)
+    to_blocker(message, hint)
 }
 
 fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
@@ -368,10 +377,10 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
         format!("end that first, or let {needed} be away with "),
         Suggestion::Option("max_parallel")
     ];
-    Some(blocker(message, hint))
+    Some(to_blocker(message, hint))
 }
 
-pub(crate) fn skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
+pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
     let worker = snapshot.cluster.worker(&machine.system_id);
     if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(reason.clone())
@@ -382,11 +391,11 @@ pub(crate) fn skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<Stri
     }
 }
 
-pub(crate) fn skipped_warning(machine: &Machine, reason: &str) -> Problem {
-    left_alone_warning(format!("{} is left out: {reason}", machine.hostname))
+pub(crate) fn skipped_machine_warning(machine: &Machine, reason: &str) -> Problem {
+    skip_or_delay_warning(format!("{} is left out: {reason}", machine.hostname))
 }
 
-fn left_alone_warning(message: String) -> Problem {
+fn skip_or_delay_warning(message: String) -> Problem {
     Problem::warning(LEFT_ALONE, message)
 }
 
@@ -419,7 +428,7 @@ pub(super) fn unavailable_reason(
     options: &ServiceOptions,
 ) -> Option<String> {
     let annotations = &machine.workload_annotations;
-    let record = ServiceRecord::parse(annotations);
+    let record = JobProgress::parse(annotations);
     let job = JobSpec::from_options(options);
     let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
     if machine.locked {

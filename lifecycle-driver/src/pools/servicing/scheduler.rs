@@ -12,16 +12,16 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, ms_of};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use super::annotation::{ServiceRecord, is_being_serviced};
+use super::annotation::{JobProgress, is_being_serviced};
 use super::job::ServiceJob;
 use super::options::{ServiceOptions, ServicedPools};
-use super::preflight::{PendingJob, describe_unavailable, plan_service, unavailable_reason};
-use super::{ServiceRun, clear_record, resume_hint};
+use super::preflight::{PendingJob, describe_unavailable, plan_servicing, unavailable_reason};
+use super::{ServiceRun, clear_job_annotation, resume_hint};
 use crate::WatchOptions;
 use crate::plan::agreement::plan_changed_error;
-use crate::pools::codes::NOT_SERVICED;
 use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
+use crate::pools::error_codes::NOT_SERVICED;
 use crate::pools::observe::{read_snapshot_with_nodes, to_progress};
 use crate::pools::readiness::unready_reason_for;
 use crate::pools::snapshot::Snapshot;
@@ -30,7 +30,7 @@ use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
 use crate::status::count;
 
-pub(super) async fn run_service(
+pub(super) async fn run_servicing(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
@@ -39,7 +39,7 @@ pub(super) async fn run_service(
     let name = desired.spec.id.clone();
     report.step(format!("looking at the servers of {name}"));
     let started = report.local_timestamp();
-    let mut plan = plan_service(ctx, desired, options).await?;
+    let mut plan = plan_servicing(ctx, desired, options).await?;
     let started = report.corrected_ms(started);
     let Some(needed) = plan.preview.agreement.take() else {
         return Err(problems_to_error(&plan.preview.blockers));
@@ -79,7 +79,7 @@ pub(super) async fn run_service(
         let outcome = "no other server was touched";
         return Err(plan_changed_error(&name, &excess, outcome));
     }
-    clear_finished(&service, &machines).await?;
+    clear_done_annotations(&service, &machines).await?;
     Ok(ServicedPools {
         name,
         machines,
@@ -123,7 +123,7 @@ async fn wait_for_timeout(service: &ServiceRun<'_>, max_duration_s: u32) {
 }
 
 fn timeout_error(service: &ServiceRun<'_>) -> Error {
-    let out_of_service = service.lock_out_of_service();
+    let out_of_service = service.out_of_service_hostnames();
     let names: Vec<&str> = out_of_service.iter().map(|hostname| &**hostname).collect();
     let now = match &*names {
         [] => "none is out of service now".to_owned(),
@@ -201,26 +201,29 @@ async fn wait_for_slot(
     let pause_ms = paused_until_ms.saturating_sub(service.report.now_ms());
     let pause = Duration::from_millis(pause_ms.max(0).unsigned_abs());
     service.ctx.clock.sleep(pause).await;
-    wait_for_others(service, next, running_ids).await
+    wait_for_other_machines(service, next, running_ids).await
 }
 
 /// Removes the annotations of finished machines, so that the next identical call starts from the beginning.
-async fn clear_finished(service: &ServiceRun<'_>, hostnames: &[String]) -> Result<(), Error> {
+async fn clear_done_annotations(
+    service: &ServiceRun<'_>,
+    hostnames: &[String],
+) -> Result<(), Error> {
     let snapshot = service.read_snapshot().await?;
     for (machine, _) in snapshot.members() {
-        let record = ServiceRecord::parse(&machine.workload_annotations);
+        let record = JobProgress::parse(&machine.workload_annotations);
         // Another controller may have started a different job on the machine.
         if hostnames.contains(&machine.hostname)
             && record.is_some_and(|record| record.job.is_same_as(&service.job))
         {
-            clear_record(service.ctx, &machine.system_id).await?;
+            clear_job_annotation(service.ctx, &machine.system_id).await?;
         }
     }
     Ok(())
 }
 
 /// Returns the reason to skip a machine that has left its pool or become unavailable since the call started.
-fn late_skip_reason(
+fn recheck_skip_reason(
     service: &ServiceRun<'_>,
     snapshot: &Snapshot,
     next: &PendingJob,
@@ -234,7 +237,7 @@ fn late_skip_reason(
 }
 
 /// Waits until a slot is free and the other machines are ready. Returns a reason if `next` must be skipped.
-async fn wait_for_others(
+async fn wait_for_other_machines(
     service: &ServiceRun<'_>,
     next: &PendingJob,
     running_ids: &[String],
@@ -242,18 +245,18 @@ async fn wait_for_others(
     let since_ms = AtomicI64::new(service.report.now_ms());
     let poll = async || {
         let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await?;
-        if let Some(reason) = late_skip_reason(service, &snapshot, next) {
+        if let Some(reason) = recheck_skip_reason(service, &snapshot, next) {
             return Ok(ControlFlow::Break(Some(reason)));
         }
         let now_ms = service.report.now_ms();
-        let (pool, reason) = match find_obstacle(service, &snapshot, next, running_ids).await {
-            Obstacle::None => return Ok(ControlFlow::Break(None)),
+        let (pool, reason) = match find_delay_reason(service, &snapshot, next, running_ids).await {
+            DelayReason::None => return Ok(ControlFlow::Break(None)),
             // A slot frees up when a job finishes, however long that takes, so the deadline restarts.
-            Obstacle::NoFreeSlot => {
+            DelayReason::NoFreeSlot => {
                 since_ms.store(now_ms, Ordering::Relaxed);
                 return Ok(ControlFlow::Continue(String::new()));
             }
-            Obstacle::NotReady(pool, reason) => (pool, reason),
+            DelayReason::NotReady(pool, reason) => (pool, reason),
         };
         let ready = service.desired.templates.get(&pool).map(|it| &it.ready);
         let within_s = ready.unwrap_or(&ReadyCheck::default()).within_s;
@@ -273,12 +276,12 @@ async fn wait_for_others(
     service.poll_until(poll).await
 }
 
-async fn find_obstacle(
+async fn find_delay_reason(
     service: &ServiceRun<'_>,
     snapshot: &Snapshot,
     next: &PendingJob,
     running_ids: &[String],
-) -> Obstacle {
+) -> DelayReason {
     let (mut others, mut unavailable) = (Vec::new(), Vec::new());
     for (machine, owner) in snapshot.members() {
         let id = &machine.system_id;
@@ -297,23 +300,23 @@ async fn find_obstacle(
     let unready = join_all(others).await.into_iter().flatten().next();
     let slots = service.options.parallelism();
     match (&snapshot.cluster.busy_reason, unready) {
-        (Some(reason), _) => Obstacle::NotReady(String::new(), reason.clone()),
+        (Some(reason), _) => DelayReason::NotReady(String::new(), reason.clone()),
         (None, Some((machine, owner, reason))) => {
             let pool = owner.pool.clone().unwrap_or_default();
             let reason = format!("{} of {pool}: {reason}", machine.hostname);
-            Obstacle::NotReady(pool, reason)
+            DelayReason::NotReady(pool, reason)
         }
         (None, None) if unavailable.len() >= slots => {
             let reason = format!("away already: {}", unavailable.join(", "));
-            Obstacle::NotReady(String::new(), reason)
+            DelayReason::NotReady(String::new(), reason)
         }
-        (None, None) if unavailable.len() + running_ids.len() >= slots => Obstacle::NoFreeSlot,
-        (None, None) => Obstacle::None,
+        (None, None) if unavailable.len() + running_ids.len() >= slots => DelayReason::NoFreeSlot,
+        (None, None) => DelayReason::None,
     }
 }
 
 /// The condition that prevents the next machine from being taken out of service.
-enum Obstacle {
+enum DelayReason {
     None,
     /// All slots are in use, at least one of them by a running job of this call.
     NoFreeSlot,

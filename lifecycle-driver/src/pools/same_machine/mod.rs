@@ -2,19 +2,20 @@
 //!
 //! MAAS clears the annotations of a Ready machine, so a tag records which machines belong to the pool.
 
-pub(super) mod disks;
+pub(super) mod preserved_disks;
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Code, Decision, Finding, MachineStatus, World};
 use maas_client::{Machine, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
-use self::disks::{
-    DiskSelection, format_disk_names, move_records_to_machines, read_disk_selection, select_disks,
+use self::preserved_disks::{
+    DiskSelection, copy_disk_lists_to_machines, format_disk_names, identify_preserved_disks,
+    read_preserved_disks,
 };
 use super::context::Context;
 use super::desired::{DesiredState, PoolsFile, PreservedDisks, Template};
-use super::guard::released_ids;
+use super::guard::ids_to_release;
 use super::observe::read_snapshot;
 use super::snapshot::Snapshot;
 use super::store::annotations::{POOL_COMMENT, REVISION, annotated_pool, pool_tag};
@@ -24,7 +25,7 @@ use crate::problem::{Problem, tolerate};
 
 /// Reserves tagged machines for their pool, and restricts the pool to them if it has enough. With `prefer_free`, one
 /// free tagged machine is enough. Also sets the document's limit on concurrent deployments.
-pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, prefer_free: bool) {
+pub(super) fn pin_tagged_machines(document: &PoolsDocument, world: &mut World, prefer_free: bool) {
     world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
@@ -55,12 +56,12 @@ pub(super) fn reserve_members(document: &PoolsDocument, world: &mut World, prefe
     }
 }
 
-pub(super) fn is_member_returning(
+pub(super) fn is_member_being_released(
     document: &PoolsDocument,
     snapshot: &Snapshot,
     decision: &Decision,
 ) -> bool {
-    let released = released_ids(&decision.actions);
+    let released = ids_to_release(&decision.actions);
     snapshot.members().any(|(machine, owner)| {
         let mut pools = document.pools.iter().filter(|pool| pool.same_machine);
         let is_returning = to_engine_status(machine.status).is_returning()
@@ -83,7 +84,7 @@ pub(super) async fn untag_released_machines(
     desired: &DesiredState,
 ) -> Result<(), Error> {
     let templates = desired.templates.values();
-    let tags: Vec<&String> = templates.filter_map(|it| it.sticky_tag.as_ref()).collect();
+    let tags: Vec<&String> = templates.filter_map(|it| it.pool_tag.as_ref()).collect();
     if tags.is_empty() {
         return Ok(());
     }
@@ -130,7 +131,7 @@ pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, 
         tags.retain(|tag| !foreign.machines().any(|it| it.tag_names.contains(tag)));
     }
     for tag in tags {
-        let deleted = match move_records_to_machines(ctx, &tag).await {
+        let deleted = match copy_disk_lists_to_machines(ctx, &tag).await {
             Ok(()) => ctx.maas.tags().delete(&tag).await.map(drop),
             failed => failed,
         };
@@ -140,7 +141,7 @@ pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, 
     Ok(has_any)
 }
 
-pub(super) fn redeployment_risk(document: &PoolsDocument) -> Option<Finding> {
+pub(super) fn reallocation_race_risk(document: &PoolsDocument) -> Option<Finding> {
     let mut pools = document.pools.iter().enumerate();
     let (index, _) = pools.find(|(_, pool)| pool.same_machine)?;
     let message = "for some seconds MAAS has a server as Ready before it is installed anew: other programs than this one could take it";
@@ -199,19 +200,19 @@ pub(super) async fn check_preserved_disks(
         };
         let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();
         let path = format!("/pools/{index}/keep_disks");
-        let lost = own
-            .into_iter()
-            .filter_map(|it| match select_disks(it, preserved, &comment) {
+        let lost = own.into_iter().filter_map(|it| {
+            match identify_preserved_disks(it, preserved, &comment) {
                 Ok(selection) => unknown_disks_warning(it, &selection, &path),
                 Err(error) => Some(Problem::from_error(&error).at(&path)),
-            });
+            }
+        });
         problems.extend(lost.map(|problem| problem.located(&file.positions)));
     }
     Ok(problems)
 }
 
 /// Checks that an outdated machine's preserved disks can be identified, immediately before its drain.
-pub(super) async fn check_redeployable(
+pub(super) async fn check_disks_identifiable(
     ctx: &Context,
     machine: &Machine,
     template: Option<&Template>,
@@ -223,7 +224,7 @@ pub(super) async fn check_redeployable(
     let Some(preserved) = template.and_then(Template::preserved_disks) else {
         return Ok(());
     };
-    let selection = read_disk_selection(ctx, machine, preserved).await?;
+    let selection = read_preserved_disks(ctx, machine, preserved).await?;
     selection.map(drop).map_err(|error| {
         let blocked = format!("{} stays as it is: {}", machine.hostname, error.message());
         let blocked = Error::new(ErrorKind::StateConflict, blocked);

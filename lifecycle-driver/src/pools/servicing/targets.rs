@@ -9,8 +9,8 @@ use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
-use super::preflight::plan_service;
-use super::scheduler::run_service;
+use super::preflight::plan_servicing;
+use super::scheduler::run_servicing;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::plan::limits::OperationLimits;
@@ -111,7 +111,7 @@ impl ServiceTargets {
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move {
             let desired = self.desired_state().await?;
-            Ok(plan_service(&self.ctx, &desired, options).await?.preview)
+            Ok(plan_servicing(&self.ctx, &desired, options).await?.preview)
         })
     }
 
@@ -131,7 +131,7 @@ impl ServiceTargets {
         let (targets, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state().await?;
-            run_service(&targets.ctx, &desired, &options, &report).await
+            run_servicing(&targets.ctx, &desired, &options, &report).await
         })
     }
 
@@ -142,8 +142,8 @@ impl ServiceTargets {
             }
             TargetKind::Cluster(cluster, manager) => (cluster, manager),
             TargetKind::PoolsByName(name) => {
-                let snapshot = read_snapshot(&self.ctx, name, None).await?.or_foreign();
-                return Ok(DesiredState::without_document(snapshot.to_empty_spec()));
+                let snapshot = read_snapshot(&self.ctx, name, None).await?.or_any_owner();
+                return Ok(DesiredState::without_document(snapshot.to_zero_size_spec()));
             }
         };
         let workers = manager.workers(cluster).await?;
@@ -174,7 +174,7 @@ impl ServiceTargets {
         Box::pin(async move {
             let desired = self.desired_state().await?;
             let snapshot = read_snapshot_with_nodes(&self.ctx, &desired).await?;
-            preview_repairs(&self.ctx, &desired, &snapshot.or_foreign(), options).await
+            preview_repairs(&self.ctx, &desired, &snapshot.or_any_owner(), options).await
         })
     }
 

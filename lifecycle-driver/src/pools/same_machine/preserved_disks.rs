@@ -4,8 +4,8 @@
 //! them from MAAS, which is possible only while the machine is Ready. Commissioning finds them again, possibly under
 //! other names, so their identities are recorded when they are first preserved.
 //!
-//! The records are in the comment of the pool's tag, which outlives disks and annotations. Users can edit that comment
-//! too: each record is a JSON object, and the surrounding text is never changed.
+//! Each machine's list is in the comment of the pool's tag, which outlives disks and annotations. Users can edit that
+//! comment too: each list is a JSON object, and the surrounding text is never changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -23,11 +23,11 @@ use crate::pools::store::annotations::{NOTHING_KEPT, POOL_COMMENT};
 use crate::pools::store::read_tag_comment;
 use crate::problem::{if_found, tolerate};
 
-const RECORD_PREFIX: &str = "{\"machine\":";
+const DISK_LIST_PREFIX: &str = "{\"machine\":";
 const MAX_WRITE_ATTEMPTS: u32 = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct DiskRecord {
+pub(crate) struct DiskList {
     /// The system ID.
     pub(crate) machine: String,
     pub(crate) pool: String,
@@ -53,47 +53,47 @@ impl DiskId {
         let Some(identity) = disk.identity() else {
             return Ok(Self::Entry(disk.id));
         };
-        find_by_identity(&identity, machine)?;
+        find_disk_by_identity(&identity, machine)?;
         Ok(Self::Identity(identity.to_string()))
     }
 
-    fn find_in<'a>(
+    fn find_block_device<'a>(
         &self,
         disks: &'a [BlockDevice],
         machine: &'a Machine,
     ) -> Result<Option<&'a BlockDevice>, Error> {
         match self {
-            Self::Identity(text) => find_by_identity(&text.parse()?, machine),
+            Self::Identity(text) => find_disk_by_identity(&text.parse()?, machine),
             Self::Entry(id) => Ok(disks.iter().find(|disk| disk.id == *id)),
             Self::Forgotten => Ok(None),
         }
     }
 }
 
-fn locate_records(text: &str) -> Vec<(Range<usize>, DiskRecord)> {
-    let starts = text.match_indices(RECORD_PREFIX);
-    let records = starts.filter_map(|(start, _)| {
+fn locate_disk_lists(text: &str) -> Vec<(Range<usize>, DiskList)> {
+    let starts = text.match_indices(DISK_LIST_PREFIX);
+    let lists = starts.filter_map(|(start, _)| {
         let mut read = serde_json::Deserializer::from_str(&text[start..]).into_iter();
         let record = read.next()?.ok()?;
         Some((start..start + read.byte_offset(), record))
     });
-    records.collect()
+    lists.collect()
 }
 
-fn find_record(text: &str, pool: &str, machine: &str) -> Option<DiskRecord> {
-    let mut records = parse_records(text).into_iter();
-    records.find(|record| record.pool == pool && record.machine == machine)
+fn find_disk_list(text: &str, pool: &str, machine: &str) -> Option<DiskList> {
+    let mut lists = parse_disk_lists(text).into_iter();
+    lists.find(|record| record.pool == pool && record.machine == machine)
 }
 
-pub(crate) fn parse_records(text: &str) -> Vec<DiskRecord> {
-    let located = locate_records(text).into_iter();
+pub(crate) fn parse_disk_lists(text: &str) -> Vec<DiskList> {
+    let located = locate_disk_lists(text).into_iter();
     located.map(|(_, record)| record).collect()
 }
 
-fn without_record(text: &str, pool: &str, machine: &str) -> String {
+fn remove_disk_list(text: &str, pool: &str, machine: &str) -> String {
     let mut rest = text.to_owned();
     // Work backwards, so that the earlier ranges stay valid.
-    for (range, record) in locate_records(text).into_iter().rev() {
+    for (range, record) in locate_disk_lists(text).into_iter().rev() {
         if record.pool == pool && record.machine == machine {
             let own_line = usize::from(text[..range.start].ends_with('\n'));
             rest.replace_range(range.start - own_line..range.end, "");
@@ -102,9 +102,8 @@ fn without_record(text: &str, pool: &str, machine: &str) -> String {
     rest
 }
 
-/// Returns the text with this record in place of any earlier record for the same machine and pool.
-fn with_record(text: &str, record: &DiskRecord) -> String {
-    let rest = without_record(text, &record.pool, &record.machine);
+fn upsert_disk_list(text: &str, record: &DiskList) -> String {
+    let rest = remove_disk_list(text, &record.pool, &record.machine);
     let line = serde_json::to_string(record).unwrap_or_default();
     let gap = if rest.is_empty() { "" } else { "\n" };
     format!("{rest}{gap}{line}")
@@ -114,31 +113,31 @@ fn with_record(text: &str, record: &DiskRecord) -> String {
 pub(crate) struct DiskSelection {
     /// Preserved disks that MAAS lists, and would therefore wipe.
     pub(crate) listed: Vec<BlockDevice>,
-    /// Names that match no disk and no record. They are assumed to be hidden already.
+    /// Names that match no disk and no disk list. They are assumed to be hidden already.
     pub(crate) unknown: Vec<String>,
-    pub(crate) record: DiskRecord,
+    pub(crate) record: DiskList,
 }
 
-/// Identifies a machine's preserved disks from its block devices and the record in the tag's `comment`.
+/// Identifies a machine's preserved disks from its block devices and the disk list in the tag's `comment`.
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if a disk is missing, is needed for the deployment, or is ambiguous.
-pub(crate) fn select_disks(
+pub(crate) fn identify_preserved_disks(
     machine: &Machine,
     preserved: PreservedDisks<'_>,
     comment: &str,
 ) -> Result<DiskSelection, Error> {
-    let record = record_for_machine(machine, comment, preserved);
+    let record = find_machine_disk_list(machine, comment, preserved);
     let record = record.as_ref();
     let disks = &machine.physicalblockdevice_set;
     let is_member = machine.tag_names.iter().any(|tag| tag == preserved.tag);
-    // A member without a record was allocated by an older version, unless it had no disks to preserve.
+    // A member without a disk list was allocated by an older version, unless it had no disks to preserve.
     let may_be_hidden =
         is_member && record.is_none() && !machine.workload_annotations.contains_key(NOTHING_KEPT);
     let mut selection = DiskSelection {
         listed: Vec::new(),
         unknown: Vec::new(),
-        record: DiskRecord {
+        record: DiskList {
             machine: machine.system_id.clone(),
             pool: preserved.tag.to_owned(),
             keeps: record.map(|it| it.keeps.clone()).unwrap_or_default(),
@@ -148,7 +147,7 @@ pub(crate) fn select_disks(
     let mut missing = Vec::new();
     for name in preserved.disks {
         let (disk, known) = match record.and_then(|record| record.keeps.get(name)) {
-            Some(known) => (known.find_in(disks, machine)?, known.clone()),
+            Some(known) => (known.find_block_device(disks, machine)?, known.clone()),
             None => match disks.iter().find(|disk| disk.name == *name) {
                 Some(disk) => (Some(disk), DiskId::from_disk(disk, machine)?),
                 None if may_be_hidden => {
@@ -177,14 +176,14 @@ pub(crate) fn select_disks(
     }
     let is_listed = |disk: &&BlockDevice| selection.listed.iter().any(|it| it.id == disk.id);
     let mut others: Vec<&BlockDevice> = disks.iter().filter(|disk| !is_listed(disk)).collect();
-    // A disk that appeared after the record was written may be one of the missing disks.
+    // A disk that appeared after the disk list was written may be one of the missing disks.
     let is_new =
         |disk: &&BlockDevice| record.is_some_and(|record| !record.others.contains(&disk.id));
     let new: Vec<BlockDevice> = others.iter().copied().filter(is_new).cloned().collect();
     if !missing.is_empty() && !new.is_empty() {
         let is_forgotten =
             |name: &&String| selection.record.keeps.get(*name) == Some(&DiskId::Forgotten);
-        // All other disks are in the record, so the new disks are exactly the hidden ones.
+        // All other disks are in the disk list, so the new disks are exactly the hidden ones.
         let are_hidden_disks = new.len() == missing.len()
             && missing.iter().all(is_forgotten)
             && new.iter().all(|disk| disk.identity().is_some());
@@ -201,7 +200,7 @@ pub(crate) fn select_disks(
     Ok(selection)
 }
 
-fn find_by_identity<'a>(
+fn find_disk_by_identity<'a>(
     identity: &DiskIdentity,
     machine: &'a Machine,
 ) -> Result<Option<&'a BlockDevice>, Error> {
@@ -244,7 +243,7 @@ fn ambiguous_disks_error(
     ))
 }
 
-fn set_or_clear(text: String) -> Patch<String> {
+fn to_text_patch(text: String) -> Patch<String> {
     match text.is_empty() {
         true => Patch::Clear,
         false => Patch::Set(text),
@@ -255,8 +254,8 @@ fn set_or_clear(text: String) -> Patch<String> {
 /// next controller can still identify them.
 ///
 /// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) if the machine is no longer Ready, or [`select_disks`] fails.
-pub(crate) async fn hide_preserved_disks(
+/// [`StateConflict`](ErrorKind::StateConflict) if the machine is no longer Ready, or a disk cannot be identified.
+pub(crate) async fn unregister_preserved_disks(
     ctx: &Context,
     system_id: &str,
     preserved: PreservedDisks<'_>,
@@ -267,26 +266,26 @@ pub(crate) async fn hide_preserved_disks(
         let message = format!("{} is {} by now", machine.hostname, machine.status_name);
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
-    let selection = read_disk_selection(ctx, &machine, preserved).await?;
+    let selection = read_preserved_disks(ctx, &machine, preserved).await?;
     // The next tick excludes a machine that this pool cannot use.
     let selection =
         selection.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
-    write_record(ctx, &selection.record).await?;
-    let description = without_record(&machine.description, preserved.tag, system_id);
+    save_disk_list_to_tag(ctx, &selection.record).await?;
+    let description = remove_disk_list(&machine.description, preserved.tag, system_id);
     if description != machine.description {
         let mut options = MachineUpdate::new();
-        options.description = set_or_clear(description);
+        options.description = to_text_patch(description);
         handle.update(&options).await?;
     }
     handle.forget_disks(&selection.listed).await?;
-    // The record is now the only identification of the disks, and a slow controller may have overwritten it.
-    write_record(ctx, &selection.record).await?;
+    // The disk list is now the only identification of the disks, and a slow controller may have overwritten it.
+    save_disk_list_to_tag(ctx, &selection.record).await?;
     Ok(selection)
 }
 
 /// Adds hidden disks to MAAS again after a failed allocation, and returns the error to report. The disks of the pool's
 /// own machines stay hidden, which protects them from being wiped.
-pub(crate) async fn restore_hidden_disks(
+pub(crate) async fn reregister_disks(
     ctx: &Context,
     selection: &DiskSelection,
     agent_name: &str,
@@ -301,12 +300,12 @@ pub(crate) async fn restore_hidden_disks(
         return error;
     };
     let is_member = now.iter().any(|it| it.tag_names.contains(&record.pool));
-    let Ok(caller) = ctx.identity.caller(&allocated).await else {
+    let Ok(caller) = ctx.identity.resolve_caller(&allocated).await else {
         return error;
     };
     // Another controller of these pools may have allocated the machine.
     let is_allocated = allocated.iter().any(|machine| caller.owns(machine));
-    if is_member || is_allocated || erase_record(ctx, record).await.is_err() {
+    if is_member || is_allocated || delete_disk_list_from_tag(ctx, record).await.is_err() {
         return error;
     }
     if now.is_empty() || selection.listed.is_empty() {
@@ -321,7 +320,7 @@ pub(crate) async fn restore_hidden_disks(
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) if the deployment would wipe a preserved disk.
-pub(crate) async fn check_disks_hidden(
+pub(crate) async fn check_disks_unregistered(
     ctx: &Context,
     machine: &Machine,
     preserved: PreservedDisks<'_>,
@@ -333,7 +332,7 @@ pub(crate) async fn check_disks_hidden(
         );
         Error::new(ErrorKind::StateConflict, message)
     };
-    let selection = read_disk_selection(ctx, machine, preserved).await?;
+    let selection = read_preserved_disks(ctx, machine, preserved).await?;
     let selection = selection.map_err(|error| would_clear(error.message()))?;
     if selection.listed.is_empty() {
         return Ok(());
@@ -344,27 +343,27 @@ pub(crate) async fn check_disks_hidden(
     )))
 }
 
-/// Runs [`select_disks`] with the tag's current comment. The outer error is that of the request.
-pub(super) async fn read_disk_selection(
+/// Runs [`identify_preserved_disks`] with the tag's current comment. The outer error is that of the request.
+pub(super) async fn read_preserved_disks(
     ctx: &Context,
     machine: &Machine,
     preserved: PreservedDisks<'_>,
 ) -> Result<Result<DiskSelection, Error>, Error> {
     let comment = read_tag_comment(ctx, preserved.tag).await?;
     let comment = comment.unwrap_or_default();
-    Ok(select_disks(machine, preserved, &comment))
+    Ok(identify_preserved_disks(machine, preserved, &comment))
 }
 
-/// Copies the records to the machines' descriptions, before the tag is deleted.
-pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result<(), Error> {
+/// Copies the disk lists to the machines' descriptions, before the tag is deleted.
+pub(super) async fn copy_disk_lists_to_machines(ctx: &Context, tag: &str) -> Result<(), Error> {
     let comment = read_tag_comment(ctx, tag).await?.unwrap_or_default();
-    let records = parse_records(&comment);
-    for record in records.iter().filter(|record| record.pool == tag) {
+    let lists = parse_disk_lists(&comment);
+    for record in lists.iter().filter(|record| record.pool == tag) {
         let handle = ctx.maas.machine(&record.machine);
         let Some(machine) = if_found(handle.get().await)? else {
             continue;
         };
-        let description = with_record(&machine.description, record);
+        let description = upsert_disk_list(&machine.description, record);
         if description != machine.description {
             let options = MachineUpdate::new().description(description);
             handle.update(&options).await?;
@@ -373,20 +372,20 @@ pub(super) async fn move_records_to_machines(ctx: &Context, tag: &str) -> Result
     Ok(())
 }
 
-/// Writes a record to the tag's comment and verifies it, because the last of two concurrent writes wins.
-async fn write_record(ctx: &Context, record: &DiskRecord) -> Result<(), Error> {
+/// Writes a disk list to the tag's comment and verifies it, because the last of two concurrent writes wins.
+async fn save_disk_list_to_tag(ctx: &Context, record: &DiskList) -> Result<(), Error> {
     let tags = ctx.maas.tags();
     for _ in 0..MAX_WRITE_ATTEMPTS {
         let Some(comment) = read_tag_comment(ctx, &record.pool).await? else {
-            let options = CreateTag::new().comment(with_record(POOL_COMMENT, record));
+            let options = CreateTag::new().comment(upsert_disk_list(POOL_COMMENT, record));
             let created = tags.create(&record.pool, &options).await;
             tolerate(&[ErrorKind::AlreadyExists], created)?;
             continue;
         };
-        if find_record(&comment, &record.pool, &record.machine).as_ref() == Some(record) {
+        if find_disk_list(&comment, &record.pool, &record.machine).as_ref() == Some(record) {
             return Ok(());
         }
-        let options = UpdateTag::new().comment(with_record(&comment, record));
+        let options = UpdateTag::new().comment(upsert_disk_list(&comment, record));
         tags.update(&record.pool, &options).await?;
     }
     let message = format!(
@@ -396,33 +395,33 @@ async fn write_record(ctx: &Context, record: &DiskRecord) -> Result<(), Error> {
     Err(Error::new(ErrorKind::StateConflict, message))
 }
 
-async fn erase_record(ctx: &Context, record: &DiskRecord) -> Result<(), Error> {
+async fn delete_disk_list_from_tag(ctx: &Context, record: &DiskList) -> Result<(), Error> {
     let Some(comment) = read_tag_comment(ctx, &record.pool).await? else {
         return Ok(());
     };
     let mut options = UpdateTag::new();
-    options.comment = set_or_clear(without_record(&comment, &record.pool, &record.machine));
+    options.comment = to_text_patch(remove_disk_list(&comment, &record.pool, &record.machine));
     ctx.maas.tags().update(&record.pool, &options).await?;
     Ok(())
 }
 
-/// Finds a machine's record in the tag's comment or, if the pool was deleted in between, in the machine's description.
-fn record_for_machine(
+/// Finds a machine's disk list in the tag's comment or, if the pool was deleted since, in the machine's description.
+fn find_machine_disk_list(
     machine: &Machine,
     comment: &str,
     preserved: PreservedDisks<'_>,
-) -> Option<DiskRecord> {
+) -> Option<DiskList> {
     let mut texts = [comment, &machine.description].into_iter();
-    texts.find_map(|text| find_record(text, preserved.tag, &machine.system_id))
+    texts.find_map(|text| find_disk_list(text, preserved.tag, &machine.system_id))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn record(machine: &str, serial: &str) -> DiskRecord {
+    fn disk_list(machine: &str, serial: &str) -> DiskList {
         let disk = DiskId::Identity(format!("serial={serial}"));
-        DiskRecord {
+        DiskList {
             machine: machine.to_owned(),
             pool: "palette-maas_lab_storage".to_owned(),
             keeps: BTreeMap::from([("sdb".to_owned(), disk)]),
@@ -431,23 +430,23 @@ mod tests {
     }
 
     #[test]
-    fn disk_records_preserve_surrounding_text() {
-        let (one, other) = (record("p77gwg", "a}\"{"), record("fpy8qd", "b"));
-        let text = with_record(&with_record("Ask Ada {first}", &one), &other);
+    fn editing_disk_lists_in_a_tag_comment_keeps_the_other_text() {
+        let (one, other) = (disk_list("p77gwg", "a}\"{"), disk_list("fpy8qd", "b"));
+        let text = upsert_disk_list(&upsert_disk_list("Ask Ada {first}", &one), &other);
         assert!(text.starts_with("Ask Ada {first}\n{\"machine\":"), "{text}");
         let pool = &one.pool;
         // Some web forms join the lines of a comment.
         for text in [text.clone(), text.replace('\n', " ") + " before you"] {
-            assert_eq!(find_record(&text, pool, "p77gwg"), Some(one.clone()));
-            assert_eq!(find_record(&text, pool, "fpy8qd"), Some(other.clone()));
-            let newer = record("p77gwg", "c");
-            let text = with_record(&text, &newer);
-            assert_eq!(parse_records(&text).len(), 2, "{text}");
-            assert_eq!(find_record(&text, pool, "p77gwg"), Some(newer));
+            assert_eq!(find_disk_list(&text, pool, "p77gwg"), Some(one.clone()));
+            assert_eq!(find_disk_list(&text, pool, "fpy8qd"), Some(other.clone()));
+            let newer = disk_list("p77gwg", "c");
+            let text = upsert_disk_list(&text, &newer);
+            assert_eq!(parse_disk_lists(&text).len(), 2, "{text}");
+            assert_eq!(find_disk_list(&text, pool, "p77gwg"), Some(newer));
             assert!(text.contains("Ask Ada {first}"), "{text}");
         }
-        let text = without_record(&without_record(&text, pool, "p77gwg"), pool, "fpy8qd");
+        let text = remove_disk_list(&remove_disk_list(&text, pool, "p77gwg"), pool, "fpy8qd");
         assert_eq!(text, "Ask Ada {first}");
-        assert_eq!(find_record("{\"machine\": 7}", pool, "p77gwg"), None);
+        assert_eq!(find_disk_list("{\"machine\": 7}", pool, "p77gwg"), None);
     }
 }

@@ -7,14 +7,14 @@ use lifecycle_core::spec::RepairStep;
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
-use super::annotation::{JobSpec, ServiceRecord};
+use super::annotation::{JobProgress, JobSpec};
 use super::job::ServiceJob;
 use super::options::ServiceOptions;
-use super::{ServiceRun, clear_record};
+use super::{ServiceRun, clear_job_annotation};
 use crate::pools::addresses;
-use crate::pools::codes::OTHER_PROGRAM;
 use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
+use crate::pools::error_codes::OTHER_PROGRAM;
 use crate::pools::guard::Guard;
 use crate::pools::repair::state::StepOutcome;
 use crate::pools::store::lease::{ActiveController, ControllerId, LEASE_MS};
@@ -30,11 +30,11 @@ pub(crate) struct RepairTarget {
 }
 
 /// Returns the step and the tests of a repair whose controller exited or lost its lease.
-pub(crate) fn interrupted_repair(
+pub(crate) fn find_interrupted_repair(
     machine: &Machine,
     now_ms: Millis,
 ) -> Option<(RepairStep, Vec<String>)> {
-    let record = ServiceRecord::parse(&machine.workload_annotations)?;
+    let record = JobProgress::parse(&machine.workload_annotations)?;
     let other = ControllerId::parse(&record.holder);
     // For a controller in another process, only the lease shows whether it is still running.
     let is_expired = now_ms.saturating_sub(record.renewed_ms) >= LEASE_MS;
@@ -75,20 +75,20 @@ pub(crate) async fn run_repair_step(
 }
 
 async fn run_repair_job(job: &ServiceJob<'_>) -> StepOutcome {
-    let machine = match job.machine().get().await {
+    let machine = match job.maas_handle().get().await {
         Ok(machine) => machine,
         Err(error) => return StepOutcome::Failed(error),
     };
-    let previous = ServiceRecord::parse(&machine.workload_annotations);
+    let previous = JobProgress::parse(&machine.workload_annotations);
     let previous = previous.filter(|record| record.job == job.service.job);
     match Box::pin(job.run(previous)).await {
         Err(error) if error.code() == OTHER_PROGRAM => StepOutcome::ClaimedByOther,
         Err(error) => {
             // If the cleanup fails, the annotation stays and the next controller resumes the step.
-            drop(abandon_job(job).await);
+            drop(clean_up_failed_job(job).await);
             StepOutcome::Failed(error)
         }
-        Ok(()) => match clear_job(job).await {
+        Ok(()) => match clear_hold_and_annotation(job).await {
             Ok(()) => StepOutcome::Recovered,
             Err(error) => StepOutcome::Failed(error),
         },
@@ -96,13 +96,13 @@ async fn run_repair_job(job: &ServiceJob<'_>) -> StepOutcome {
 }
 
 /// Returns the machine to service after a failed step, unless it has failed its tests.
-async fn abandon_job(job: &ServiceJob<'_>) -> Result<(), Error> {
-    let machine = job.machine().get().await?;
+async fn clean_up_failed_job(job: &ServiceJob<'_>) -> Result<(), Error> {
+    let machine = job.maas_handle().get().await?;
     if machine.status == NodeStatus::FailedTesting {
-        return clear_job(job).await;
+        return clear_hold_and_annotation(job).await;
     }
     if machine.status == NodeStatus::Deployed {
-        addresses::reserve_released(job.ctx, &machine, job.report).await?;
+        addresses::reserve_lost_ips(job.ctx, &machine, job.report).await?;
         let started = Guard::new(job.ctx).power_on_if_off(&machine).await;
         // The BMC may be the broken part, so other errors are ignored.
         if let Err(error) = started
@@ -112,11 +112,11 @@ async fn abandon_job(job: &ServiceJob<'_>) -> Result<(), Error> {
         }
     }
     job.set_cordoned(false).await?;
-    clear_job(job).await
+    clear_hold_and_annotation(job).await
 }
 
-async fn clear_job(job: &ServiceJob<'_>) -> Result<(), Error> {
-    job.set_hold(false).await?;
+async fn clear_hold_and_annotation(job: &ServiceJob<'_>) -> Result<(), Error> {
+    job.set_remediation_hold(false).await?;
     job.service.set_out_of_service(&job.hostname, false);
-    clear_record(job.ctx, &job.system_id).await
+    clear_job_annotation(job.ctx, &job.system_id).await
 }

@@ -10,18 +10,18 @@ use sdk_transport::{Error, ErrorKind, WaitOptions};
 
 use crate::Problem;
 use crate::plan::render::has_action;
-use crate::pools::codes::TESTED_FIRST;
 use crate::pools::context::Context;
 use crate::pools::desired::Template;
+use crate::pools::error_codes::TESTED_FIRST;
 use crate::pools::guard::Guard;
 use crate::pools::observe::Tick;
 use crate::pools::store::annotations::{STARTED, TESTED, parse_timestamp};
-use crate::pools::store::ownership::is_same_node;
+use crate::pools::store::ownership::is_same_allocation;
 
 /// How long another controller may take to start tests after writing the annotation.
 const TEST_START_TIMEOUT_MS: Millis = 120_000;
 
-pub(super) fn failed_initial_tests(machine: &Machine) -> bool {
+pub(super) fn has_failed_predeploy_tests(machine: &Machine) -> bool {
     let annotations = &machine.workload_annotations;
     machine.status == NodeStatus::FailedTesting
         && annotations.contains_key(TESTED)
@@ -40,19 +40,19 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
 }
 
 /// Returns whether an allocated machine has passed its tests. Starts them if they are not running.
-pub(super) async fn ensure_tested(
+pub(super) async fn ensure_tests_passed(
     tick: Tick<'_>,
     machine: &Machine,
     template: &Template,
 ) -> Result<bool, Error> {
     let ctx = tick.ctx;
-    let tests = template.tests_for(machine);
+    let tests = template.required_tests(machine);
     if tests.is_empty() {
         return Ok(true);
     }
     let (id, now_ms) = (&machine.system_id, ctx.now_ms());
     if let Some(since_ms) = parse_timestamp(&machine.workload_annotations, TESTED) {
-        if has_passed_since(ctx, id, since_ms).await? {
+        if has_passed_tests_since(ctx, id, since_ms).await? {
             return Ok(true);
         }
         if now_ms.saturating_sub(since_ms) < TEST_START_TIMEOUT_MS {
@@ -63,12 +63,12 @@ pub(super) async fn ensure_tested(
     tick.report.announce(message).await;
     // The machine may have changed its owner in the meantime.
     let now = ctx.maas.machine(id).get().await?;
-    if now.status != NodeStatus::Allocated || !is_same_node(machine, &now) {
+    if now.status != NodeStatus::Allocated || !is_same_allocation(machine, &now) {
         return Ok(false);
     }
     ctx.annotate(id, vec![(TESTED, now_ms.to_string())]).await?;
     let options = TestOptions::new().testing_scripts(tests.to_vec());
-    Guard::new(ctx).test(&now, &options).await?;
+    Guard::new(ctx).run_tests(&now, &options).await?;
     Ok(false)
 }
 
@@ -84,8 +84,7 @@ fn has_name_or_tag(script: &Script, test: &str) -> bool {
     script.name == test || script.tags.iter().any(|tag| tag == test)
 }
 
-/// Returns the tests that are neither the name nor a tag of any script.
-pub(crate) fn unknown_tests<'t>(
+pub(crate) fn unknown_test_names<'t>(
     tests: &'t [String],
     scripts: &[Script],
 ) -> impl Iterator<Item = &'t String> {
@@ -106,7 +105,7 @@ pub(crate) async fn list_test_scripts(
     Ok(scripts)
 }
 
-pub(crate) async fn has_passed_since(
+pub(crate) async fn has_passed_tests_since(
     ctx: &Context,
     system_id: &str,
     since_ms: Millis,

@@ -17,18 +17,18 @@ use crate::problem::{if_found, tolerate};
 /// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
 const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
 
-fn resource_pool_of(machine: &Machine) -> &str {
+fn resource_pool_name(machine: &Machine) -> &str {
     machine.pool.as_ref().map_or("default", |pool| &pool.name)
 }
 
-pub(super) async fn replace_managed_worker(
+pub(super) async fn replace_cluster_worker(
     ctx: &Context,
     manager: &dyn ClusterManager,
     cluster: &str,
     machine: &Machine,
 ) -> Result<(), Error> {
-    if !resource_pool_of(machine).starts_with(QUARANTINE_PREFIX) {
-        let quarantine = format!("{QUARANTINE_PREFIX}{}", resource_pool_of(machine));
+    if !resource_pool_name(machine).starts_with(QUARANTINE_PREFIX) {
+        let quarantine = format!("{QUARANTINE_PREFIX}{}", resource_pool_name(machine));
         let pools = ctx.maas.resource_pools();
         let created = pools.create(&quarantine, &CreateResourcePool::new()).await;
         tolerate(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], created)?;
@@ -49,7 +49,7 @@ async fn move_to_resource_pool(
 }
 
 /// Finds machines that an earlier process quarantined, and queues them to be marked broken.
-pub(super) async fn find_quarantined(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
+pub(super) async fn queue_quarantined(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
     let pools = ctx.maas.resource_pools().list().await?.complete()?;
     let mut pools: Vec<String> = pools.into_iter().map(|pool| pool.name).collect();
     pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
@@ -66,7 +66,7 @@ pub(super) async fn find_quarantined(ctx: &Context, repairs: &mut Repairs) -> Re
 }
 
 /// Marks queued machines broken once they are released, and moves them out of quarantine.
-pub(super) async fn mark_released_broken(
+pub(super) async fn mark_broken_once_released(
     ctx: &Context,
     repairs: &mut Repairs,
 ) -> Result<(), Error> {
@@ -82,11 +82,11 @@ pub(super) async fn mark_released_broken(
         if is_free {
             mark_free_machine_broken(ctx, &machine, &reason).await?;
         }
-        if let Some(pool) = resource_pool_of(&machine).strip_prefix(QUARANTINE_PREFIX) {
+        if let Some(pool) = resource_pool_name(&machine).strip_prefix(QUARANTINE_PREFIX) {
             move_to_resource_pool(ctx, &machine, pool.to_owned()).await?;
             // Other machines may still be in the resource pool, so a failure is ignored.
             let pools = ctx.maas.resource_pools();
-            let quarantine = pools.get(resource_pool_of(&machine)).await?;
+            let quarantine = pools.get(resource_pool_name(&machine)).await?;
             drop(pools.delete(quarantine.id).await);
         }
         repairs.to_mark_broken.remove(&system_id);
