@@ -33,7 +33,7 @@ lint: ## Check formatting and run Clippy.
 
 cargo_test = cargo test --locked --quiet --no-fail-fast --workspace
 # These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
-long = every_edit:: concurrent_controllers::
+long = document_edits:: concurrent_controllers::
 
 rust: rust-quick rust-long ## Run the Rust tests, and check that the generated files are up to date.
 
@@ -73,7 +73,7 @@ prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, 
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden::
 	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
 	cargo test --locked --release -p testbed --test it soak::
-	cargo test --locked --release -p lifecycle-driver --test it -- pool_invariants:: every_edit:: concurrent_controllers:: repair_soak
+	cargo test --locked --release -p lifecycle-driver --test it -- pool_invariants:: document_edits:: concurrent_controllers:: repair_soak
 	cargo test --locked --release -p lifecycle-driver --test it -- --ignored concurrent_controllers_restart
 	bash tests/libmaas.sh
 	bash tests/page.sh

@@ -5,18 +5,18 @@ use std::path::PathBuf;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
+use crate::commands::ansible_inventory::InventoryArguments;
 use crate::commands::apply::ApplyArguments;
 use crate::commands::completion::CompletionArguments;
 use crate::commands::delete::DeleteArguments;
-use crate::commands::inventory::InventoryArguments;
 use crate::commands::plan::{CheckArguments, PlanArguments};
 use crate::commands::repair::RepairArguments;
 use crate::commands::scale::ScaleArguments;
 use crate::commands::service::ServiceArguments;
 use crate::commands::simulate::SimulateArguments;
 use crate::commands::status::StatusArguments;
-use crate::commands::twin::TwinCommand;
-use crate::context::backend::BackendArgs;
+use crate::commands::twin_snapshot::TwinCommand;
+use crate::context::driver_selection::BackendArgs;
 use crate::output::format::OutputArgs;
 use crate::output::progress::LogArgs;
 
@@ -59,7 +59,7 @@ pub(crate) struct GlobalArgs {
 
 impl GlobalArgs {
     /// Applies the global options that were given after an API command. They take precedence.
-    pub(crate) fn override_with(&mut self, call: &Self) {
+    pub(crate) fn override_with_subcommand_args(&mut self, call: &Self) {
         let (output_args, overrides) = (&mut self.output_args, call.output_args.clone());
         output_args.output = overrides.output.or(output_args.output.take());
         output_args.sort_by = overrides.sort_by.or(output_args.sort_by.take());

@@ -30,8 +30,8 @@ use sdk_transport::{Error, suggestion};
 use crate::api::{ApiCall, aliases};
 use crate::args::{Arguments, Command};
 use crate::commands::{
-    apply, completion, delete, describe, doctor, gateway, init, inventory, login, manifests, plan,
-    pools, repair, scale, service, simulate, status, twin,
+    ansible_inventory, apply, completion, delete, describe, doctor, gateway, init, login,
+    manifests, plan, pools, repair, scale, service, simulate, status, twin_snapshot,
 };
 use crate::input::secret_arguments;
 use crate::output::Output;
@@ -46,15 +46,15 @@ use crate::session::{ExitReason, Session};
 /// it.
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
-    secret_arguments::remember(&arguments);
+    secret_arguments::register_secrets_for_masking(&arguments);
     let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
-    let words = aliases::expand_aliases(words.collect());
+    let words = aliases::expand_top_level_aliases(words.collect());
     let mut arguments = match Arguments::try_parse_from(&words) {
         Ok(arguments) => arguments,
         Err(error) => {
-            if simulate::was_start_intended(&words, &error) {
+            if simulate::invalid_args_look_like_simulator_start(&words, &error) {
                 // Standard output may be closed.
-                let _ = simulate::print_environment_reset(
+                let _ = simulate::print_unset_endpoint_variables(
                     &Output::new(OutputArgs::default()),
                     Shell::from_raw_args(&words),
                 );
@@ -67,7 +67,9 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         Err(error) => return print_usage_error(&error),
     };
     if let Some(call) = &call {
-        arguments.global_args.override_with(&call.global_args);
+        arguments
+            .global_args
+            .override_with_subcommand_args(&call.global_args);
     }
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
@@ -92,7 +94,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     // The command runs on this thread, so the renderer applies to everything that it formats.
     let code = suggestion::sync_scope(
         move |suggestion| output::hints::render_suggestion(suggestion, &call_options),
-        || runtime.block_on(session.run(dispatch(arguments.command, call, &session))),
+        || runtime.block_on(session.run(dispatch_subcommand(arguments.command, call, &session))),
     );
     // Do not wait for blocking tasks.
     runtime.shutdown_background();
@@ -103,7 +105,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
 #[doc(hidden)]
 #[must_use]
 pub fn definitions() -> clap::Command {
-    completion::full_command()
+    completion::build_full_command_tree()
 }
 
 /// Prints the help, the version or a one-line usage error, and returns the exit code.
@@ -120,16 +122,16 @@ pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
     } else {
         log!(
             "palette-maas: {}",
-            to_single_line(&secret_arguments::mask(&secret_arguments::usage_error(
-                error
-            )))
+            join_clap_error_lines(&secret_arguments::mask_registered_secrets(
+                &secret_arguments::format_masked_usage_error(error)
+            ))
         );
     }
     u8::from(error.use_stderr())
 }
 
 /// Joins the message, suggestion and usage of a clap error into one line.
-fn to_single_line(error: &str) -> String {
+fn join_clap_error_lines(error: &str) -> String {
     let parts = error.split("\n\n").map(|part| {
         let words: Vec<&str> = part.split_whitespace().collect();
         // clap suggests passing an unknown option as a value, which is never what the user wants here.
@@ -144,7 +146,7 @@ fn to_single_line(error: &str) -> String {
     line.replace("; Usage: ", "; usage: ")
 }
 
-async fn dispatch(
+async fn dispatch_subcommand(
     command: Command,
     call: Option<ApiCall>,
     session: &Session,
@@ -155,7 +157,7 @@ async fn dispatch(
     if let Command::Simulate(arguments) = &command
         && !arguments.stop
     {
-        simulate::print_environment_reset(&session.output, arguments.shell)?;
+        simulate::print_unset_endpoint_variables(&session.output, arguments.shell)?;
     }
     if session.output.format == Some(Format::Html) && !matches!(command, Command::Plan(_)) {
         let error = Error::invalid_input("only `palette-maas plan` writes HTML");
@@ -165,7 +167,7 @@ async fn dispatch(
     }
     match command {
         Command::Init(arguments) => init::run(session, arguments).await,
-        Command::Check(arguments) => plan::check(session, arguments).await,
+        Command::Check(arguments) => plan::run_preflight_checks(session, arguments).await,
         Command::Plan(arguments) => plan::run(session, arguments).await,
         Command::Apply(arguments) => apply::run(session, arguments).await,
         Command::Status(arguments) => status::run(session, arguments).await,
@@ -184,9 +186,9 @@ async fn dispatch(
         Command::Pools(command) => pools::run(session, command).await,
         // API commands were handled above.
         Command::Maas { .. } | Command::Palette { .. } => Ok(()),
-        Command::Inventory(arguments) => inventory::run(session, arguments).await,
+        Command::Inventory(arguments) => ansible_inventory::run(session, arguments).await,
         Command::Simulate(arguments) => simulate::run(session, arguments).await,
-        Command::Twin(command) => twin::run(session, command).await,
+        Command::Twin(command) => twin_snapshot::run(session, command).await,
         Command::Profiles { .. } => login::list_profiles(session),
         Command::Doctor => doctor::run(session).await,
         Command::Login => login::login(session).await,

@@ -78,7 +78,7 @@ pub(crate) struct Metrics {
     calls: Family<CallLabels, Counter>,
     durations: Histogram,
     age: Gauge<f64, AtomicU64>,
-    /// Set by [`Metrics::track_machines`].
+    /// Set by [`Metrics::select_machines_to_count`].
     fetch_status: OnceLock<Box<StatusFn>>,
     /// When the machines were last counted, or `None` if an event has occurred since.
     counted_at: Mutex<Option<Instant>>,
@@ -122,7 +122,7 @@ impl Metrics {
     }
 
     /// Selects the cluster or machine pools whose machines are counted.
-    pub(crate) fn track_machines(&self, driver: &AnyDriver, name: &str) {
+    pub(crate) fn select_machines_to_count(&self, driver: &AnyDriver, name: &str) {
         let (driver, name) = (driver.clone(), name.to_owned());
         let fetch_status = move || -> BoxFuture<'static, Result<Look, Error>> {
             let (driver, name) = (driver.clone(), name.clone());
@@ -144,9 +144,9 @@ impl Metrics {
             return;
         }
         // Set this first, so that an event during the request triggers another recount.
-        self.set_counted_at(Some(Instant::now()));
+        self.set_last_machine_count_time(Some(Instant::now()));
         let Ok(status) = fetch_status().await else {
-            return self.set_counted_at(None);
+            return self.set_last_machine_count_time(None);
         };
         self.machines.clear();
         for node in status.nodes {
@@ -158,7 +158,7 @@ impl Metrics {
         }
     }
 
-    fn set_counted_at(&self, at: Option<Instant>) {
+    fn set_last_machine_count_time(&self, at: Option<Instant>) {
         *self
             .counted_at
             .lock()
@@ -167,7 +167,7 @@ impl Metrics {
 
     /// Counts failures and warnings, and invalidates the machine count.
     pub(crate) fn record_event(&self, event: &Event) {
-        self.set_counted_at(None);
+        self.set_last_machine_count_time(None);
         match &event.kind {
             EventKind::LookFailed { code, .. } => self.record_failure(code),
             EventKind::Warning { problem } => self.record_failure(problem.code.as_str()),
@@ -184,7 +184,7 @@ impl Metrics {
     }
 
     /// Records the outcome and duration of a finished API call.
-    pub(crate) fn record_call(&self, record: &Record) {
+    pub(crate) fn record_api_call(&self, record: &Record) {
         let text = |name: &str| record.fields.get(name).and_then(serde_json::Value::as_str);
         let (Some(operation), Some(duration_ms)) = (
             text("operation"),
@@ -256,7 +256,7 @@ impl Metrics {
 const TEXT_CONTENT_TYPE: &str = "text/plain; charset=utf-8";
 
 /// Parses an address such as `127.0.0.1:9090`. `:9090` listens on all interfaces.
-pub(crate) fn parse_address(text: &str) -> Result<SocketAddr, String> {
+pub(crate) fn parse_listen_address(text: &str) -> Result<SocketAddr, String> {
     let text = match text.strip_prefix(':') {
         Some(port) => format!("0.0.0.0:{port}"),
         None => text.replace("localhost:", "127.0.0.1:"),
@@ -266,18 +266,18 @@ pub(crate) fn parse_address(text: &str) -> Result<SocketAddr, String> {
 }
 
 /// Starts the HTTP server, which runs until the command exits.
-pub(crate) async fn serve(address: SocketAddr) -> Result<Arc<Metrics>, Error> {
+pub(crate) async fn start_metrics_server(address: SocketAddr) -> Result<Arc<Metrics>, Error> {
     let listener = TcpListener::bind(address).await.map_err(|error| {
         let message = format!("cannot listen at {address}: {error}");
         Error::invalid_input(message).with_hint("choose another port; nothing was changed")
     })?;
     let metrics = Arc::new(Metrics::new());
     log!("Serving /metrics and /healthz at http://{address}");
-    tokio::spawn(accept(listener, Arc::clone(&metrics)));
+    tokio::spawn(accept_connections(listener, Arc::clone(&metrics)));
     Ok(metrics)
 }
 
-async fn accept(listener: TcpListener, metrics: Arc<Metrics>) {
+async fn accept_connections(listener: TcpListener, metrics: Arc<Metrics>) {
     let mut connections: VecDeque<JoinHandle<()>> = VecDeque::new();
     loop {
         let Ok((stream, _)) = listener.accept().await else {

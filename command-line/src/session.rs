@@ -10,7 +10,7 @@ use sdk_transport::Error;
 use tokio::sync::watch;
 
 use crate::args::GlobalArgs;
-use crate::context::servers::ApiServers;
+use crate::context::api_clients::ApiConfig;
 use crate::metrics::{self, Metrics};
 use crate::output::Output;
 
@@ -62,7 +62,7 @@ impl Session {
     }
 
     /// Records the warnings of a plan that was just printed, so that its run does not repeat them.
-    pub(crate) fn record_printed(&self, warnings: &[Problem]) {
+    pub(crate) fn mark_warnings_as_printed(&self, warnings: &[Problem]) {
         let mut printed = self
             .printed_warnings
             .lock()
@@ -71,7 +71,7 @@ impl Session {
     }
 
     /// Whether a plan has printed this warning. A later occurrence counts as new.
-    pub(crate) fn take_printed(&self, warning: &Problem) -> bool {
+    pub(crate) fn take_already_printed_warning(&self, warning: &Problem) -> bool {
         let mut printed = self
             .printed_warnings
             .lock()
@@ -81,7 +81,9 @@ impl Session {
 
     /// Starts serving `/metrics` and `/healthz`.
     pub(crate) async fn serve_metrics(&self, address: SocketAddr) -> Result<(), Error> {
-        let _ = self.metrics.set(metrics::serve(address).await?);
+        let _ = self
+            .metrics
+            .set(metrics::start_metrics_server(address).await?);
         Ok(())
     }
 
@@ -91,7 +93,7 @@ impl Session {
     }
 
     /// Sets the function that describes what remains after an interruption.
-    pub(crate) fn set_interrupt_report(
+    pub(crate) fn set_interrupt_message_callback(
         &self,
         interrupt_report: impl Fn() -> Option<String> + Send + 'static,
     ) {
@@ -101,8 +103,8 @@ impl Session {
             .unwrap_or_else(PoisonError::into_inner) = Some(Box::new(interrupt_report));
     }
 
-    pub(crate) fn servers(&self) -> Result<ApiServers, Error> {
-        ApiServers::resolve(self.global_args.profile.as_deref())
+    pub(crate) fn resolve_api_config(&self) -> Result<ApiConfig, Error> {
+        ApiConfig::from_profile_or_env(self.global_args.profile.as_deref())
     }
 
     /// Runs `work` until it finishes or a shutdown signal arrives, and returns the exit code.
@@ -138,7 +140,7 @@ impl Interrupt {
     /// Installs the signal handlers.
     pub(crate) fn listen() -> Self {
         let (sender, receiver) = watch::channel(false);
-        let mut signalled = Box::pin(shutdown_signal());
+        let mut signalled = Box::pin(wait_for_shutdown_signal());
         // The first poll installs the handlers, before anything else runs.
         let ended = futures_util::FutureExt::now_or_never(&mut signalled);
         tokio::spawn(async move {
@@ -159,7 +161,7 @@ impl Interrupt {
 }
 
 #[cfg(unix)]
-async fn shutdown_signal() {
+async fn wait_for_shutdown_signal() {
     use tokio::signal::unix::{SignalKind, signal};
 
     let next = async |kind: Option<SignalKind>| match kind.map(signal) {
@@ -169,14 +171,14 @@ async fn shutdown_signal() {
     tokio::select! {
         _ = tokio::signal::ctrl_c() => {}
         () = next(Some(SignalKind::terminate())) => {}
-        () = next(should_handle_hangup().then(SignalKind::hangup)) => {}
+        () = next(should_handle_sighup().then(SignalKind::hangup)) => {}
     }
 }
 
 /// Whether to install a SIGHUP handler. `nohup` ignores the signal, and a handler would undo that. If the signal mask
 /// cannot be read, the default action applies.
 #[cfg(unix)]
-fn should_handle_hangup() -> bool {
+fn should_handle_sighup() -> bool {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
     let ignored = ignored.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
@@ -185,7 +187,7 @@ fn should_handle_hangup() -> bool {
 
 /// Also handles Ctrl-Break, which other processes use because they cannot send Ctrl-C to a single process.
 #[cfg(windows)]
-async fn shutdown_signal() {
+async fn wait_for_shutdown_signal() {
     use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close};
 
     let (Ok(mut pressed), Ok(mut cancelled), Ok(mut closed)) =

@@ -93,7 +93,7 @@ def record_node(folder: Path) -> None:
 
 
 def record_cli(folder: Path) -> None:
-    command = ["cargo", "test", "--package=command-line", "--lib", "--", "--ignored", "write_cli_record"]
+    command = ["cargo", "test", "--package=command-line", "--lib", "--", "--ignored", "write_cli_compatibility_baseline"]
     subprocess.run(command, cwd=ROOT, env={**os.environ, "CLI_RECORD": str(folder)}, check=True)
 
 

@@ -6,7 +6,9 @@ use std::ffi::OsString;
 
 use clap::{CommandFactory, ValueEnum};
 
-use crate::api::normalize::{canonicalize_command, matching_resources, resource_stem};
+use crate::api::normalize_args::{
+    canonicalize_subcommand_names, find_resources_by_spelling, singularize_resource_name,
+};
 use crate::api::{self, ApiCommands};
 use crate::args::Arguments;
 use crate::output::format::Format;
@@ -59,7 +61,7 @@ const MACHINE_SHORTCUTS: [&str; 11] = [
 /// Verbs that can precede the resource, as in `kubectl get machines`.
 const KUBECTL_VERBS: [&str; 4] = ["get", "list", "ls", "show"];
 
-pub(crate) fn resolve_call_alias(typed: &str) -> Option<&'static str> {
+pub(crate) fn resolve_subcommand_alias(typed: &str) -> Option<&'static str> {
     let found = CALL_ALIASES
         .iter()
         .find(|(_, others)| others.contains(&typed));
@@ -67,7 +69,7 @@ pub(crate) fn resolve_call_alias(typed: &str) -> Option<&'static str> {
 }
 
 /// Expands top-level shortcuts such as `machines list`, `get clusters` and `deploy node09` to full commands.
-pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
+pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
     let Some(index) = first_positional_index(&words) else {
         if let [_, only] = &mut *words
             && *only == "-v"
@@ -84,16 +86,16 @@ pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
     };
     let (first, second) = (text(index).to_owned(), text(index + 1).to_owned());
     if first == "kubeconfig" {
-        return expand_kubeconfig_output(words);
+        return rewrite_kubeconfig_output_flag(words);
     }
     let command = Arguments::command();
     if first == "help" || command.find_subcommand(&first).is_some() {
         return words;
     }
-    let maas = api::api_commands::<maas_client::Client>();
+    let maas = api::index_api_commands::<maas_client::Client>();
     let is_call = |call: &str| {
         let named = vec![OsString::from("nodes"), OsString::from(call)];
-        canonicalize_command(named, &maas).1.is_some()
+        canonicalize_subcommand_names(named, &maas).1.is_some()
     };
     // `nodes NAME` shows the nodes of a cluster or of machine pools.
     let has_no_operand = second.is_empty() || second.starts_with('-');
@@ -112,7 +114,7 @@ pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
     }
     let is_verb = KUBECTL_VERBS.contains(&&*first) && !second.is_empty();
     let resource = if is_verb { &second } else { &first };
-    if let Some(api) = api_for_resource(resource, &maas) {
+    if let Some(api) = find_api_with_resource(resource, &maas) {
         if is_verb {
             let has_value = words.get(index + 2).is_some_and(|word| !is_option(word));
             words[index] = second.into();
@@ -126,7 +128,7 @@ pub(crate) fn expand_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
 }
 
 /// Rewrites `kubeconfig -o FILE` to `--write FILE`, because a kubeconfig has only one format.
-fn expand_kubeconfig_output(mut words: Vec<OsString>) -> Vec<OsString> {
+fn rewrite_kubeconfig_output_flag(mut words: Vec<OsString>) -> Vec<OsString> {
     let is_file = |word: &OsString| {
         let text = word.to_string_lossy();
         Format::from_str(&text, true).is_err()
@@ -152,19 +154,23 @@ fn first_positional_index(words: &[OsString]) -> Option<usize> {
     None
 }
 
-fn api_for_resource(resource: &str, maas: &ApiCommands) -> Option<&'static str> {
+fn find_api_with_resource(resource: &str, maas: &ApiCommands) -> Option<&'static str> {
     let resource = resource.replace('-', "_");
-    if has_resource(&resource, maas) {
+    if is_known_resource(&resource, maas) {
         return Some("maas");
     }
-    has_resource(&resource, &api::api_commands::<palette_client::Client>()).then_some("palette")
+    is_known_resource(
+        &resource,
+        &api::index_api_commands::<palette_client::Client>(),
+    )
+    .then_some("palette")
 }
 
-fn has_resource(resource: &str, known: &ApiCommands) -> bool {
+fn is_known_resource(resource: &str, known: &ApiCommands) -> bool {
     let of_client = known
         .get("")
         .is_some_and(|calls| calls.contains_key(resource));
-    !resource.is_empty() && (of_client || !matching_resources(known, resource).is_empty())
+    !resource.is_empty() && (of_client || !find_resources_by_spelling(known, resource).is_empty())
 }
 
 fn is_option(word: &OsString) -> bool {
@@ -188,7 +194,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
             .unwrap_or_default()
     };
     let (resource, call) = (text(0).to_owned(), text(1).to_owned());
-    let found = matching_resources(known, &resource.replace('-', "_"));
+    let found = find_resources_by_spelling(known, &resource.replace('-', "_"));
     let Some(first) = found.first().filter(|_| !resource.is_empty()) else {
         return words;
     };
@@ -205,7 +211,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     }
     let is_call = |call: &str| {
         let named = vec![OsString::from(&resource), OsString::from(call)];
-        canonicalize_command(named, known).1.is_some()
+        canonicalize_subcommand_names(named, known).1.is_some()
     };
     let asks_for_help = words.iter().any(|word| word == "--help" || word == "-h");
     if call.is_empty() || call.starts_with('-') {
@@ -215,7 +221,10 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
         }
         return words;
     }
-    if let Some(phrase) = expand_phrase(&resource_stem(&resource.replace('-', "_")), &words[1..]) {
+    if let Some(phrase) = rewrite_shorthand_arguments(
+        &singularize_resource_name(&resource.replace('-', "_")),
+        &words[1..],
+    ) {
         return phrase;
     }
     if is_call(&call) {
@@ -254,7 +263,7 @@ fn looks_like_os_release(word: &str) -> bool {
 const BATCH_CALLS: [&str; 5] = ["commission", "delete", "deploy", "release", "test"];
 
 /// Rewrites common phrases whose arguments are in a different order or should be options.
-fn expand_phrase(resource: &str, words: &[OsString]) -> Option<Vec<OsString>> {
+fn rewrite_shorthand_arguments(resource: &str, words: &[OsString]) -> Option<Vec<OsString>> {
     let (call, rest) = words.split_first()?;
     let call = call.to_str()?.replace('-', "_");
     let is_value = |word: &&OsString| !is_option(word) && !word.as_encoded_bytes().contains(&b'=');

@@ -10,7 +10,7 @@ use clap::error::ErrorKind;
 use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, Command, CommandFactory};
 
-use super::{aliases, builder, normalize};
+use super::{aliases, clap_builder, normalize_args};
 use crate::args::Arguments;
 
 const PROGRAM: &str = "palette-maas";
@@ -26,7 +26,7 @@ fn tests_folder() -> PathBuf {
 }
 
 /// Returns the lines of a file, without comments and blank lines.
-fn read_lines(file: &Path) -> Vec<String> {
+fn read_non_comment_lines(file: &Path) -> Vec<String> {
     let text = fs::read_to_string(file).unwrap();
     let lines = text.lines();
     let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
@@ -34,12 +34,12 @@ fn read_lines(file: &Path) -> Vec<String> {
 }
 
 /// Returns the lines of the file with this name in each record.
-fn read_records(name: &str) -> Vec<Vec<String>> {
+fn read_baseline_files(name: &str) -> Vec<Vec<String>> {
     let fixtures = fs::read_dir(tests_folder().join("fixtures")).unwrap();
     let records: Vec<_> = fixtures
         .map(Result::unwrap)
         .filter(|entry| entry.file_name().to_string_lossy().starts_with("api-"))
-        .map(|entry| read_lines(&entry.path().join("cli").join(name)))
+        .map(|entry| read_non_comment_lines(&entry.path().join("cli").join(name)))
         .collect();
     assert!(!records.is_empty() && !records.iter().any(Vec::is_empty));
     records
@@ -83,7 +83,7 @@ impl ArgumentSyntax {
         }
     }
 
-    fn from_record(text: &str) -> Self {
+    fn from_baseline_text(text: &str) -> Self {
         let (text, values) = text.split_once('{').unwrap_or((text, ""));
         let names = text.trim_end_matches(['=', '?', '+', '!']);
         let marks = &text[names.len()..];
@@ -98,7 +98,7 @@ impl ArgumentSyntax {
         }
     }
 
-    fn to_record(&self) -> String {
+    fn to_baseline_text(&self) -> String {
         let marks = [
             (self.takes_value, '='),
             (self.is_value_optional, '?'),
@@ -114,7 +114,7 @@ impl ArgumentSyntax {
     }
 
     /// Returns whether this argument accepts every use of the `recorded` argument.
-    fn accepts(&self, recorded: &Self) -> bool {
+    fn is_compatible_with(&self, recorded: &Self) -> bool {
         let keeps_value = match (recorded.takes_value, recorded.is_value_optional) {
             (true, false) => self.takes_value,
             (true, true) => self.is_value_optional,
@@ -147,8 +147,12 @@ impl Parsers {
         };
         Self {
             top_level: build(Arguments::command()),
-            maas: build(builder::build_command::<maas_client::Client>("maas")),
-            palette: build(builder::build_command::<palette_client::Client>("palette")),
+            maas: build(clap_builder::build_api_command_tree::<maas_client::Client>(
+                "maas",
+            )),
+            palette: build(
+                clap_builder::build_api_command_tree::<palette_client::Client>("palette"),
+            ),
         }
     }
 
@@ -165,28 +169,33 @@ impl Parsers {
     }
 
     /// Finds a recorded command such as `palette-maas maas zones|zone get`. Every alias must name the same command.
-    fn find(&self, path: &str) -> Option<&Command> {
+    fn find_command_by_path(&self, path: &str) -> Option<&Command> {
         let mut words = path.split(' ').skip(1);
         words.try_fold(&self.top_level, |parent, names| {
             self.subcommands(parent).find(|command| {
-                let current = command_names(command);
+                let current = command_name_and_aliases(command);
                 names.split('|').all(|name| current.contains(&name))
             })
         })
     }
 
-    fn list<'a>(&'a self, path: &str, command: &'a Command) -> Vec<(String, &'a Command)> {
+    fn list_commands_recursively<'a>(
+        &'a self,
+        path: &str,
+        command: &'a Command,
+    ) -> Vec<(String, &'a Command)> {
         let mut commands = vec![(path.to_owned(), command)];
         for subcommand in self.subcommands(command) {
-            let path = format!("{path} {}", command_names(subcommand).join("|"));
-            commands.extend(self.list(&path, subcommand));
+            let path = format!("{path} {}", command_name_and_aliases(subcommand).join("|"));
+            commands.extend(self.list_commands_recursively(&path, subcommand));
         }
         commands
     }
 
     /// Parses a command line as `run` does.
-    fn parse(&mut self, line: &str) -> Result<ParsedLine, String> {
-        let mut words = aliases::expand_aliases(split_words(&format!("{PROGRAM} {line}")));
+    fn parse_command_line(&mut self, line: &str) -> Result<ParsedLine, String> {
+        let mut words =
+            aliases::expand_top_level_aliases(split_words(&format!("{PROGRAM} {line}")));
         let mut result = self.top_level.try_get_matches_from_mut(&words);
         let mut meaning = String::new();
         if let Ok(matches) = &result
@@ -195,23 +204,23 @@ impl Parsers {
             let (parser, calls) = match name {
                 "maas" => (
                     &mut self.maas,
-                    builder::api_commands::<maas_client::Client>(),
+                    clap_builder::index_api_commands::<maas_client::Client>(),
                 ),
                 _ => (
                     &mut self.palette,
-                    builder::api_commands::<palette_client::Client>(),
+                    clap_builder::index_api_commands::<palette_client::Client>(),
                 ),
             };
-            meaning = format!("{} {name}", describe_arguments(matches));
+            meaning = format!("{} {name}", format_parsed_arguments(matches));
             let count = call.get_raw("words").map_or(0, |words| words.len());
             let call_words = words.split_off(words.len() - count);
-            let call_words =
-                normalize::normalize(call_words, &calls).map_err(|error| error.message)?;
+            let call_words = normalize_args::normalize_api_arguments(call_words, &calls)
+                .map_err(|error| error.message)?;
             words.extend(call_words.iter().cloned());
             result = parser.try_get_matches_from_mut([name.into()].into_iter().chain(call_words));
         }
         meaning += &match result {
-            Ok(matches) => describe_command(&matches),
+            Ok(matches) => format_parsed_command(&matches),
             Err(error) => match error.kind() {
                 ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => error.to_string(),
                 _ => return Err(error.to_string()),
@@ -231,12 +240,12 @@ struct ParsedLine {
     meaning: String,
 }
 
-fn command_names(command: &Command) -> Vec<&str> {
+fn command_name_and_aliases(command: &Command) -> Vec<&str> {
     let name = std::iter::once(command.get_name());
     name.chain(command.get_all_aliases()).collect()
 }
 
-fn describe_arguments(matches: &ArgMatches) -> String {
+fn format_parsed_arguments(matches: &ArgMatches) -> String {
     let ids = matches.ids().map(clap::Id::as_str);
     let values: BTreeMap<_, Vec<_>> = ids
         .filter(|id| matches.value_source(id) == Some(ValueSource::CommandLine))
@@ -245,10 +254,10 @@ fn describe_arguments(matches: &ArgMatches) -> String {
     format!("{values:?}")
 }
 
-fn describe_command(matches: &ArgMatches) -> String {
-    let arguments = describe_arguments(matches);
+fn format_parsed_command(matches: &ArgMatches) -> String {
+    let arguments = format_parsed_arguments(matches);
     match matches.subcommand() {
-        Some((name, matches)) => format!("{arguments} {name} {}", describe_command(matches)),
+        Some((name, matches)) => format!("{arguments} {name} {}", format_parsed_command(matches)),
         None => arguments,
     }
 }
@@ -271,7 +280,7 @@ fn join_words(words: &[OsString]) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-fn find_broken_arguments(recorded: &[ArgumentSyntax], command: &Command) -> Vec<String> {
+fn find_incompatible_arguments(recorded: &[ArgumentSyntax], command: &Command) -> Vec<String> {
     let current = command.get_arguments().map(ArgumentSyntax::from_arg);
     let current: Vec<_> = current.collect();
     let is_same =
@@ -279,35 +288,39 @@ fn find_broken_arguments(recorded: &[ArgumentSyntax], command: &Command) -> Vec<
     let mut problems = Vec::new();
     for old in recorded {
         match current.iter().find(|new| is_same(old, new)) {
-            Some(new) if new.accepts(old) => {}
-            Some(new) => problems.push(format!("{} is now {}", old.to_record(), new.to_record())),
-            None => problems.push(format!("{} was removed", old.to_record())),
+            Some(new) if new.is_compatible_with(old) => {}
+            Some(new) => problems.push(format!(
+                "{} is now {}",
+                old.to_baseline_text(),
+                new.to_baseline_text()
+            )),
+            None => problems.push(format!("{} was removed", old.to_baseline_text())),
         }
     }
     for new in &current {
         if new.is_required && !recorded.iter().any(|old| is_same(old, new)) {
-            problems.push(format!("{} is new and required", new.to_record()));
+            problems.push(format!("{} is new and required", new.to_baseline_text()));
         }
     }
     problems
 }
 
 #[test]
-fn recorded_commands_accept_their_recorded_arguments() {
+fn commands_of_earlier_releases_still_accept_their_arguments() {
     let parsers = Parsers::new();
     let mut problems = Vec::new();
-    for lines in read_records("commands.txt") {
+    for lines in read_baseline_files("commands.txt") {
         let common = lines[0].strip_prefix("*:").unwrap();
         for line in &lines[1..] {
             let (path, arguments) = line.split_once(':').unwrap();
-            let Some(command) = parsers.find(path) else {
+            let Some(command) = parsers.find_command_by_path(path) else {
                 problems.push(format!("{path}: the command or an alias was removed"));
                 continue;
             };
             let arguments = arguments.replace(" *", common);
             let arguments = arguments.split_whitespace();
-            let recorded: Vec<_> = arguments.map(ArgumentSyntax::from_record).collect();
-            let broken = find_broken_arguments(&recorded, command);
+            let recorded: Vec<_> = arguments.map(ArgumentSyntax::from_baseline_text).collect();
+            let broken = find_incompatible_arguments(&recorded, command);
             problems.extend(broken.iter().map(|problem| format!("{path}: {problem}")));
         }
     }
@@ -315,12 +328,15 @@ fn recorded_commands_accept_their_recorded_arguments() {
 }
 
 #[test]
-fn recorded_aliases_expand_to_the_same_commands() {
+fn aliases_of_earlier_releases_expand_to_the_same_commands() {
     let mut parsers = Parsers::new();
     let mut problems = Vec::new();
-    for line in read_records("aliases.txt").concat() {
+    for line in read_baseline_files("aliases.txt").concat() {
         let (alias, expansion) = line.split_once(" => ").unwrap();
-        match (parsers.parse(alias), parsers.parse(expansion)) {
+        match (
+            parsers.parse_command_line(alias),
+            parsers.parse_command_line(expansion),
+        ) {
             (Ok(actual), Ok(expected)) if actual.meaning == expected.meaning => {}
             (Ok(actual), Ok(_)) => problems.push(format!("{line}: is now {}", actual.expansion)),
             (Err(error), _) | (_, Err(error)) => problems.push(format!("{line}: {error}")),
@@ -329,12 +345,16 @@ fn recorded_aliases_expand_to_the_same_commands() {
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 
-fn format_commands(parsers: &Parsers) -> String {
+fn format_commands_baseline(parsers: &Parsers) -> String {
     let format_arguments = |command: &Command| -> Vec<String> {
         let arguments = command.get_arguments().map(ArgumentSyntax::from_arg);
-        arguments.map(|argument| argument.to_record()).collect()
+        arguments
+            .map(|argument| argument.to_baseline_text())
+            .collect()
     };
-    let commands = parsers.list(PROGRAM, &parsers.top_level).into_iter();
+    let commands = parsers
+        .list_commands_recursively(PROGRAM, &parsers.top_level)
+        .into_iter();
     let commands: BTreeMap<_, _> = commands
         .map(|(path, command)| (path, format_arguments(command)))
         .collect();
@@ -358,10 +378,10 @@ fn format_commands(parsers: &Parsers) -> String {
     text
 }
 
-fn format_aliases(parsers: &mut Parsers) -> String {
+fn format_aliases_baseline(parsers: &mut Parsers) -> String {
     let (mut text, mut problems) = (String::new(), Vec::new());
-    for alias in read_lines(&tests_folder().join("public-api/cli-aliases.txt")) {
-        match parsers.parse(&alias) {
+    for alias in read_non_comment_lines(&tests_folder().join("public-api/cli-aliases.txt")) {
+        match parsers.parse_command_line(&alias) {
             Ok(parsed) => text += &format!("{alias} => {}\n", parsed.expansion),
             Err(error) => problems.push(format!("{alias}: {error}")),
         }
@@ -372,11 +392,16 @@ fn format_aliases(parsers: &mut Parsers) -> String {
 
 #[test]
 #[ignore = "tests/public-api/record.py runs this to record a release"]
-fn write_cli_record() {
+fn write_cli_compatibility_baseline() {
     let folder = PathBuf::from(std::env::var_os("CLI_RECORD").expect("CLI_RECORD is not set"));
     let mut parsers = Parsers::new();
-    let commands = [GENERATED, COMMANDS_LEGEND, &format_commands(&parsers)].concat();
-    let aliases = [GENERATED, &format_aliases(&mut parsers)].concat();
+    let commands = [
+        GENERATED,
+        COMMANDS_LEGEND,
+        &format_commands_baseline(&parsers),
+    ]
+    .concat();
+    let aliases = [GENERATED, &format_aliases_baseline(&mut parsers)].concat();
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("commands.txt"), commands).unwrap();
     fs::write(folder.join("aliases.txt"), aliases).unwrap();

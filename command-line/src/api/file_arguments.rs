@@ -30,7 +30,7 @@ const FILE_EXTENSIONS: [&str; 20] = [
 ];
 
 /// Whether the value of this argument usually comes from a file.
-pub(crate) fn accepts_file(field: &Field) -> bool {
+pub(crate) fn is_usually_read_from_file(field: &Field) -> bool {
     match field.kind.required().0 {
         Type::Bytes => true,
         Type::Text => field.of.is_empty() && TEXT_FIELDS.contains(&field.name),
@@ -40,7 +40,7 @@ pub(crate) fn accepts_file(field: &Field) -> bool {
 }
 
 /// Rejects a file name without `@`, which would be sent in place of the file's content.
-pub(crate) fn reject_file_name(text: &str) -> Result<(), Error> {
+pub(crate) fn reject_file_name_without_at_sign(text: &str) -> Result<(), Error> {
     let path = Path::new(text);
     let extension = path.extension().and_then(|extension| extension.to_str());
     let is_known = extension
@@ -65,7 +65,9 @@ mod tests {
             "~/.ssh/id_ed25519.pub",
             "src/lib.rs",
         ] {
-            let error = reject_file_name(name).unwrap_err().to_string();
+            let error = reject_file_name_without_at_sign(name)
+                .unwrap_err()
+                .to_string();
             assert!(error.contains(&format!("`@{name}`")), "{error}");
         }
         for text in [
@@ -77,7 +79,7 @@ mod tests {
             "I2Nsb3VkLWNvbmZpZw==",
             "",
         ] {
-            reject_file_name(text).unwrap();
+            reject_file_name_without_at_sign(text).unwrap();
         }
     }
 }

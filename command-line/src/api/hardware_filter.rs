@@ -17,7 +17,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use url::Url;
 
-use crate::api::values::parse_duration;
+use crate::api::argument_values::parse_duration;
 
 const MAX_CONCURRENT_REQUESTS: usize = 8;
 
@@ -41,7 +41,7 @@ pub(crate) struct RowFilter {
 }
 
 /// Returns the client-side filter options of a call.
-pub(super) fn filter_options(class: &str, call: &Definition) -> Vec<Arg> {
+pub(super) fn build_client_side_filter_args(class: &str, call: &Definition) -> Vec<Arg> {
     let option = |name: &'static str, value: &'static str, help: &'static str| {
         Arg::new(name).long(name).value_name(value).help(help)
     };
@@ -76,7 +76,7 @@ pub(super) fn filter_options(class: &str, call: &Definition) -> Vec<Arg> {
 
 impl HardwareFilter {
     /// Returns the extra column to show with `--older-than`.
-    pub(super) fn age_column(&self, call: &str) -> Option<&'static str> {
+    pub(super) fn extra_column_for_older_than(&self, call: &str) -> Option<&'static str> {
         self.older_than?;
         Some(match call {
             LIST_IMAGES => "VERSION:['version']",
@@ -100,7 +100,7 @@ impl HardwareFilter {
 
     /// Finds the matching rows, or returns `None` without filters. Adds their system IDs to `given`, so that MAAS
     /// returns no other machines.
-    pub(super) async fn row_filter(
+    pub(super) async fn find_matching_rows(
         &self,
         maas: &Client,
         call: &str,
@@ -110,7 +110,7 @@ impl HardwareFilter {
             let Some(age) = self.older_than else {
                 return Ok(None);
             };
-            return images_older_than(maas, age).await.map(Some);
+            return find_images_older_than(maas, age).await.map(Some);
         }
         let mut found: Option<BTreeMap<String, Value>> = None;
         let mut intersect = |matches: BTreeMap<String, Value>| {
@@ -128,16 +128,19 @@ impl HardwareFilter {
             );
         };
         if let Some(serial) = &self.serial {
-            intersect(find_machines(maas, |machine| machine.has_serial(serial)).await?);
+            intersect(find_matching_machines(maas, |machine| machine.has_serial(serial)).await?);
         }
         if let Some(address) = &self.ip {
-            intersect(find_machines(maas, |machine| machine.ip_addresses.contains(address)).await?);
+            intersect(
+                find_matching_machines(maas, |machine| machine.ip_addresses.contains(address))
+                    .await?,
+            );
         }
         if let Some(address) = &self.bmc {
-            intersect(find_by_bmc_address(maas, address).await?);
+            intersect(find_machines_by_bmc_address(maas, address).await?);
         }
         if let Some(age) = self.older_than {
-            intersect(machines_older_than(maas, age).await?);
+            intersect(find_machines_deployed_before(maas, age).await?);
         }
         // More IDs would make the URL too long.
         if let Some(found) = found.as_ref().filter(|found| found.len() <= 200) {
@@ -153,7 +156,10 @@ impl HardwareFilter {
 
 /// Resolves a serial number, IP address or MAC address to a system ID. Returns `None` for a hostname or if no machine
 /// matches.
-pub(super) async fn find_machine_id(maas: &Client, text: &str) -> Result<Option<String>, Error> {
+pub(super) async fn find_system_id_by_serial_or_address(
+    maas: &Client,
+    text: &str,
+) -> Result<Option<String>, Error> {
     let is_ip = text.parse::<IpAddr>().is_ok();
     let is_mac = text.len() == 17 && text.split([':', '-']).count() == 6;
     let is_serial = text.chars().any(char::is_uppercase)
@@ -183,14 +189,16 @@ pub(super) async fn find_machine_id(maas: &Client, text: &str) -> Result<Option<
             .map(|machine| (machine.system_id, Value::Null))
             .collect()
     } else {
-        find_machines(maas, |machine| {
+        find_matching_machines(maas, |machine| {
             machine.has_serial(text) || machine.ip_addresses.iter().any(|ip| ip == text)
         })
         .await?
     };
     // Only admins can read power parameters, so errors are ignored.
     let found = match found.is_empty() && is_ip {
-        true => find_by_bmc_address(maas, text).await.unwrap_or_default(),
+        true => find_machines_by_bmc_address(maas, text)
+            .await
+            .unwrap_or_default(),
         false => found,
     };
     let mut ids = found.into_keys();
@@ -228,7 +236,7 @@ impl MachineIdentity {
     }
 }
 
-async fn find_machines(
+async fn find_matching_machines(
     maas: &Client,
     is_match: impl Fn(&MachineIdentity) -> bool,
 ) -> Result<BTreeMap<String, Value>, Error> {
@@ -242,16 +250,16 @@ async fn find_machines(
         .collect())
 }
 
-async fn find_by_bmc_address(
+async fn find_machines_by_bmc_address(
     maas: &Client,
     address: &str,
 ) -> Result<BTreeMap<String, Value>, Error> {
     let all = maas.machines().power_parameters(None).await?;
-    let wanted = bmc_host(address);
+    let wanted = parse_bmc_host(address);
     let is_match = |parameters: &Value| {
         parameters["power_address"]
             .as_str()
-            .is_some_and(|address| bmc_host(address) == wanted)
+            .is_some_and(|address| parse_bmc_host(address) == wanted)
     };
     let found = all
         .expose_all()
@@ -261,7 +269,7 @@ async fn find_by_bmc_address(
 }
 
 /// Extracts `10.0.0.9` from `qemu+ssh://ubuntu@10.0.0.9/system` or `10.0.0.9:623`.
-fn bmc_host(address: &str) -> String {
+fn parse_bmc_host(address: &str) -> String {
     let address = address.trim();
     let whole = match address.contains("://") {
         true => address.to_owned(),
@@ -274,17 +282,17 @@ fn bmc_host(address: &str) -> String {
     host.unwrap_or_else(|| address.to_lowercase())
 }
 
-fn cutoff_time(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {
+fn cutoff_time_for_age(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {
     let before = maas.clock().now().checked_sub(age);
     before.map_err(|error| Error::invalid_input(error.to_string()))
 }
 
 /// Returns the deployed machines that were installed more than `age` ago, with their installation times.
-async fn machines_older_than(
+async fn find_machines_deployed_before(
     maas: &Client,
     age: SignedDuration,
 ) -> Result<BTreeMap<String, Value>, Error> {
-    let before = cutoff_time(maas, age)?;
+    let before = cutoff_time_for_age(maas, age)?;
     let deployed = MachineFilter::new().status(NodeStatus::Deployed);
     let machines = maas
         .machines()
@@ -316,8 +324,8 @@ async fn machines_older_than(
 }
 
 /// Selects the images whose newest complete version is older than `age`.
-async fn images_older_than(maas: &Client, age: SignedDuration) -> Result<RowFilter, Error> {
-    let before = cutoff_time(maas, age)?.to_string();
+async fn find_images_older_than(maas: &Client, age: SignedDuration) -> Result<RowFilter, Error> {
+    let before = cutoff_time_for_age(maas, age)?.to_string();
     let images = maas
         .boot_resources()
         .list(&BootResourceFilter::new())

@@ -3,18 +3,18 @@
 //! They are generated from the call definitions of the two clients.
 
 pub(crate) mod aliases;
-mod builder;
+pub(crate) mod argument_values;
+mod clap_builder;
 #[cfg(test)]
 mod compatibility_tests;
 pub(crate) mod file_arguments;
 mod hardware_filter;
-mod maas_syntax;
-pub(crate) mod machine_names;
-mod normalize;
-mod partial_command;
+mod help_summary;
+mod incomplete_command;
+mod maas_cli_syntax;
+pub(crate) mod machine_display_names;
+mod normalize_args;
 mod partial_failure;
-mod summary;
-pub(crate) mod values;
 
 use std::ffi::OsString;
 
@@ -24,22 +24,26 @@ use sdk_transport::{ChangeLog, Error, ErrorKind};
 use serde_json::{Map, Value};
 
 use crate::args::{self, GlobalArgs};
-use crate::context::servers::is_missing_object;
+use crate::context::api_clients::is_object_not_found_error;
+use crate::output::api_response;
 use crate::output::format::OutputArgs;
-use crate::output::response;
-use crate::output::watch::until_stdout_closed;
+use crate::output::watch::run_until_stdout_closes;
 use crate::session::{ExitReason, Session};
-use machine_names::MachineNames;
-use partial_failure::{CallRequest, is_deletion};
+use machine_display_names::MachineNames;
+use partial_failure::{CallRequest, is_delete_call};
 
-pub(crate) use builder::api_commands;
-pub(crate) use builder::{
-    ApiCommand, ApiCommands, build_command, call_arguments, takes_options_file,
+pub(crate) use clap_builder::index_api_commands;
+pub(crate) use clap_builder::{
+    ApiCommand, ApiCommands, accepts_filename_option, build_api_command_tree,
+    list_api_call_arguments,
 };
-use builder::{IGNORE_NOT_FOUND, OPTIONS_FILE, SHOW_SECRETS, build_partial_command, option_names};
+use clap_builder::{
+    IGNORE_NOT_FOUND, OPTIONS_FILE, SHOW_SECRETS, build_tree_for_selected_resources,
+    non_positional_argument_names,
+};
 use hardware_filter::HardwareFilter;
 pub(crate) use hardware_filter::RowFilter;
-pub(crate) use partial_command::PartialCommand;
+pub(crate) use incomplete_command::PartialCommand;
 
 /// A parsed API command.
 pub(crate) struct ApiCall {
@@ -71,20 +75,20 @@ impl ApiCall {
 
     pub(crate) async fn run(mut self, session: &Session) -> Result<(), ExitReason> {
         let changes = ChangeLog::default();
-        let servers = session.servers()?;
+        let servers = session.resolve_api_config()?;
         let is_streaming = self.is_streaming;
         let work = async {
             if self.is_maas {
-                let client = servers.maas()?.with_change_log(changes.clone());
+                let client = servers.maas_client()?.with_change_log(changes.clone());
                 let row_filter = self.resolve_hardware_filters(&client).await?;
-                execute(session, client, changes, self, row_filter).await
+                execute_api_call(session, client, changes, self, row_filter).await
             } else {
-                let client = servers.palette()?.with_change_log(changes.clone());
-                execute(session, client, changes, self, None).await
+                let client = servers.palette_client()?.with_change_log(changes.clone());
+                execute_api_call(session, client, changes, self, None).await
             }
         };
         match is_streaming {
-            true => until_stdout_closed(work).await,
+            true => run_until_stdout_closes(work).await,
             false => work.await,
         }
     }
@@ -94,7 +98,7 @@ impl ApiCall {
 const VLANS_OF_ALL_FABRICS: Option<(&str, &str)> = Some(("Fabrics.list", "vlans"));
 
 /// Concatenates the arrays in `field` of all `items`.
-fn flatten_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<str>>, Error> {
+fn concatenate_array_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<str>>, Error> {
     let mut parts = Vec::new();
     for item in items {
         let whole: Value =
@@ -108,7 +112,7 @@ fn flatten_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<str>>, Error
 /// Read-only calls that also accept a serial number or an address. Calls that change a machine require its name or ID.
 const HARDWARE_LOOKUP_CALLS: [&str; 5] = ["get", "find", "diagnose", "describe", "events"];
 
-async fn execute<A: Api>(
+async fn execute_api_call<A: Api>(
     session: &Session,
     client: A,
     changes: ChangeLog,
@@ -116,10 +120,13 @@ async fn execute<A: Api>(
     row_filter: Option<RowFilter>,
 ) -> Result<(), ExitReason> {
     let name = call.name.clone();
-    session.set_interrupt_report(move || Some(interrupted::<A>(&name, &changes)?.to_string()));
+    session.set_interrupt_message_callback(move || {
+        Some(interrupted::<A>(&name, &changes)?.to_string())
+    });
     let (keys, entry) = find::<A>(&call.name)?;
-    let column = call.hardware.age_column(&call.name);
-    let mut printer = response::ResponsePrinter::new(&session.output, &entry.definition, column)?;
+    let column = call.hardware.extra_column_for_older_than(&call.name);
+    let mut printer =
+        api_response::ResponsePrinter::new(&session.output, &entry.definition, column)?;
     if row_filter
         .as_ref()
         .is_some_and(|row_filter| row_filter.rows.is_empty())
@@ -131,7 +138,7 @@ async fn execute<A: Api>(
     let values = given.values().clone();
     // Resolve names here, so that the IDs in the response can be mapped back to them.
     match resolve(&client, &entry.definition, &mut given).await {
-        Err(error) if call.ignores_not_found && is_missing_object(&error, call.is_maas) => {
+        Err(error) if call.ignores_not_found && is_object_not_found_error(&error, call.is_maas) => {
             return Ok(());
         }
         Err(error) => {
@@ -155,7 +162,7 @@ async fn execute<A: Api>(
     loop {
         let response = invoke(client.clone(), name, given.clone()).await;
         let is_not_found = match &response {
-            Ok(Answer::Value(text)) => text == "false" && is_deletion(&entry.definition),
+            Ok(Answer::Value(text)) => text == "false" && is_delete_call(&entry.definition),
             Ok(Answer::Elements { .. }) => false,
             Err(error) => error.kind() == ErrorKind::NotFound,
         };
@@ -170,8 +177,8 @@ async fn execute<A: Api>(
             Ok(Answer::Value(text)) => {
                 let value: Value = serde_json::from_str(&text)
                     .map_err(|error| Error::decode(error.to_string()))?;
-                failed.extend(request.partial_failures(&value));
-                return report_failures(printer.print_value(value), &failed);
+                failed.extend(request.find_partial_failures(&value));
+                return report_partial_failures(printer.print_value(value), &failed);
             }
             Ok(Answer::Elements {
                 items,
@@ -179,7 +186,7 @@ async fn execute<A: Api>(
                 next,
             }) => {
                 printer.add_page(match parts {
-                    Some((_, parts)) => flatten_field(&items, parts)?,
+                    Some((_, parts)) => concatenate_array_field(&items, parts)?,
                     None => items,
                 })?;
                 let unreadable = unreadable.iter().map(ToString::to_string);
@@ -192,10 +199,12 @@ async fn execute<A: Api>(
                     given.page = Some(next);
                     continue;
                 }
-                failed.extend(request.row_failures(printer.buffered_rows()));
-                return report_failures(printer.finish(), &failed);
+                failed.extend(request.find_failures_in_list(printer.buffered_rows()));
+                return report_partial_failures(printer.finish(), &failed);
             }
-            Err(error) if call.ignores_not_found && is_missing_object(&error, call.is_maas) => {
+            Err(error)
+                if call.ignores_not_found && is_object_not_found_error(&error, call.is_maas) =>
+            {
                 return Ok(());
             }
             // The watched object has been deleted.
@@ -219,14 +228,17 @@ impl CallRequest<'_> {
     fn report_error(&self, error: Error) -> Result<(), ExitReason> {
         let (name, text) = (self.missing_resource_name(&error), error.to_string());
         match error.kind() == ErrorKind::NotFound && !text.contains(&name) {
-            true => report_failures(Ok(()), &[format!("{name}: {text}")]),
+            true => report_partial_failures(Ok(()), &[format!("{name}: {text}")]),
             false => Err(error.into()),
         }
     }
 }
 
 /// Logs partial failures and fails if there are any, even if standard output is closed.
-fn report_failures(written: Result<(), ExitReason>, failed: &[String]) -> Result<(), ExitReason> {
+fn report_partial_failures(
+    written: Result<(), ExitReason>,
+    failed: &[String],
+) -> Result<(), ExitReason> {
     if failed.is_empty() {
         return written;
     }
@@ -240,7 +252,7 @@ fn report_failures(written: Result<(), ExitReason>, failed: &[String]) -> Result
 }
 
 fn parse_global_args(known: &ApiCommand, matches: &ArgMatches) -> GlobalArgs {
-    let own: Vec<&str> = call_arguments(known)
+    let own: Vec<&str> = list_api_call_arguments(known)
         .iter()
         .map(|(field, _)| field.name)
         .collect();
@@ -274,7 +286,8 @@ impl ApiCall {
             for key in ["system_id", "hostname"] {
                 let text = given.get(key).and_then(Value::as_str).map(str::to_owned);
                 if let Some(text) = text
-                    && let Some(id) = hardware_filter::find_machine_id(maas, &text).await?
+                    && let Some(id) =
+                        hardware_filter::find_system_id_by_serial_or_address(maas, &text).await?
                 {
                     self.name = self.name.replace(".find", ".get");
                     given.remove(key);
@@ -282,13 +295,15 @@ impl ApiCall {
                 }
             }
         }
-        self.hardware.row_filter(maas, &self.name, given).await
+        self.hardware
+            .find_matching_rows(maas, &self.name, given)
+            .await
     }
 
     fn parse<A: Api>(name: &'static str, words: Vec<OsString>) -> Result<Self, clap::Error> {
         let program = format!("palette-maas {name}");
-        let known = api_commands::<A>();
-        let words = normalize::normalize(words, &known);
+        let known = index_api_commands::<A>();
+        let words = normalize_args::normalize_api_arguments(words, &known);
         let named = words
             .as_ref()
             .unwrap_or_else(|usage_error| &usage_error.call);
@@ -296,7 +311,8 @@ impl ApiCall {
             .first()
             .map(|word| word.to_string_lossy().replace('-', "_"));
         let is_selected = |resource: &str| first.as_deref() == Some(resource);
-        let mut command = build_partial_command::<A>(name, &is_selected).bin_name(&program);
+        let mut command =
+            build_tree_for_selected_resources::<A>(name, &is_selected).bin_name(&program);
         let words = words.map_err(|usage_error| {
             command.build();
             let mut named = command.clone();
@@ -308,7 +324,7 @@ impl ApiCall {
         })?;
         let words = std::iter::once(OsString::from(program)).chain(words);
         let matches = command.try_get_matches_from_mut(words)?;
-        let Some((known, matches)) = selected_command(&known, &matches) else {
+        let Some((known, matches)) = find_selected_subcommand(&known, &matches) else {
             return Err(command.error(
                 clap::error::ErrorKind::MissingSubcommand,
                 "no call is named",
@@ -320,17 +336,17 @@ impl ApiCall {
             is_maas,
             hardware: HardwareFilter::from_matches(&name, matches),
             name,
-            options: option_names(&call_arguments(known)),
-            given: parse_arguments(known, matches),
+            options: non_positional_argument_names(&list_api_call_arguments(known)),
+            given: parse_api_call_arguments(known, matches),
             global_args: parse_global_args(known, matches),
-            ignores_not_found: is_deletion(known.call) && matches.get_flag(IGNORE_NOT_FOUND),
-            is_streaming: response::is_streaming(known.call),
+            ignores_not_found: is_delete_call(known.call) && matches.get_flag(IGNORE_NOT_FOUND),
+            is_streaming: api_response::is_streaming_call(known.call),
         })
     }
 }
 
 /// Returns the selected API command and its parsed arguments.
-fn selected_command<'a>(
+fn find_selected_subcommand<'a>(
     known: &'a ApiCommands,
     matches: &'a ArgMatches,
 ) -> Option<(&'a ApiCommand, &'a ArgMatches)> {
@@ -343,18 +359,24 @@ fn selected_command<'a>(
     Some((known, matches))
 }
 
-fn parse_arguments(known: &ApiCommand, matches: &ArgMatches) -> Result<Map<String, Value>, Error> {
+fn parse_api_call_arguments(
+    known: &ApiCommand,
+    matches: &ArgMatches,
+) -> Result<Map<String, Value>, Error> {
     let mut given = Map::new();
-    if takes_options_file(known)
+    if accepts_filename_option(known)
         && let Some(file) = matches.get_one::<String>(OPTIONS_FILE)
     {
-        let own = &call_arguments(known)[known.keys.len()..];
-        given = values::read_options_file(file, own)?;
+        let own = &list_api_call_arguments(known)[known.keys.len()..];
+        given = argument_values::read_options_file(file, own)?;
     }
-    for (field, _) in call_arguments(known) {
+    for (field, _) in list_api_call_arguments(known) {
         if let Some(texts) = matches.get_many::<String>(field.name) {
             let texts: Vec<&str> = texts.map(String::as_str).collect();
-            match (field.kind.required().0, values::parse(field, &texts)?) {
+            match (
+                field.kind.required().0,
+                argument_values::parse_argument_values(field, &texts)?,
+            ) {
                 // The wait options are top-level arguments of the call.
                 (Type::Wait, Value::Object(parts)) => given.extend(parts),
                 (_, value) => drop(given.insert(field.name.to_owned(), value)),

@@ -8,7 +8,7 @@ use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Field, Record, Type};
 use serde_json::{Map, Value};
 
-use crate::api::machine_names::{MachineNames, refers_to_nodes};
+use crate::api::machine_display_names::{MachineNames, is_node_reference_field};
 
 /// An API call and its arguments.
 pub(crate) struct CallRequest<'a> {
@@ -21,38 +21,39 @@ pub(crate) struct CallRequest<'a> {
 
 impl CallRequest<'_> {
     /// Returns a message for each failure in the response.
-    pub(crate) fn partial_failures(&self, response: &Value) -> Vec<String> {
+    pub(crate) fn find_partial_failures(&self, response: &Value) -> Vec<String> {
         match (&self.call.answer, response) {
-            (_, Value::Array(rows)) => self.row_failures(rows),
-            (_, Value::Bool(false)) if is_deletion(self.call) && !self.ignores_not_found => {
-                vec![format!("{}: not found", self.target_name())]
+            (_, Value::Array(rows)) => self.find_failures_in_list(rows),
+            (_, Value::Bool(false)) if is_delete_call(self.call) && !self.ignores_not_found => {
+                vec![format!("{}: not found", self.target_display_name())]
             }
-            (Type::Optional(_), Value::Null) if is_mutation(self.call) => {
-                vec![format!("{}: nothing was done", self.target_name())]
+            (Type::Optional(_), Value::Null) if is_mutating_call(self.call) => {
+                vec![format!("{}: nothing was done", self.target_display_name())]
             }
             (_, Value::Object(fields)) => {
-                let missing = self.unmentioned_machines(|id| fields.contains_key(id));
-                batch_failures(fields).chain(missing).collect()
+                let missing =
+                    self.find_machines_missing_from_response(|id| fields.contains_key(id));
+                batch_delete_failures(fields).chain(missing).collect()
             }
             _ => Vec::new(),
         }
     }
 
     /// Returns a message for each failed or missing machine in a list response.
-    pub(crate) fn row_failures(&self, rows: &[Value]) -> Vec<String> {
+    pub(crate) fn find_failures_in_list(&self, rows: &[Value]) -> Vec<String> {
         let ids = rows.iter().filter_map(|row| match row {
             Value::Object(row) => row.get("system_id")?.as_str(),
             id => id.as_str(),
         });
         let ids: BTreeSet<&str> = ids.collect();
-        let missing = self.unmentioned_machines(|id| ids.contains(id));
-        if !reports_outcomes(&self.call.answer) {
+        let missing = self.find_machines_missing_from_response(|id| ids.contains(id));
+        if !has_per_machine_outcomes(&self.call.answer) {
             return missing.collect();
         }
         let failed = rows.iter().filter_map(|row| {
             let id = row["system_id"].as_str().unwrap_or_default();
             let name = row["hostname"].as_str();
-            let name = name.unwrap_or_else(|| self.machine_names.name(id));
+            let name = name.unwrap_or_else(|| self.machine_names.display_name(id));
             match (row["code"].as_str(), row["message"].as_str()) {
                 (Some(code), message) => Some(format!("{name}: {}", message.unwrap_or(code))),
                 (None, _) if row["unchanged"] == true && !self.ignores_not_found => {
@@ -65,28 +66,28 @@ impl CallRequest<'_> {
     }
 
     /// Returns a message for each requested machine that the response does not mention.
-    fn unmentioned_machines<'a>(
+    fn find_machines_missing_from_response<'a>(
         &'a self,
         is_mentioned: impl Fn(&str) -> bool + 'a,
     ) -> impl Iterator<Item = String> + 'a {
         let arguments = self.call.arguments.iter();
         let lists = arguments.filter(|argument| {
-            refers_to_nodes(argument) && matches!(argument.kind.required().0, Type::List(_))
+            is_node_reference_field(argument) && matches!(argument.kind.required().0, Type::List(_))
         });
         let ids = lists.filter_map(|argument| self.given.get(argument.name)?.as_array());
         let ids = ids.flatten().filter_map(Value::as_str);
         ids.filter(move |id| !is_mentioned(id)).map(|id| {
             format!(
                 "{}: not found, or nothing was done",
-                self.machine_names.name(id)
+                self.machine_names.display_name(id)
             )
         })
     }
 
     /// Returns the name of the call's target as the user typed it. This is the last identifying argument, so it is
     /// never a secret.
-    pub(crate) fn target_name(&self) -> String {
-        self.display_value(self.identifying_fields().next_back())
+    pub(crate) fn target_display_name(&self) -> String {
+        self.format_argument_value(self.identifying_fields().next_back())
     }
 
     /// Returns the name of the resource that an error such as `No Fabric matches the given query` refers to.
@@ -95,11 +96,11 @@ impl CallRequest<'_> {
         let kind = kind.split_whitespace().next().unwrap_or_default();
         let is_match = |field: &&Field| {
             let mut records = field.of.iter().map(|record| record());
-            let is_node = kind == "Node" && refers_to_nodes(field);
+            let is_node = kind == "Node" && is_node_reference_field(field);
             is_node || records.any(|record| record.name == kind)
         };
         let matching = self.identifying_fields().find(is_match);
-        self.display_value(matching.or_else(|| self.identifying_fields().next_back()))
+        self.format_argument_value(matching.or_else(|| self.identifying_fields().next_back()))
     }
 
     /// Returns the arguments that identify existing objects: path parameters, or else keys and references, or else all
@@ -131,26 +132,26 @@ impl CallRequest<'_> {
         named.into_iter()
     }
 
-    fn display_value(&self, field: Option<&Field>) -> String {
+    fn format_argument_value(&self, field: Option<&Field>) -> String {
         match field.and_then(|field| self.given.get(field.name)) {
-            Some(Value::String(name)) => self.machine_names.name(name).to_owned(),
+            Some(Value::String(name)) => self.machine_names.display_name(name).to_owned(),
             Some(other) => other.to_string(),
             None => self.call.name.to_owned(),
         }
     }
 }
 
-pub(crate) fn is_deletion(call: &Definition) -> bool {
+pub(crate) fn is_delete_call(call: &Definition) -> bool {
     call.function == "delete" || call.function.starts_with("delete_")
 }
 
-fn is_mutation(call: &Definition) -> bool {
+fn is_mutating_call(call: &Definition) -> bool {
     let operation = call.operation.as_ref();
     operation.is_some_and(|operation| operation.method != "GET" && !operation.reads)
 }
 
 /// Whether each element of the response is the outcome for one machine.
-fn reports_outcomes(response: &Type) -> bool {
+fn has_per_machine_outcomes(response: &Type) -> bool {
     let Type::List(Type::Record(record)) = response.required().0 else {
         return false;
     };
@@ -164,7 +165,7 @@ fn has_optional_field(record: &Record, name: &str) -> bool {
 }
 
 /// Returns the failures that Palette reports for a batch deletion.
-fn batch_failures(response: &Map<String, Value>) -> impl Iterator<Item = String> + '_ {
+fn batch_delete_failures(response: &Map<String, Value>) -> impl Iterator<Item = String> + '_ {
     let failures = response.get("failures").and_then(Value::as_array);
     failures.into_iter().flatten().map(|failure| {
         let text = |name: &str| failure[name].as_str().unwrap_or_default();
@@ -178,7 +179,7 @@ mod tests {
 
     use super::*;
 
-    fn matching_calls<A: Api>(is_match: fn(&Definition) -> bool) -> Vec<String> {
+    fn list_matching_api_calls<A: Api>(is_match: fn(&Definition) -> bool) -> Vec<String> {
         let blocks = A::BLOCKS.iter();
         let calls = blocks.flat_map(|block| block.calls.iter().map(move |call| (block, call)));
         let calls = calls.filter(|(_, call)| call.definition.public && is_match(&call.definition));
@@ -190,8 +191,9 @@ mod tests {
 
     #[test]
     fn only_batch_calls_report_per_machine_outcomes() {
-        let reporting =
-            matching_calls::<maas_client::Client>(|call| reports_outcomes(&call.answer));
+        let reporting = list_matching_api_calls::<maas_client::Client>(|call| {
+            has_per_machine_outcomes(&call.answer)
+        });
         assert_eq!(
             reporting,
             [
@@ -204,19 +206,20 @@ mod tests {
                 "Machines.delete_each",
             ]
         );
-        let reporting =
-            matching_calls::<palette_client::Client>(|call| reports_outcomes(&call.answer));
+        let reporting = list_matching_api_calls::<palette_client::Client>(|call| {
+            has_per_machine_outcomes(&call.answer)
+        });
         assert!(reporting.is_empty(), "{reporting:?}");
     }
 
     #[test]
-    fn only_power_off_mutations_can_return_null() {
+    fn power_off_is_the_only_mutating_call_that_can_return_null() {
         let is_match =
-            |call: &Definition| matches!(call.answer, Type::Optional(_)) && is_mutation(call);
+            |call: &Definition| matches!(call.answer, Type::Optional(_)) && is_mutating_call(call);
         assert_eq!(
-            matching_calls::<maas_client::Client>(is_match),
+            list_matching_api_calls::<maas_client::Client>(is_match),
             ["MachineHandle.power_off", "RackControllers.power_off"]
         );
-        assert!(matching_calls::<palette_client::Client>(is_match).is_empty());
+        assert!(list_matching_api_calls::<palette_client::Client>(is_match).is_empty());
     }
 }

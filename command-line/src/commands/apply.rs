@@ -9,20 +9,22 @@ use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
 use lifecycle_driver::{Agreement, ApplyOptions};
 use sdk_transport::Error;
 
-use crate::commands::plan::{self, PlanArguments, current_status, format_preview, preview};
+use crate::commands::plan::{
+    self, PlanArguments, fetch_status_if_exists, format_preview, preview_document,
+};
 use crate::commands::pools::{self, HookArgs};
-use crate::context::backend::BackendArgs;
-use crate::context::targets::Targets;
+use crate::context::driver_selection::BackendArgs;
+use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::DocumentArgs;
-use crate::input::option_scope::{self, OptionScope};
-use crate::input::plan_file::PlanFileArgs;
-use crate::input::planned_gateways::PlannedGateways;
+use crate::input::gateway_dependencies::GatewaysInRun;
+use crate::input::inapplicable_options::{self, OptionScope};
+use crate::input::saved_plan::PlanFileArgs;
 use crate::metrics;
-use crate::output::confirm_plan;
+use crate::output::apply_report::RunReport;
+use crate::output::document_results::{self, DocumentResult, document_heading};
 use crate::output::format::Format;
-use crate::output::progress::{LogArgs, run_with_listener};
-use crate::output::results::{self, DocumentResult, document_heading};
-use crate::output::run_report::RunReport;
+use crate::output::progress::{LogArgs, run_with_progress_and_callback};
+use crate::output::prompt_for_plan_approval;
 use crate::session::{ExitReason, Session};
 
 const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
@@ -49,7 +51,7 @@ pub(crate) struct ApplyArguments {
     #[arg(long)]
     watch: bool,
     /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
-    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_address)]
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address)]
     listen: Option<SocketAddr>,
     #[command(flatten)]
     hooks: HookArgs,
@@ -79,8 +81,8 @@ pub(crate) async fn run(session: &Session, arguments: ApplyArguments) -> Result<
         let ApplyArguments { files, backend, .. } = arguments;
         return plan::run(session, PlanArguments::new(files, backend)).await;
     }
-    let documents = arguments.files.read()?;
-    arguments.check_options(&documents)?;
+    let documents = arguments.files.read_documents()?;
+    arguments.reject_ineffective_options(&documents)?;
     apply_documents(session, arguments, documents).await
 }
 
@@ -92,34 +94,38 @@ pub(crate) async fn apply_documents(
     if let Some(address) = arguments.listen {
         session.serve_metrics(address).await?;
     }
-    let gateways = PlannedGateways::new(&documents);
+    let gateways = GatewaysInRun::new(&documents);
     let mut jobs = Vec::new();
     for document in documents {
         let driver = session
-            .driver_for_apply(&arguments.backend, &document)
+            .create_driver_for_apply(&arguments.backend, &document)
             .await?;
-        let driver = pools::with_hooks(driver, &arguments.hooks);
+        let driver = pools::attach_shell_hooks(driver, &arguments.hooks);
         let driver = driver.with_limits(None, arguments.max_lost);
         jobs.push(ApplyJob { document, driver });
     }
     let mut approval_state =
-        review_and_approve(session, &jobs, &gateways, &arguments, false).await?;
+        show_plans_and_get_approval(session, &jobs, &gateways, &arguments, false).await?;
     let mut report = RunReport::create(arguments.report.clone())?;
     if let (true, [job]) = (arguments.watch, &*jobs) {
-        report.start_document(job.document.name(), None);
+        report.record_document_start(job.document.name(), None);
         return pools::reconcile_continuously(session, &job.driver, &job.document, report).await;
     }
     loop {
-        let applied = apply_all(session, &jobs, &approval_state, &arguments, &mut report).await;
-        if !approval_state.was_prompted || !results::report_changed_plans(&applied) {
+        let applied =
+            run_apply_jobs(session, &jobs, &approval_state, &arguments, &mut report).await;
+        if !approval_state.was_prompted
+            || !document_results::log_plans_changed_since_approval(&applied)
+        {
             drop(report);
-            return results::print_results(session, applied, 0);
+            return document_results::print_results(session, applied, 0);
         }
-        approval_state = review_and_approve(session, &jobs, &gateways, &arguments, true).await?;
+        approval_state =
+            show_plans_and_get_approval(session, &jobs, &gateways, &arguments, true).await?;
     }
 }
 
-async fn apply_all(
+async fn run_apply_jobs(
     session: &Session,
     jobs: &[ApplyJob],
     approval_state: &Approval,
@@ -157,15 +163,16 @@ impl ApplyJob {
     ) -> Result<AnyOutcome, Error> {
         let Self { document, driver } = self;
         let before = match report.is_enabled() {
-            true => current_status(driver, document).await?,
+            true => fetch_status_if_exists(driver, document).await?,
             false => None,
         };
-        report.start_document(document.name(), before);
+        report.record_document_start(document.name(), before);
         let driver = driver.clone().with_limits(plan, None);
         let applying = driver.apply(document, options, manifest)?;
         let applied =
-            run_with_listener(session, applying, |event| report.record_event(event)).await;
-        report.finish_document(match &applied {
+            run_with_progress_and_callback(session, applying, |event| report.record_event(event))
+                .await;
+        report.record_document_result(match &applied {
             Ok(applied) => applied.to_string(),
             Err(error) => error.to_string(),
         });
@@ -184,7 +191,7 @@ impl ApplyArguments {
     }
 
     /// Rejects options that would have no effect.
-    fn check_options(&self, documents: &[AnyDocument]) -> Result<(), Error> {
+    fn reject_ineffective_options(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [
             ("--watch", self.watch, OptionScope::Pools),
             (
@@ -203,9 +210,9 @@ impl ApplyArguments {
                 OptionScope::ClustersAndGateways,
             ),
             ("--manifest", self.manifest.is_some(), OptionScope::Gateways),
-            self.backend.scoped_option(),
+            self.backend.given_backend_flag(),
         ];
-        option_scope::check(&given, documents.iter().map(Some))?;
+        inapplicable_options::reject_inapplicable_options(&given, documents.iter().map(Some))?;
         if self.watch && self.plan.is_given() {
             let error = Error::invalid_input("`--watch` goes on after a plan is carried out");
             return Err(error.with_hint(
@@ -231,20 +238,20 @@ struct Approval {
 }
 
 /// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
-async fn review_and_approve(
+async fn show_plans_and_get_approval(
     session: &Session,
     jobs: &[ApplyJob],
-    gateways: &PlannedGateways,
+    gateways: &GatewaysInRun,
     arguments: &ApplyArguments,
     is_repeat: bool,
 ) -> Result<Approval, ExitReason> {
-    let mut targets = Targets::default();
+    let mut targets = TargetEndpoints::default();
     let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
-    if let Some(plans) = arguments.plan.read(&names)? {
+    if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
         for ApplyJob { document, driver } in jobs {
-            targets.add(session, &arguments.backend, driver, Some(document))?;
+            targets.add_driver_endpoints(session, &arguments.backend, driver, Some(document))?;
         }
-        log!("{}", targets.heading());
+        log!("{}", targets.format_heading());
         return Ok(Approval {
             plans: plans.into_iter().map(Some).collect(),
             ..Approval::default()
@@ -252,8 +259,8 @@ async fn review_and_approve(
     }
     let mut previews = Vec::new();
     for ApplyJob { document, driver } in jobs {
-        targets.add(session, &arguments.backend, driver, Some(document))?;
-        let preview = match preview(driver, document, gateways).await {
+        targets.add_driver_endpoints(session, &arguments.backend, driver, Some(document))?;
+        let preview = match preview_document(driver, document, gateways).await {
             Err(error) if jobs.len() == 1 => return Err(error.into()),
             preview => preview,
         };
@@ -262,18 +269,18 @@ async fn review_and_approve(
             .for_each(|preview| targets.add_preview_project(preview));
         previews.push(preview);
     }
-    log!("{}", targets.heading());
+    log!("{}", targets.format_heading());
     for (job, preview) in jobs.iter().zip(&mut previews) {
         if jobs.len() > 1 {
             log!("{}", document_heading(&job.document));
         }
         match preview {
             Ok(preview) => {
-                targets.omit_shared_project(preview);
+                targets.omit_project_named_in_heading(preview);
                 let show_all = session.output.format == Some(Format::Wide);
                 log_lines!("{}", format_preview(preview, show_all));
                 if let AnyPreview::PoolsPreview(preview) = preview {
-                    session.record_printed(&preview.warnings);
+                    session.mark_warnings_as_printed(&preview.warnings);
                 }
             }
             Err(error) => log_lines!("palette-maas: {error}"),
@@ -300,7 +307,7 @@ async fn review_and_approve(
         false => "",
     };
     let question = format!("Do this {targets}{approval}?");
-    confirm_plan(&question, is_repeat).await?;
+    prompt_for_plan_approval(&question, is_repeat).await?;
     let plans = planned()
         .map(|preview| preview.agreement().cloned())
         .collect();

@@ -10,17 +10,17 @@ use sdk_transport::Error;
 
 use crate::commands::pools::{self, HookArgs};
 use crate::commands::status::fetch_status;
-use crate::context::backend::BackendArgs;
-use crate::context::servers;
-use crate::context::targets::Targets;
+use crate::context::api_clients;
+use crate::context::driver_selection::BackendArgs;
+use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::{FilenameArgs, is_resource_name, read_documents};
-use crate::input::option_scope::{self, OptionScope};
-use crate::input::plan_file::PlanFileArgs;
-use crate::output::confirm_plan;
+use crate::input::inapplicable_options::{self, OptionScope};
+use crate::input::saved_plan::PlanFileArgs;
+use crate::output::document_results::{self, DocumentResult, document_heading};
 use crate::output::format::OutputArgs;
 use crate::output::node_table::NodeTable;
 use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::results::{self, DocumentResult, document_heading};
+use crate::output::prompt_for_plan_approval;
 use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
@@ -62,13 +62,13 @@ struct DeletionTarget {
 
 pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result<(), ExitReason> {
     if arguments.dry_run {
-        return preview(session, &arguments).await;
+        return print_dry_run(session, &arguments).await;
     }
     let mut is_repeat = false;
-    while let Some((deleted, is_complete)) = delete(session, &arguments, is_repeat).await? {
+    while let Some((deleted, is_complete)) = delete_targets(session, &arguments, is_repeat).await? {
         let was_prompted = !arguments.yes && !arguments.plan.is_given();
-        if !was_prompted || !results::report_changed_plans(&deleted) {
-            return results::print_results(session, deleted, u8::from(!is_complete));
+        if !was_prompted || !document_results::log_plans_changed_since_approval(&deleted) {
+            return document_results::print_results(session, deleted, u8::from(!is_complete));
         }
         is_repeat = true;
     }
@@ -76,51 +76,55 @@ pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result
 }
 
 /// Implements `--dry-run`.
-async fn preview(session: &Session, arguments: &DeleteArguments) -> Result<(), ExitReason> {
-    let (mut previews, mut targets) = (Vec::new(), Targets::default());
-    for (name, document) in arguments.requested_resources()? {
-        let (resource, _) = arguments.resolve_resource(session, name, document).await?;
+async fn print_dry_run(session: &Session, arguments: &DeleteArguments) -> Result<(), ExitReason> {
+    let (mut previews, mut targets) = (Vec::new(), TargetEndpoints::default());
+    for (name, document) in arguments.resources_in_deletion_order()? {
+        let (resource, _) = arguments
+            .resolve_deletion_target(session, name, document)
+            .await?;
         let document = resource.document.as_ref();
-        targets.add(session, &arguments.backend, &resource.driver, document)?;
-        targets.add_project(resource.project().await);
+        targets.add_driver_endpoints(session, &arguments.backend, &resource.driver, document)?;
+        targets.add_project(resource.palette_project().await);
         let preview = resource.preview().await;
-        previews.push(resource.to_result(preview));
+        previews.push(resource.to_document_result(preview));
     }
     let is_feasible = |entry: &DocumentResult<DeletionPreview>| {
         entry.result.as_ref().is_ok_and(DeletionPreview::feasible)
     };
     let all_feasible = previews.iter().all(is_feasible);
-    if results::is_human_readable(session) {
-        session.output.print_text(&targets.heading())?;
+    if document_results::is_human_readable_format(session) {
+        session.output.print_text(&targets.format_heading())?;
     }
-    results::print_results(session, previews, u8::from(!all_feasible))
+    document_results::print_results(session, previews, u8::from(!all_feasible))
 }
 
 type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
 
 /// Deletes the targets, and returns the results and whether everything is gone. Returns `None` if `--ignore-not-found`
 /// leaves nothing to report.
-async fn delete(
+async fn delete_targets(
     session: &Session,
     arguments: &DeleteArguments,
     is_repeat: bool,
 ) -> Result<Option<DeletionResults>, ExitReason> {
-    let named = arguments.requested_resources()?;
+    let named = arguments.resources_in_deletion_order()?;
     let is_single = named.len() == 1;
-    let mut targets = Targets::default();
+    let mut targets = TargetEndpoints::default();
     let mut found = Vec::new();
     for (name, document) in named {
-        let (resource, snapshot) = arguments.resolve_resource(session, name, document).await?;
+        let (resource, snapshot) = arguments
+            .resolve_deletion_target(session, name, document)
+            .await?;
         let document = resource.document.as_ref();
-        targets.add(session, &arguments.backend, &resource.driver, document)?;
+        targets.add_driver_endpoints(session, &arguments.backend, &resource.driver, document)?;
         let project = match &snapshot {
-            Ok(_) => resource.project().await,
+            Ok(_) => resource.palette_project().await,
             Err(_) => None,
         };
         targets.add_project(project.clone());
         found.push((resource, snapshot, project));
     }
-    log!("{}", targets.heading());
+    log!("{}", targets.format_heading());
     let mut deleted = Vec::new();
     let mut existing = Vec::new();
     for (resource, snapshot, project) in found {
@@ -128,7 +132,7 @@ async fn delete(
             log!("{}", resource.heading());
         }
         let is_missing =
-            matches!(&snapshot, Err(error) if servers::is_missing_object(error, false));
+            matches!(&snapshot, Err(error) if api_clients::is_object_not_found_error(error, false));
         match snapshot {
             // An earlier deletion may have left resources behind.
             Err(_)
@@ -141,7 +145,7 @@ async fn delete(
                 log!("{} is gone; something was left of it", resource.name);
             }
             Ok(snapshot) => {
-                if let Some(project) = project.filter(|_| targets.project().is_none()) {
+                if let Some(project) = project.filter(|_| targets.sole_project().is_none()) {
                     log!("{} is {project}", resource.name);
                 }
                 let nodes = NodeTable::new(&resource.driver, &resource.name, &snapshot);
@@ -156,7 +160,7 @@ async fn delete(
                     _ => error.with_hint("look at its name and at the project; machine pools go by their document: `palette-maas delete FILE`"),
                 };
                 if !arguments.ignore_not_found {
-                    deleted.push(resource.to_result(Err(error)));
+                    deleted.push(resource.to_document_result(Err(error)));
                 }
                 continue;
             }
@@ -169,7 +173,7 @@ async fn delete(
         existing.push(resource);
     }
     let names: Vec<&str> = existing.iter().map(|resource| &*resource.name).collect();
-    if let Some(plans) = arguments.plan.read(&names)? {
+    if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
         for (resource, plan) in existing.iter_mut().zip(&plans) {
             resource.driver = resource.driver.clone().with_limits(Some(plan), None);
         }
@@ -183,7 +187,7 @@ async fn delete(
                 .and_then(|preview| preview.agreement);
             resource.driver = resource.driver.clone().with_limits(plan.as_ref(), None);
         }
-        confirm_plan(
+        prompt_for_plan_approval(
             &arguments.confirmation_prompt(&existing, &targets),
             is_repeat,
         )
@@ -196,7 +200,7 @@ async fn delete(
             continue;
         }
         is_complete &= outcome.as_ref().is_ok_and(AnyOutcome::is_complete);
-        deleted.push(resource.to_result(outcome));
+        deleted.push(resource.to_document_result(outcome));
     }
     if deleted.is_empty() {
         return Ok(None);
@@ -205,12 +209,12 @@ async fn delete(
 }
 
 fn is_not_found(outcome: &Result<AnyOutcome, Error>) -> bool {
-    matches!(outcome, Err(error) if servers::is_missing_object(error, false))
+    matches!(outcome, Err(error) if api_clients::is_object_not_found_error(error, false))
 }
 
 impl DeleteArguments {
     /// Returns the names and documents in deletion order: clusters before the gateways that they need.
-    fn requested_resources(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
+    fn resources_in_deletion_order(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
         let (names, files): (Vec<&String>, Vec<&String>) =
             self.name.iter().partition(|name| is_resource_name(name));
         let files = files.into_iter().map(Into::into);
@@ -227,9 +231,12 @@ impl DeleteArguments {
                 OptionScope::Pools,
             ),
             ("--force", self.force.is_some(), OptionScope::Clusters),
-            self.backend.scoped_option(),
+            self.backend.given_backend_flag(),
         ];
-        option_scope::check(&given, documents.iter().map(Option::as_ref))?;
+        inapplicable_options::reject_inapplicable_options(
+            &given,
+            documents.iter().map(Option::as_ref),
+        )?;
         let is_cluster = |document: &Option<AnyDocument>| {
             document
                 .as_ref()
@@ -249,7 +256,7 @@ impl DeleteArguments {
     }
 
     /// Selects the driver of a resource and fetches its status.
-    async fn resolve_resource(
+    async fn resolve_deletion_target(
         &self,
         session: &Session,
         name: String,
@@ -260,9 +267,10 @@ impl DeleteArguments {
             async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
         // With `--yes`, a name must not fall back to machine pools of the same name. Without it, the user sees the
         // machines before confirming.
-        let assumes_cluster = document.is_none() && self.yes && session.servers()?.has_palette();
+        let assumes_cluster =
+            document.is_none() && self.yes && session.resolve_api_config()?.has_palette();
         let (driver, snapshot) = if self.force.is_some() || assumes_cluster {
-            let driver = session.driver(backend, document.as_ref())?;
+            let driver = session.create_driver(backend, document.as_ref())?;
             if self.force.is_some() {
                 driver.palette("`--force`")?;
             }
@@ -270,13 +278,16 @@ impl DeleteArguments {
             (driver, snapshot)
         } else {
             let named = (&*name, document.as_ref());
-            match session.with_resolved_driver(backend, named, status).await {
+            match session.resolve_driver_and_run(backend, named, status).await {
                 Ok((driver, snapshot)) => (driver, Ok(snapshot)),
                 Err(error) => {
-                    let driver = match session.driver_for_existing(backend, document.as_ref()) {
+                    let driver = match session
+                        .create_driver_for_existing_resource(backend, document.as_ref())
+                    {
                         // Without Palette, a name can only refer to machine pools.
-                        Err(_) if servers::is_missing_object(&error, false) => {
-                            let driver = PoolDriver::new(session.servers()?.maas()?);
+                        Err(_) if api_clients::is_object_not_found_error(&error, false) => {
+                            let driver =
+                                PoolDriver::new(session.resolve_api_config()?.maas_client()?);
                             AnyDriver::Pools(Box::new(driver))
                         }
                         Err(_) if document.is_none() => return Err(error),
@@ -293,12 +304,16 @@ impl DeleteArguments {
         let resource = DeletionTarget {
             name,
             document,
-            driver: pools::with_hooks(driver, &hooks),
+            driver: pools::attach_shell_hooks(driver, &hooks),
         };
         Ok((resource, snapshot))
     }
 
-    fn confirmation_prompt(&self, resources: &[DeletionTarget], targets: &Targets) -> String {
+    fn confirmation_prompt(
+        &self,
+        resources: &[DeletionTarget],
+        targets: &TargetEndpoints,
+    ) -> String {
         let all_are_pools = resources.iter().all(DeletionTarget::is_machine_pools);
         match resources {
             [_] if self.force.is_some() => {
@@ -322,7 +337,7 @@ impl DeletionTarget {
     }
 
     /// Returns the Palette project of a cluster, if it is known.
-    async fn project(&self) -> Option<String> {
+    async fn palette_project(&self) -> Option<String> {
         let is_gateway = self
             .document
             .as_ref()
@@ -346,7 +361,7 @@ impl DeletionTarget {
         self.driver.preview_delete(&self.name, document).await
     }
 
-    fn to_result<T>(&self, result: Result<T, Error>) -> DocumentResult<T> {
+    fn to_document_result<T>(&self, result: Result<T, Error>) -> DocumentResult<T> {
         DocumentResult {
             name: self.name.clone(),
             heading: self.heading(),

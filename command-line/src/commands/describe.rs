@@ -6,7 +6,7 @@ use lifecycle_driver::any::{AnyDriver, Described};
 use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 
-use crate::context::backend::BackendArgs;
+use crate::context::driver_selection::BackendArgs;
 use crate::input::documents::resolve_name_or_file;
 use crate::output::format::Format;
 use crate::session::{ExitReason, Session};
@@ -25,12 +25,12 @@ pub(crate) async fn describe(
         })
     };
     let (_, described) = session
-        .with_resolved_driver(backend, (name, document.as_ref()), describe)
+        .resolve_driver_and_run(backend, (name, document.as_ref()), describe)
         .await?;
     match session.output.format {
-        None | Some(Format::Table) => session.output.print_data(Format::Yaml, &described),
+        None | Some(Format::Table) => session.output.print_serialized(Format::Yaml, &described),
         Some(Format::Name) => session.output.print_text(name),
-        Some(format) => session.output.print_data(format, &described),
+        Some(format) => session.output.print_serialized(format, &described),
     }
 }
 
@@ -41,7 +41,7 @@ pub(crate) async fn kubeconfig(
     backend: &BackendArgs,
 ) -> Result<(), ExitReason> {
     let (name, document) = resolve_name_or_file(name)?;
-    let driver = session.driver(backend, document.as_ref())?;
+    let driver = session.create_driver(backend, document.as_ref())?;
     let kubeconfig = driver.kubeconfig(&name).await?;
     let Some(file) = file else {
         return session.output.print_text(kubeconfig.expose());

@@ -4,17 +4,20 @@ use lifecycle_driver::doctor::{Calls, Made, NEWEST_MAAS, OLDEST_MAAS, read_maas,
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
-use crate::context::targets::display_url;
+use crate::context::target_endpoints::format_url_without_credentials;
 use crate::session::{ExitReason, Session};
 
 const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,ANSWER:.answer,MESSAGE:.message,+CODE:.code,+NEW-FIELDS:.new_fields";
 
 pub(crate) async fn run(session: &Session) -> Result<(), ExitReason> {
-    let servers = session.servers()?;
+    let servers = session.resolve_api_config()?;
     let (mut rows, mut failed) = (Vec::new(), 0);
     if servers.has_maas() {
-        let maas = servers.maas()?;
-        log!("Asking MAAS {} …", display_url(maas.base_url()));
+        let maas = servers.maas_client()?;
+        log!(
+            "Asking MAAS {} …",
+            format_url_without_credentials(maas.base_url())
+        );
         let mut calls = Calls::new(|_| ());
         let version = read_maas(&maas, &mut calls).await;
         if let Some(version) =
@@ -23,15 +26,28 @@ pub(crate) async fn run(session: &Session) -> Result<(), ExitReason> {
             log!("{}", untested_version_warning(version));
         }
         failed += calls.failed();
-        rows.extend(calls.made.iter().map(|made| result_row("MAAS", made)));
+        rows.extend(
+            calls
+                .made
+                .iter()
+                .map(|made| api_check_to_table_row("MAAS", made)),
+        );
     }
     if servers.has_palette() {
-        let palette = servers.palette()?;
-        log!("Asking Palette {} …", display_url(palette.base_url()));
+        let palette = servers.palette_client()?;
+        log!(
+            "Asking Palette {} …",
+            format_url_without_credentials(palette.base_url())
+        );
         let mut calls = Calls::new(|_| ());
         read_palette(&palette, None, &mut calls).await;
         failed += calls.failed();
-        rows.extend(calls.made.iter().map(|made| result_row("Palette", made)));
+        rows.extend(
+            calls
+                .made
+                .iter()
+                .map(|made| api_check_to_table_row("Palette", made)),
+        );
     }
     let count = rows.len();
     if count == 0 {
@@ -59,7 +75,7 @@ fn untested_version_warning((major, minor): (u32, u32)) -> String {
     )
 }
 
-fn result_row(server: &str, made: &Made) -> Value {
+fn api_check_to_table_row(server: &str, made: &Made) -> Value {
     let error = made.error.as_ref();
     let answer = match (error, made.unknown.is_empty()) {
         (Some(_), _) => "failed",

@@ -5,9 +5,9 @@ use std::time::Duration;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
+use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
 use crate::context::profiles::{DEFAULT, Profiles, Variables};
-use crate::context::servers::{ApiServers, VARIABLES, non_empty_var};
-use crate::output::results::is_human_readable;
+use crate::output::document_results::is_human_readable_format;
 use crate::output::{can_prompt, prompt_line, prompt_secret};
 use crate::session::{ExitReason, Session};
 
@@ -30,7 +30,9 @@ const COLUMNS: &str = "NAME:.name,MAAS:.maas,PALETTE:.palette,PROJECT:.project,I
 /// Lists the stored profiles, without their API keys.
 pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
     let profiles = Profiles::read()?;
-    let is_named = VARIABLES.iter().any(|name| non_empty_var(name).is_some());
+    let is_named = VARIABLES
+        .iter()
+        .any(|name| non_empty_env_var(name).is_some());
     let default_profile = (!is_named).then_some(DEFAULT);
     let in_use = session.global_args.profile.as_deref().or(default_profile);
     let rows = profiles.names().into_iter().map(|name| {
@@ -44,7 +46,7 @@ pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
         }))
     });
     let rows = rows.collect::<Result<Vec<_>, Error>>()?;
-    if rows.is_empty() && is_human_readable(session) {
+    if rows.is_empty() && is_human_readable_format(session) {
         log!("No servers are stored: `palette-maas login` does that.");
         return Ok(());
     }
@@ -72,12 +74,15 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
             "PALETTE_API_KEY" | "PALETTE_PROJECT" => stored.contains_key("PALETTE_URL"),
             _ => true,
         };
-        match non_empty_var(variable) {
+        match non_empty_env_var(variable) {
             Some(value) => {
                 stored.insert(variable.to_owned(), value.trim().to_owned());
                 exported.push(variable);
                 if can_prompt {
-                    log!("{}", verify_with_timeout(variable, &stored).await?);
+                    log!(
+                        "{}",
+                        verify_login_value_with_timeout(variable, &stored).await?
+                    );
                 }
             }
             None if can_prompt && is_needed => {
@@ -98,12 +103,12 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
     ] {
         let is_configured = stored.keys().any(|variable| variable.starts_with(server));
         if !can_prompt && is_configured {
-            log!("{}", verify_with_timeout(last, &stored).await?);
+            log!("{}", verify_login_value_with_timeout(last, &stored).await?);
         }
     }
-    let servers = describe_servers(&stored, &exported);
-    let profiles = Profiles::update(name, Some(stored))?;
-    let file = profiles.file().display();
+    let servers = describe_stored_urls(&stored, &exported);
+    let profiles = Profiles::save_or_delete(name, Some(stored))?;
+    let file = profiles.file_path().display();
     log!("Stored as {name} in {file}: {servers}");
     if can_prompt && !exported.is_empty() {
         let exported = exported.join(" ");
@@ -113,7 +118,7 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
 }
 
 /// Lists the stored URLs, and says which of them came from the environment.
-fn describe_servers(stored: &Variables, exported: &[&str]) -> String {
+fn describe_stored_urls(stored: &Variables, exported: &[&str]) -> String {
     let urls = [("MAAS", "MAAS_URL"), ("Palette", "PALETTE_URL")];
     let urls = urls.iter().filter_map(|(server, variable)| {
         let url = stored.get(*variable)?;
@@ -147,7 +152,7 @@ async fn prompt_until_valid(
             "" => return Ok(()),
             answer => stored.insert(variable.to_owned(), answer.to_owned()),
         };
-        match verify_with_timeout(variable, stored).await {
+        match verify_login_value_with_timeout(variable, stored).await {
             Ok(confirmation) => {
                 log!("  {confirmation}");
                 return Ok(());
@@ -161,8 +166,11 @@ async fn prompt_until_valid(
 }
 
 /// Verifies a variable together with the preceding ones, and returns a confirmation message.
-async fn verify_with_timeout(variable: &str, stored: &Variables) -> Result<String, Error> {
-    match tokio::time::timeout(VERIFY_TIMEOUT, verify(variable, stored)).await {
+async fn verify_login_value_with_timeout(
+    variable: &str,
+    stored: &Variables,
+) -> Result<String, Error> {
+    match tokio::time::timeout(VERIFY_TIMEOUT, verify_login_value(variable, stored)).await {
         Ok(result) => result,
         Err(_) => {
             let message = format!("no answer within {} seconds", VERIFY_TIMEOUT.as_secs());
@@ -172,8 +180,8 @@ async fn verify_with_timeout(variable: &str, stored: &Variables) -> Result<Strin
     }
 }
 
-async fn verify(variable: &str, stored: &Variables) -> Result<String, Error> {
-    let servers = ApiServers::from_variables(stored.clone());
+async fn verify_login_value(variable: &str, stored: &Variables) -> Result<String, Error> {
+    let servers = ApiConfig::from_variables(stored.clone());
     let url = |variable: &str| stored.get(variable).map_or("", String::as_str);
     let value = url(variable);
     Ok(match variable {
@@ -185,7 +193,7 @@ async fn verify(variable: &str, stored: &Variables) -> Result<String, Error> {
             format!("MAAS {} answers at {value}", version.version)
         }
         "MAAS_API_KEY" => {
-            let user = servers.maas()?.whoami().await?;
+            let user = servers.maas_client()?.whoami().await?;
             format!("MAAS at {} knows you as {}", url("MAAS_URL"), user.username)
         }
         "PALETTE_URL" => {
@@ -199,12 +207,12 @@ async fn verify(variable: &str, stored: &Variables) -> Result<String, Error> {
             }
         }
         "PALETTE_API_KEY" => {
-            let user = servers.palette()?.whoami().await?;
+            let user = servers.palette_client()?.whoami().await?;
             let (url, organization) = (url("PALETTE_URL"), user.org_name);
             format!("Palette at {url} knows you as a user of {organization}")
         }
         _ => {
-            let projects = servers.palette()?.tenant().projects();
+            let projects = servers.palette_client()?.tenant().projects();
             let projects = projects.list().await?.complete()?;
             let mut known = projects.iter().map(|project| &project.metadata);
             let found = known.find(|known| known.name == value || known.uid == value);
@@ -229,7 +237,7 @@ pub(crate) fn logout(session: &Session) -> Result<(), ExitReason> {
     if !profiles.names().contains(&name) {
         return Err(profiles.unknown_profile_error(name).into());
     }
-    let remaining = Profiles::update(name, None)?;
+    let remaining = Profiles::save_or_delete(name, None)?;
     match remaining.names().join(", ") {
         names if names.is_empty() => log!("Forgot {name}"),
         names => log!("Forgot {name}. There are still: {names}"),

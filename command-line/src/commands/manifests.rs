@@ -8,7 +8,7 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::args::ManifestsArguments;
-use crate::input::documents::{log_problems, read_text, resolve_name_or_file};
+use crate::input::documents::{log_validation_problems, read_file_or_stdin, resolve_name_or_file};
 use crate::output::format::Format;
 use crate::session::{ExitReason, Session};
 
@@ -17,7 +17,7 @@ pub(crate) async fn run(
     arguments: ManifestsArguments,
 ) -> Result<(), ExitReason> {
     if arguments.read {
-        return convert_to_document(session, &arguments);
+        return convert_manifests_to_document(session, &arguments);
     }
     let file = arguments.file.display().to_string();
     let (name, document) = resolve_name_or_file(&file)?;
@@ -26,7 +26,7 @@ pub(crate) async fn run(
             .cluster()
             .map_err(|error| error.with_hint("only clusters become manifests for Cluster API"))?,
         None => {
-            let driver = session.servers()?.driver()?;
+            let driver = session.resolve_api_config()?.palette_driver()?;
             ClusterFile {
                 document: driver.describe_for_cluster_api(&name).await?,
                 positions: Positions::default(),
@@ -37,15 +37,15 @@ pub(crate) async fn run(
     let mut options = Options::new();
     options.namespace = arguments.namespace;
     if let Some(earlier) = &arguments.earlier {
-        let (text, file) = read_text(earlier)?;
+        let (text, file) = read_file_or_stdin(earlier)?;
         options = options.earlier(objects_of(&text, &file)?);
     }
     let manifests = Manifests::of(&cluster, &cluster.positions, &file, &options);
     let manifests =
         manifests.map_err(|error| missing_fields_error(&cluster, &file).unwrap_or(error))?;
-    log_problems(&file, manifests.warnings.iter().cloned());
+    log_validation_problems(&file, manifests.warnings.iter().cloned());
     if arguments.check {
-        let maas = session.servers()?.maas()?;
+        let maas = session.resolve_api_config()?.maas_client()?;
         let found = check(&maas, &cluster, &cluster.positions).await;
         log_lines!("{}", found.to_string().trim_end());
         if !found.is_ok() {
@@ -58,7 +58,7 @@ pub(crate) async fn run(
         // kubectl expects several JSON objects in a `List`.
         Some(format) => {
             let list = json!({"apiVersion": "v1", "kind": "List", "items": manifests.objects});
-            session.output.print_data(format, &list)
+            session.output.print_serialized(format, &list)
         }
     }
 }
@@ -93,18 +93,18 @@ fn missing_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> 
     Some(Error::invalid_input(message).with_hint(hint))
 }
 
-fn convert_to_document(
+fn convert_manifests_to_document(
     session: &Session,
     arguments: &ManifestsArguments,
 ) -> Result<(), ExitReason> {
-    let (text, file) = read_text(&arguments.file)?;
+    let (text, file) = read_file_or_stdin(&arguments.file)?;
     let (document, warnings) = document_of(&text, &file)?;
-    log_problems(&file, warnings.into_iter());
+    log_validation_problems(&file, warnings.into_iter());
     let format = session
         .output
         .format
         .filter(|format| *format != Format::Table);
     session
         .output
-        .print_data(format.unwrap_or(Format::Yaml), &document)
+        .print_serialized(format.unwrap_or(Format::Yaml), &document)
 }

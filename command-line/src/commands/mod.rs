@@ -1,5 +1,6 @@
 //! The subcommands, except for the generated `maas` and `palette` commands in [`crate::api`].
 
+pub(crate) mod ansible_inventory;
 pub(crate) mod apply;
 pub(crate) mod completion;
 pub(crate) mod delete;
@@ -7,7 +8,6 @@ pub(crate) mod describe;
 pub(crate) mod doctor;
 pub(crate) mod gateway;
 pub(crate) mod init;
-pub(crate) mod inventory;
 pub(crate) mod login;
 pub(crate) mod manifests;
 pub(crate) mod plan;
@@ -17,4 +17,4 @@ pub(crate) mod scale;
 pub(crate) mod service;
 pub(crate) mod simulate;
 pub(crate) mod status;
-pub(crate) mod twin;
+pub(crate) mod twin_snapshot;

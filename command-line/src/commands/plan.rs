@@ -12,16 +12,16 @@ use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 
 use crate::commands::status::fetch_status;
-use crate::context::backend::BackendArgs;
-use crate::context::targets::Targets;
+use crate::context::driver_selection::BackendArgs;
+use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::DocumentArgs;
-use crate::input::planned_gateways::PlannedGateways;
-use crate::input::{option_scope, plan_file};
+use crate::input::gateway_dependencies::GatewaysInRun;
+use crate::input::{inapplicable_options, saved_plan};
+use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
 use crate::output::hints::SHOW_STEPS;
 use crate::output::html::{Section, Timeline, render_page};
-use crate::output::results::{self, DocumentResult, is_human_readable};
 use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
@@ -57,46 +57,56 @@ impl PlanArguments {
     }
 }
 
-pub(crate) async fn check(session: &Session, arguments: CheckArguments) -> Result<(), ExitReason> {
-    let documents = arguments.files.read()?;
+pub(crate) async fn run_preflight_checks(
+    session: &Session,
+    arguments: CheckArguments,
+) -> Result<(), ExitReason> {
+    let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
-    option_scope::check(&[backend.scoped_option()], documents.iter().map(Some))?;
-    let gateways = PlannedGateways::new(&documents);
+    inapplicable_options::reject_inapplicable_options(
+        &[backend.given_backend_flag()],
+        documents.iter().map(Some),
+    )?;
+    let gateways = GatewaysInRun::new(&documents);
     let (mut is_ok, mut found) = (true, Vec::new());
     for document in &documents {
-        let checked = session.check_document(backend, document).await;
-        let checked = checked.map(|preflight| gateways.adjust_preflight(document, preflight));
+        let checked = session.run_document_preflight(backend, document).await;
+        let checked = checked
+            .map(|preflight| gateways.downgrade_preflight_gateway_errors(document, preflight));
         is_ok &= checked.as_ref().is_ok_and(Preflight::is_ok);
         found.push(DocumentResult::new(document, checked));
     }
-    results::print_results(session, found, u8::from(!is_ok))
+    document_results::print_results(session, found, u8::from(!is_ok))
 }
 
 pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(), ExitReason> {
     let out = arguments
         .out
         .as_deref()
-        .map(plan_file::PlanOutput::prepare)
+        .map(saved_plan::PlanOutputFile::remove_previous_plan)
         .transpose()?;
-    let documents = arguments.files.read()?;
+    let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
-    option_scope::check(&[backend.scoped_option()], documents.iter().map(Some))?;
-    let gateways = PlannedGateways::new(&documents);
+    inapplicable_options::reject_inapplicable_options(
+        &[backend.given_backend_flag()],
+        documents.iter().map(Some),
+    )?;
+    let gateways = GatewaysInRun::new(&documents);
     let mut planned = Vec::new();
     let mut sections = Vec::new();
-    let mut targets = Targets::default();
+    let mut targets = TargetEndpoints::default();
     for document in &documents {
-        let driver = session.driver_for_apply(backend, document).await?;
-        let preview = preview(&driver, document, &gateways).await;
-        targets.add(session, backend, &driver, Some(document))?;
+        let driver = session.create_driver_for_apply(backend, document).await?;
+        let preview = preview_document(&driver, document, &gateways).await;
+        targets.add_driver_endpoints(session, backend, &driver, Some(document))?;
         preview
             .iter()
             .for_each(|preview| targets.add_preview_project(preview));
         if let (Some(Format::Html), Ok(preview)) = (session.output.format, &preview) {
-            sections.push(html_section(&driver, document, preview).await?);
+            sections.push(build_plan_html_section(&driver, document, preview).await?);
         }
         let steps = match &preview {
-            Ok(preview) if is_human_readable(session) => {
+            Ok(preview) if is_human_readable_format(session) => {
                 driver.describe_plan(preview.plan()).await?
             }
             _ => Plan::default(),
@@ -117,17 +127,20 @@ pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(
     }
     match session.output.format {
         Some(Format::Html) if previews().all(|result| result.is_ok()) => {
-            results::with_exit_code(session.output.print_text(&render_page(&sections)), code)
+            document_results::apply_exit_code_after_printing(
+                session.output.print_text(&render_page(&sections)),
+                code,
+            )
         }
-        _ if is_human_readable(session) => print_plans(session, &targets, planned, code),
-        _ => results::print_results(session, planned, code),
+        _ if is_human_readable_format(session) => print_plans(session, &targets, planned, code),
+        _ => document_results::print_results(session, planned, code),
     }
 }
 
 /// Prints the plans as text, below a heading that names the endpoints.
 fn print_plans(
     session: &Session,
-    targets: &Targets,
+    targets: &TargetEndpoints,
     mut planned: Vec<DocumentResult<PreviewWithSteps>>,
     code: u8,
 ) -> Result<(), ExitReason> {
@@ -136,27 +149,27 @@ fn print_plans(
         .filter_map(|entry| entry.result.as_mut().ok())
         .peekable();
     if plans.peek().is_some() {
-        let written = session.output.print_text(&targets.heading());
+        let written = session.output.print_text(&targets.format_heading());
         if written.is_err() {
-            return results::with_exit_code(written, code);
+            return document_results::apply_exit_code_after_printing(written, code);
         }
     }
-    plans.for_each(|plan| targets.omit_shared_project(&mut plan.preview));
-    results::print_results(session, planned, code)
+    plans.for_each(|plan| targets.omit_project_named_in_heading(&mut plan.preview));
+    document_results::print_results(session, planned, code)
 }
 
 /// Previews a document, assuming that the gateways of the same run are installed first.
-pub(crate) async fn preview(
+pub(crate) async fn preview_document(
     driver: &AnyDriver,
     document: &AnyDocument,
-    gateways: &PlannedGateways,
+    gateways: &GatewaysInRun,
 ) -> Result<AnyPreview, Error> {
     let preview = driver.preview(document).await?;
-    Ok(gateways.adjust_preview(document, preview))
+    Ok(gateways.downgrade_preview_gateway_blockers(document, preview))
 }
 
 /// Returns the status before the document is applied, or `None` if the resource does not exist.
-pub(crate) async fn current_status(
+pub(crate) async fn fetch_status_if_exists(
     driver: &AnyDriver,
     document: &AnyDocument,
 ) -> Result<Option<Look>, Error> {
@@ -211,13 +224,13 @@ pub(crate) fn format_preview(preview: &AnyPreview, show_all: bool) -> String {
     escape_control_chars(text.trim_end())
 }
 
-async fn html_section(
+async fn build_plan_html_section(
     driver: &AnyDriver,
     document: &AnyDocument,
     preview: &AnyPreview,
 ) -> Result<Section, Error> {
     let steps = driver.describe_plan(preview.plan()).await?;
-    let before = current_status(driver, document).await?;
+    let before = fetch_status_if_exists(driver, document).await?;
     Ok(Section {
         title: format!("Plan for {}", preview.name()),
         summary: format_preview(preview, true),

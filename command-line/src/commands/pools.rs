@@ -16,11 +16,11 @@ use serde_json::json;
 use crate::args::{MachineSelector, MaintenanceArguments, PoolsCommand};
 use crate::commands::scale::parse_pool_and_size;
 use crate::input::documents::resolve_name_or_file;
-use crate::output::progress::run_with_listener;
-use crate::output::results::is_human_readable;
-use crate::output::run_report::RunReport;
+use crate::output::apply_report::RunReport;
+use crate::output::document_results::is_human_readable_format;
+use crate::output::progress::run_with_progress_and_callback;
 use crate::output::shell;
-use crate::output::watch::{WatchLine, watch_list};
+use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
 use crate::session::{ExitReason, Session};
 
 /// Shell commands that run for individual machines of a pool.
@@ -35,15 +35,15 @@ pub(crate) struct HookArgs {
 }
 
 /// Adds the hooks to a machine pool driver. Other drivers are returned unchanged.
-pub(crate) fn with_hooks(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
+pub(crate) fn attach_shell_hooks(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
     let AnyDriver::Pools(mut pools) = driver else {
         return driver;
     };
     if let Some(command) = hooks.before_release.clone() {
-        *pools = pools.before_release(move |machine| run_hook(command.clone(), machine));
+        *pools = pools.before_release(move |machine| run_shell_hook(command.clone(), machine));
     }
     if let Some(command) = hooks.after_deploy.clone() {
-        *pools = pools.after_deploy(move |machine| run_hook(command.clone(), machine));
+        *pools = pools.after_deploy(move |machine| run_shell_hook(command.clone(), machine));
     }
     AnyDriver::Pools(pools)
 }
@@ -61,8 +61,8 @@ fn redact_hook_command(command: &str) -> String {
 }
 
 /// Runs a hook in a shell, with the machine's details in environment variables.
-pub(crate) async fn run_hook(command: String, machine: NodeSeen) -> Result<(), Error> {
-    let mut process = shell::shell_command(&command);
+pub(crate) async fn run_shell_hook(command: String, machine: NodeSeen) -> Result<(), Error> {
+    let mut process = shell::build_system_shell_command(&command);
     process
         .env("MACHINE_NAME", machine.name)
         .env("MACHINE_ADDRESSES", machine.addresses.join(" "))
@@ -71,7 +71,7 @@ pub(crate) async fn run_hook(command: String, machine: NodeSeen) -> Result<(), E
         .stdin(Stdio::null());
     let command = redact_hook_command(&command);
     let failed = |reason: String| Err(Error::refused("E_HOOK_FAILED", reason));
-    match tokio::task::spawn_blocking(move || shell::run_with_stderr_tail(process)).await {
+    match tokio::task::spawn_blocking(move || shell::run_and_capture_stderr_tail(process)).await {
         Ok(Ok((status, _))) if status.success() => Ok(()),
         Ok(Ok((status, errors))) => {
             let stderr = String::from_utf8_lossy(&errors);
@@ -98,20 +98,20 @@ pub(crate) async fn reconcile_continuously(
     };
     let name = document.name().to_owned();
     if let Some(metrics) = session.metrics() {
-        metrics.track_machines(driver, &name);
+        metrics.select_machines_to_count(driver, &name);
     }
     let on_event = move |event| {
         report.record_event(event);
         let hint =
             format!("{name}: its machines stay as they are, and `palette-maas apply` goes on");
-        session.set_interrupt_report(move || Some(hint.clone()));
+        session.set_interrupt_message_callback(move || Some(hint.clone()));
     };
     let operation = driver.pools("`--watch`")?.keep(source);
-    Ok(run_with_listener(session, operation, on_event).await?)
+    Ok(run_with_progress_and_callback(session, operation, on_event).await?)
 }
 
 pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), ExitReason> {
-    let maas = session.servers()?.maas()?;
+    let maas = session.resolve_api_config()?.maas_client()?;
     let clock = maas.server_clock();
     let driver = PoolDriver::new(maas);
     match command {
@@ -119,18 +119,18 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
             list_pools(session, &driver, watch.then_some(&clock)).await?;
         }
         PoolsCommand::Remove { name, machine } => {
-            let name = resolve_pools_name(&driver, &name).await?;
+            let name = resolve_pools_document_name(&driver, &name).await?;
             driver.remove(&name, &machine).await?;
             log!("The next `palette-maas apply` of {name} gets another machine for {machine}.");
         }
         PoolsCommand::Readmit { name, machine } => {
-            let name = resolve_pools_name(&driver, &name).await?;
+            let name = resolve_pools_document_name(&driver, &name).await?;
             driver.readmit(&name, &machine).await?;
             log!("{name} can take {machine} again.");
         }
         PoolsCommand::Scale { name, wanted, .. } => {
             let (pool, size) = parse_pool_and_size(&wanted, "pools scale lab workers 5")?;
-            let name = resolve_pools_name(&driver, &name).await?;
+            let name = resolve_pools_document_name(&driver, &name).await?;
             let pool = driver.scale(&name, pool.as_deref(), size).await?;
             log!(
                 "{pool} of {name} gets {size} machines with the next `palette-maas apply`, or within a minute where `--watch` keeps it."
@@ -156,12 +156,12 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
             log!("{label}: {names}");
         }
         PoolsCommand::Pause { name } => {
-            let name = resolve_pools_name(&driver, &name).await?;
+            let name = resolve_pools_document_name(&driver, &name).await?;
             driver.pause(&name).await?;
             log!("Nobody changes {name} until `palette-maas pools resume {name}`.");
         }
         PoolsCommand::Resume { name } => {
-            let name = resolve_pools_name(&driver, &name).await?;
+            let name = resolve_pools_document_name(&driver, &name).await?;
             driver.resume(&name).await?;
             log!("{name} can be changed again.");
         }
@@ -170,7 +170,7 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
 }
 
 /// Returns the name in a machine pool document, or checks that machine pools with this name exist.
-async fn resolve_pools_name(driver: &PoolDriver, name: &str) -> Result<String, Error> {
+async fn resolve_pools_document_name(driver: &PoolDriver, name: &str) -> Result<String, Error> {
     match resolve_name_or_file(name)? {
         (_, Some(document)) => Ok(document.pools()?.document.name),
         (name, None) => {
@@ -190,15 +190,15 @@ async fn list_pools(
         let all = driver.list().await?;
         let rows = all
             .iter()
-            .flat_map(|(name, snapshot)| pool_rows(name, snapshot));
+            .flat_map(|(name, snapshot)| build_pool_table_rows(name, snapshot));
         Ok::<Vec<PoolRow>, Error>(rows.collect())
     };
     if let Some(clock) = watch {
         let lines = async || Ok(all().await?.iter().map(PoolRow::to_watch_line).collect());
-        return watch_list(session, clock, lines).await;
+        return watch_list_until_stdout_closes(session, clock, lines).await;
     }
     let all = all().await?;
-    if all.is_empty() && is_human_readable(session) {
+    if all.is_empty() && is_human_readable_format(session) {
         log!("No machine belongs to a pool. `palette-maas init pools` begins with one.");
         return Ok(());
     }
@@ -226,7 +226,7 @@ impl PoolRow {
     }
 }
 
-fn pool_rows(name: &str, snapshot: &Look) -> Vec<PoolRow> {
+fn build_pool_table_rows(name: &str, snapshot: &Look) -> Vec<PoolRow> {
     let mut pools: BTreeMap<&str, Vec<&NodeSeen>> = BTreeMap::new();
     for node in &snapshot.nodes {
         pools.entry(&node.pool).or_default().push(node);
@@ -259,7 +259,7 @@ mod tests {
     use super::redact_hook_command;
 
     #[test]
-    fn hook_errors_omit_arguments_and_variables() {
+    fn hook_errors_omit_command_arguments_and_env_variables() {
         for (command, shown) in [
             ("./drain.sh", "./drain.sh"),
             ("curl -u admin:hunter2 localhost", "curl …"),

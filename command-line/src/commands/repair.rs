@@ -10,11 +10,11 @@ use lifecycle_driver::pools::{PoolDriver, RepairOptions, Servers};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::service::parse_seconds;
-use crate::context::backend::BackendArgs;
+use crate::context::driver_selection::BackendArgs;
 use crate::input::documents::resolve_name_or_file;
 use crate::metrics;
-use crate::output::confirm;
 use crate::output::progress::{LogArgs, run_with_progress};
+use crate::output::prompt_for_confirmation;
 use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
@@ -38,7 +38,7 @@ pub(crate) struct RepairArguments {
     #[arg(long, conflicts_with_all = ["machine", "dry_run"])]
     watch: bool,
     /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
-    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_address)]
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address)]
     listen: Option<SocketAddr>,
     /// Only show which servers do not answer, and what comes next
     #[arg(long)]
@@ -53,12 +53,15 @@ pub(crate) struct RepairArguments {
 }
 
 /// Returns the machines of the machine pool document that owns `hostname`, or `None` if no document owns it.
-async fn find_targets_by_hostname(
+async fn find_pools_that_own_hostname(
     session: &Session,
     hostname: &str,
 ) -> Result<Option<Servers>, Error> {
     // A user who only has access to a cluster has no MAAS API key.
-    let Ok(maas) = session.servers().and_then(|servers| servers.maas()) else {
+    let Ok(maas) = session
+        .resolve_api_config()
+        .and_then(|servers| servers.maas_client())
+    else {
         return Ok(None);
     };
     match PoolDriver::new(maas).servers_around(hostname).await {
@@ -81,7 +84,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
     options.allowed = (allowed != Repair::new() || arguments.on_request).then_some(allowed);
     let found = match document {
         Some(_) => None,
-        None => find_targets_by_hostname(session, &name).await?,
+        None => find_pools_that_own_hostname(session, &name).await?,
     };
     let (servers, preview) = if let Some(servers) = found {
         options.machines.push(name);
@@ -93,7 +96,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
             servers.preview_repair(&options).await
         };
         let named =
-            session.with_resolved_driver(&arguments.backend, (&name, document), preview_repair);
+            session.resolve_driver_and_run(&arguments.backend, (&name, document), preview_repair);
         let (driver, preview) =
             named.await.map_err(|error| {
                 match (error.kind(), document) {
@@ -104,7 +107,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         }
             })?;
         if let Some(metrics) = session.metrics() {
-            metrics.track_machines(&driver, &name);
+            metrics.select_machines_to_count(&driver, &name);
         }
         (driver.servers(&name, document)?, preview)
     };
@@ -112,13 +115,13 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         return session.output.print_value(&preview.name, &preview);
     }
     if !options.watch {
-        log_lines!("{}", session.output.format_display(&preview).trim_end());
-        session.record_printed(&preview.warnings);
+        log_lines!("{}", session.output.format_as_text(&preview).trim_end());
+        session.mark_warnings_as_printed(&preview.warnings);
     }
     // Repairs that the policy allows need no confirmation; explicitly named machines do.
     if !options.machines.is_empty() && !arguments.yes {
         let names = options.machines.join(", ");
-        confirm(&format!(
+        prompt_for_confirmation(&format!(
             "Restart {names}, and cut the power if that does not help?"
         ))
         .await?;

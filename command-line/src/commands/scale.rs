@@ -8,7 +8,7 @@ use lifecycle_driver::document::write;
 use sdk_transport::Error;
 
 use crate::commands::apply::{ApplyArguments, apply_documents};
-use crate::context::backend::BackendArgs;
+use crate::context::driver_selection::BackendArgs;
 use crate::output::progress::LogArgs;
 use crate::session::{ExitReason, Session};
 
@@ -65,7 +65,7 @@ pub(crate) async fn run(session: &Session, arguments: ScaleArguments) -> Result<
             .with_hint("`palette-maas pools scale` is for machine pools")),
         driver => driver.describe(&name).await,
     };
-    let named = session.with_resolved_driver(&arguments.backend, (&name, None), describe);
+    let named = session.resolve_driver_and_run(&arguments.backend, (&name, None), describe);
     let (_, mut cluster) = named.await?;
     let pool = resize_pool(&mut cluster, pool.as_deref(), size)?;
     let documents = AnyDocument::parse_all(&write(&cluster)?, &name).into_iter();

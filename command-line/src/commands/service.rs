@@ -9,15 +9,15 @@ use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{Servers, ServiceOptions};
 use sdk_transport::Error;
 
-use crate::api::values::parse_duration;
-use crate::commands::pools::run_hook;
-use crate::context::backend::BackendArgs;
-use crate::context::targets::Targets;
+use crate::api::argument_values::parse_duration;
+use crate::commands::pools::run_shell_hook;
+use crate::context::driver_selection::BackendArgs;
+use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::resolve_name_or_file;
-use crate::input::plan_file::PlanFileArgs;
-use crate::output::confirm_plan;
+use crate::input::saved_plan::PlanFileArgs;
+use crate::output::document_results::is_human_readable_format;
 use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::results::is_human_readable;
+use crate::output::prompt_for_plan_approval;
 use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
@@ -33,7 +33,7 @@ pub(crate) struct ServiceArguments {
     #[arg(long, value_name = "SCRIPT")]
     test: Vec<String>,
     /// What a script takes, such as `firmware-r740.version=2.19`
-    #[arg(long, value_name = "SCRIPT.NAME=VALUE", requires = "test", value_parser = parse_script_parameter)]
+    #[arg(long, value_name = "SCRIPT.NAME=VALUE", requires = "test", value_parser = parse_test_script_parameter)]
     parameter: Vec<(String, String, String)>,
     /// Only the servers of this pool; as often as there are pools
     #[arg(long, value_name = "NAME")]
@@ -73,7 +73,7 @@ pub(crate) struct ServiceArguments {
     backend: BackendArgs,
 }
 
-fn parse_script_parameter(text: &str) -> Result<(String, String, String), String> {
+fn parse_test_script_parameter(text: &str) -> Result<(String, String, String), String> {
     let parts = text.split_once('=').and_then(|(name, value)| {
         let (script, name) = name.rsplit_once('.')?;
         Some((script.to_owned(), name.to_owned(), value.to_owned()))
@@ -90,12 +90,14 @@ impl ServiceArguments {
     /// Adds the `--shut-down` hook, if it was given.
     fn with_shutdown_hook(&self, servers: Servers) -> Servers {
         match self.shut_down.clone() {
-            Some(command) => servers.shut_down(move |machine| run_hook(command.clone(), machine)),
+            Some(command) => {
+                servers.shut_down(move |machine| run_shell_hook(command.clone(), machine))
+            }
             None => servers,
         }
     }
 
-    fn options(&self) -> ServiceOptions {
+    fn to_service_options(&self) -> ServiceOptions {
         let mut options = ServiceOptions::new().tests(self.test.clone());
         for (script, name, value) in &self.parameter {
             let values: &mut BTreeMap<_, _> = options.parameters.entry(script.clone()).or_default();
@@ -111,14 +113,14 @@ impl ServiceArguments {
 }
 
 /// Returns the endpoints and the Palette project for the heading and the prompt.
-async fn resolve_targets(
+async fn resolve_target_endpoints(
     session: &Session,
     backend: &BackendArgs,
     driver: &AnyDriver,
     name: &str,
-) -> Result<Targets, Error> {
-    let mut targets = Targets::default();
-    targets.add(session, backend, driver, None)?;
+) -> Result<TargetEndpoints, Error> {
+    let mut targets = TargetEndpoints::default();
+    targets.add_driver_endpoints(session, backend, driver, None)?;
     if let AnyDriver::Clusters(driver) = driver {
         // The API key may not be allowed to see the project.
         targets.add_project(driver.place_of(name).await.ok().flatten());
@@ -128,26 +130,26 @@ async fn resolve_targets(
 
 pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Result<(), ExitReason> {
     let (name, document) = resolve_name_or_file(&arguments.name)?;
-    let (backend, options) = (&arguments.backend, arguments.options());
+    let (backend, options) = (&arguments.backend, arguments.to_service_options());
     let document = document.as_ref();
     let preview = async |driver: &AnyDriver| {
         let servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
         servers.preview_service(&options).await
     };
     let (driver, preview) = session
-        .with_resolved_driver(backend, (&name, document), preview)
+        .resolve_driver_and_run(backend, (&name, document), preview)
         .await?;
-    let targets = resolve_targets(session, backend, &driver, &name).await?;
+    let targets = resolve_target_endpoints(session, backend, &driver, &name).await?;
     let mut servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
     if let Some(command) = arguments.before.clone() {
-        servers = servers.before_service(move |machine| run_hook(command.clone(), machine));
+        servers = servers.before_service(move |machine| run_shell_hook(command.clone(), machine));
     }
     if let Some(command) = arguments.after.clone() {
-        servers = servers.after_service(move |machine| run_hook(command.clone(), machine));
+        servers = servers.after_service(move |machine| run_shell_hook(command.clone(), machine));
     }
     if arguments.dry_run {
-        if is_human_readable(session) {
-            session.output.print_text(&targets.heading())?;
+        if is_human_readable_format(session) {
+            session.output.print_text(&targets.format_heading())?;
         }
         session.output.print_value(&preview.name, &preview)?;
         return match preview.feasible() {
@@ -155,16 +157,16 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
             false => Err(ExitReason::Exit(1)),
         };
     }
-    log!("{}", targets.heading());
-    if let Some(plans) = arguments.plan.read(&[&name])? {
+    log!("{}", targets.format_heading());
+    if let Some(plans) = arguments.plan.read_saved_plans(&[&name])? {
         let servers = plans.iter().fold(servers, Servers::agreed);
         let serviced = run_with_progress(session, servers.service(&options)).await?;
         return session.output.print_value(&serviced.name, &serviced);
     }
     let (mut preview, mut is_repeat) = (preview, false);
     loop {
-        let text = session.output.format_display(&preview);
-        session.record_printed(&preview.warnings);
+        let text = session.output.format_as_text(&preview);
+        session.mark_warnings_as_printed(&preview.warnings);
         log_lines!("{}", text.trim_end());
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
@@ -174,7 +176,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
         let agreed = agreement.fold(servers.clone(), Servers::agreed);
         if needs_confirmation {
             let question = format!("Service these servers {targets}?");
-            confirm_plan(&question, is_repeat).await?;
+            prompt_for_plan_approval(&question, is_repeat).await?;
         }
         match run_with_progress(session, agreed.service(&options)).await {
             Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {

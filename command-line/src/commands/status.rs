@@ -13,12 +13,14 @@ use serde_json::json;
 
 use crate::args::PoolsCommand;
 use crate::commands::{gateway, pools};
-use crate::context::backend::BackendArgs;
+use crate::context::driver_selection::BackendArgs;
 use crate::input::documents::resolve_name_or_file;
+use crate::output::document_results::is_human_readable_format;
 use crate::output::format::Format;
 use crate::output::node_table::NodeTable;
-use crate::output::results::is_human_readable;
-use crate::output::watch::{WatchLine, watch_events, watch_list};
+use crate::output::watch::{
+    WatchLine, print_events_until_stdout_closes, watch_list_until_stdout_closes,
+};
 use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
@@ -44,13 +46,16 @@ pub(crate) async fn run(session: &Session, arguments: StatusArguments) -> Result
             .as_ref()
             .is_some_and(|document| document.gateway().is_ok())
     {
-        return gateway::status(session, false).await;
+        return gateway::print_gateway_status(session, false).await;
     }
     let status = async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
     let named = (&*name, document.as_ref());
-    let (driver, snapshot) = session.with_resolved_driver(backend, named, status).await?;
+    let (driver, snapshot) = session
+        .resolve_driver_and_run(backend, named, status)
+        .await?;
     if arguments.watch {
-        return watch_events(session, driver.follow(&name, document.as_ref())).await;
+        return print_events_until_stdout_closes(session, driver.follow(&name, document.as_ref()))
+            .await;
     }
     let nodes = NodeTable::new(&driver, &name, &snapshot);
     match session.output.format {
@@ -58,7 +63,9 @@ pub(crate) async fn run(session: &Session, arguments: StatusArguments) -> Result
             let text = nodes.render(&session.output.output_args)?;
             session.output.print_text(&text)
         }
-        Some(format) if format.is_structured() => session.output.print_data(format, &snapshot),
+        Some(format) if format.includes_all_fields() => {
+            session.output.print_serialized(format, &snapshot)
+        }
         Some(_) => session.output.print_table(nodes.columns, nodes.rows),
     }
 }
@@ -99,16 +106,16 @@ async fn list_clusters(
     backend: &BackendArgs,
     watch: bool,
 ) -> Result<(), ExitReason> {
-    if backend.managed_by(None) == ManagedBy::ClusterApi {
+    if backend.select_backend(None) == ManagedBy::ClusterApi {
         let message = "with Cluster API `status` shows one cluster at a time";
         let hint = "`kubectl get clusters --all-namespaces` lists all of them";
         return Err(Error::invalid_input(message).with_hint(hint).into());
     }
-    let servers = session.servers()?;
+    let servers = session.resolve_api_config()?;
     if !servers.has_palette() && backend.through.is_none() {
         return pools::run(session, PoolsCommand::List { watch }).await;
     }
-    let palette = servers.palette()?;
+    let palette = servers.palette_client()?;
     let clusters = async || {
         let clusters = palette.clusters().list(&ClusterFilter::default());
         let clusters = clusters.collect_all().await?.complete()?;
@@ -122,10 +129,10 @@ async fn list_clusters(
                 .map(ClusterRow::to_watch_line)
                 .collect())
         };
-        return watch_list(session, palette.clock(), lines).await;
+        return watch_list_until_stdout_closes(session, palette.clock(), lines).await;
     }
     let rows: Vec<ClusterRow> = clusters().await?;
-    if rows.is_empty() && is_human_readable(session) {
+    if rows.is_empty() && is_human_readable_format(session) {
         log!("There are no clusters.");
         return Ok(());
     }

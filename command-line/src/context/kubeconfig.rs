@@ -4,12 +4,12 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::context::servers::non_empty_var;
+use crate::context::api_clients::non_empty_env_var;
 
 /// Reads the file at `path`, or the default files. Unreadable files are skipped, because connecting reports the error.
-pub(crate) fn read(path: Option<&Path>) -> Vec<Value> {
+pub(crate) fn read_kubeconfig_files(path: Option<&Path>) -> Vec<Value> {
     let default_path = || Some(std::env::home_dir()?.join(".kube").join("config"));
-    let files: Vec<_> = match (path, non_empty_var("KUBECONFIG")) {
+    let files: Vec<_> = match (path, non_empty_env_var("KUBECONFIG")) {
         (Some(file), _) => vec![file.to_owned()],
         (None, Some(files)) => std::env::split_paths(&files).collect(),
         (None, None) => default_path().into_iter().collect(),
@@ -23,18 +23,18 @@ pub(crate) fn read(path: Option<&Path>) -> Vec<Value> {
 }
 
 /// Returns the API server URL of a context, or of the current context.
-pub(crate) fn server_address(files: &[Value], context: Option<&str>) -> Option<String> {
+pub(crate) fn api_server_url(files: &[Value], context: Option<&str>) -> Option<String> {
     let current = || {
         files
             .iter()
             .find_map(|file| file["current-context"].as_str())
     };
-    let context = find_entry(files, "context", context.or_else(current)?)?;
-    let cluster = find_entry(files, "cluster", context["cluster"].as_str()?)?;
+    let context = find_named_entry(files, "context", context.or_else(current)?)?;
+    let cluster = find_named_entry(files, "cluster", context["cluster"].as_str()?)?;
     Some(cluster["server"].as_str()?.to_owned())
 }
 
-fn find_entry<'a>(files: &'a [Value], kind: &str, name: &str) -> Option<&'a Value> {
+fn find_named_entry<'a>(files: &'a [Value], kind: &str, name: &str) -> Option<&'a Value> {
     let lists = files
         .iter()
         .filter_map(|file| file[format!("{kind}s")].as_array());
@@ -60,12 +60,12 @@ mod tests {
                 ],
             }),
         ];
-        assert_eq!(server_address(&files, None).unwrap(), "https://one:6443");
+        assert_eq!(api_server_url(&files, None).unwrap(), "https://one:6443");
         assert_eq!(
-            server_address(&files, Some("other")).unwrap(),
+            api_server_url(&files, Some("other")).unwrap(),
             "https://two:6443"
         );
-        assert_eq!(server_address(&files, Some("none")), None);
-        assert_eq!(server_address(&[], None), None);
+        assert_eq!(api_server_url(&files, Some("none")), None);
+        assert_eq!(api_server_url(&[], None), None);
     }
 }

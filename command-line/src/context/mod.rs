@@ -1,7 +1,7 @@
 //! The environment of a command: API endpoints, credentials and the back end.
 
-pub(crate) mod backend;
+pub(crate) mod api_clients;
+pub(crate) mod driver_selection;
 pub(crate) mod kubeconfig;
 pub(crate) mod profiles;
-pub(crate) mod servers;
-pub(crate) mod targets;
+pub(crate) mod target_endpoints;

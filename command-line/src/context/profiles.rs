@@ -11,7 +11,7 @@ use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 use serde_json::{Map, Value, json};
 
-use crate::context::servers::{VARIABLES, non_empty_var};
+use crate::context::api_clients::{VARIABLES, non_empty_env_var};
 
 /// The profile that is used without `--profile`.
 pub(crate) const DEFAULT: &str = "default";
@@ -43,7 +43,7 @@ impl Profiles {
                 return Err(Error::invalid_input(message));
             }
         };
-        check_version(&file.display().to_string(), &entries)?;
+        reject_newer_format_version(&file.display().to_string(), &entries)?;
         Ok(Self { file, entries })
     }
 
@@ -58,7 +58,7 @@ impl Profiles {
             return Ok(None);
         };
         let location = format!("the profile `{name}` in {}", self.file.display());
-        check_version(&location, entry)?;
+        reject_newer_format_version(&location, entry)?;
         let known = entry
             .iter()
             .filter(|(name, _)| VARIABLES.contains(&&***name));
@@ -73,7 +73,7 @@ impl Profiles {
     }
 
     /// Returns the variables of a profile, and fails if it does not exist.
-    pub(crate) fn require(&self, name: &str) -> Result<Variables, Error> {
+    pub(crate) fn get_or_error(&self, name: &str) -> Result<Variables, Error> {
         self.get(name)?
             .ok_or_else(|| self.unknown_profile_error(name))
     }
@@ -90,7 +90,7 @@ impl Profiles {
 
     /// Stores a profile, or deletes it for `None`, and returns the updated profiles. A file lock serializes concurrent
     /// updates.
-    pub(crate) fn update(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
+    pub(crate) fn save_or_delete(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
         let file = profiles_path()?;
         let write_error = |error: std::io::Error| {
             Error::invalid_input(format!("cannot write {}: {error}", file.display()))
@@ -116,13 +116,13 @@ impl Profiles {
         Ok(profiles)
     }
 
-    pub(crate) fn file(&self) -> &Path {
+    pub(crate) fn file_path(&self) -> &Path {
         &self.file
     }
 }
 
 /// Rejects data in a newer format. Data without a version has version 1.
-fn check_version(location: &str, fields: &Map<String, Value>) -> Result<(), Error> {
+fn reject_newer_format_version(location: &str, fields: &Map<String, Value>) -> Result<(), Error> {
     let version = match fields.get("version") {
         Some(Value::Number(number)) => number.to_string(),
         Some(Value::String(text)) => text.clone(),
@@ -139,7 +139,7 @@ fn check_version(location: &str, fields: &Map<String, Value>) -> Result<(), Erro
 }
 
 fn profiles_path() -> Result<PathBuf, Error> {
-    let folder = non_empty_var("XDG_CONFIG_HOME")
+    let folder = non_empty_env_var("XDG_CONFIG_HOME")
         .map(PathBuf::from)
         .or_else(|| Some(std::env::home_dir()?.join(".config")));
     let folder = folder.ok_or_else(|| {

@@ -12,7 +12,7 @@ use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use serde_json::json;
 
-use crate::input::plan_file::is_saved_plan;
+use crate::input::saved_plan::is_saved_plan;
 
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
@@ -40,7 +40,7 @@ impl DocumentArgs {
     ///
     /// # Errors
     /// One error that lists the problems of all documents.
-    pub(crate) fn read(&self) -> Result<Vec<AnyDocument>, Error> {
+    pub(crate) fn read_documents(&self) -> Result<Vec<AnyDocument>, Error> {
         let paths = [&*self.file, &*self.filename_args.filename].concat();
         read_documents(&paths, self.filename_args.recursive)
     }
@@ -53,7 +53,7 @@ pub(crate) fn read_documents(
 ) -> Result<Vec<AnyDocument>, Error> {
     let (mut documents, mut errors) = (Vec::new(), Vec::new());
     for path in paths {
-        match read_path(path, recursive) {
+        match read_documents_at_path(path, recursive) {
             Ok(read) => read.into_iter().for_each(|read| match read {
                 Ok(document) => documents.push(document),
                 Err(error) => errors.push(error),
@@ -66,7 +66,7 @@ pub(crate) fn read_documents(
     }
     check_unique_names(&documents)?;
     for document in &documents {
-        log_problems(&document.file, document.warnings.iter().cloned());
+        log_validation_problems(&document.file, document.warnings.iter().cloned());
     }
     documents.sort_by_key(|document| match document.described {
         Described::Gateway(_) => 0,
@@ -78,9 +78,9 @@ pub(crate) fn read_documents(
 
 type ParsedDocuments = Vec<Result<AnyDocument, Error>>;
 
-fn read_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
+fn read_documents_at_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
     if !path.is_dir() {
-        let (text, file) = read_text(path)?;
+        let (text, file) = read_file_or_stdin(path)?;
         if is_kubernetes_manifest(&text) {
             let message = format!("{file} holds objects of Kubernetes, no document");
             return Err(Error::invalid_input(message)
@@ -96,7 +96,7 @@ fn read_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
     }
     let mut documents = Vec::new();
     for file in list_document_files(path, recursive)? {
-        let (text, file) = read_text(&file)?;
+        let (text, file) = read_file_or_stdin(&file)?;
         // Add-ons, saved plans and user data are often stored next to the documents.
         if is_kubernetes_manifest(&text)
             || is_saved_plan(&text)
@@ -230,7 +230,7 @@ pub(crate) fn is_resource_name(name: &str) -> bool {
 }
 
 /// Reads a file, or standard input for `-`. Returns the text and a file name for messages.
-pub(crate) fn read_text(path: &Path) -> Result<(String, String), Error> {
+pub(crate) fn read_file_or_stdin(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
     let (file, read) = if file == "-" {
         let read = read_stream(std::io::stdin(), MAX_FILE_BYTES);
@@ -255,7 +255,7 @@ pub(crate) fn read_text(path: &Path) -> Result<(String, String), Error> {
     Ok((decode(&bytes, &file)?, file))
 }
 
-pub(crate) fn log_problems(file: &str, problems: impl Iterator<Item = Problem>) {
+pub(crate) fn log_validation_problems(file: &str, problems: impl Iterator<Item = Problem>) {
     for problem in problems {
         let line = problem
             .position

@@ -15,7 +15,7 @@ const SEPARATORS: [char; 3] = ['=', ':', ' '];
 static ARGUMENT_SECRETS: LazyLock<Redactor> = LazyLock::new(Redactor::new);
 
 /// Remembers the secrets among the arguments. A misplaced argument can end up in any error, including a server's.
-pub(crate) fn remember(arguments: &[OsString]) {
+pub(crate) fn register_secrets_for_masking(arguments: &[OsString]) {
     let arguments: Vec<&str> = arguments
         .iter()
         .filter_map(|argument| argument.to_str())
@@ -26,16 +26,16 @@ pub(crate) fn remember(arguments: &[OsString]) {
 }
 
 /// Masks the remembered secrets in a message.
-pub(crate) fn mask(message: &str) -> String {
+pub(crate) fn mask_registered_secrets(message: &str) -> String {
     ARGUMENT_SECRETS.clean(message).into_owned()
 }
 
 /// Returns the part of a rejected argument that an error can repeat: everything up to the first separator.
-pub(crate) fn mask_rejected(argument: &str) -> String {
+pub(crate) fn mask_rejected_argument(argument: &str) -> String {
     let is_separator =
         |character: char| SEPARATORS.contains(&character) || character.is_whitespace();
     match argument.split_inclusive(is_separator).next() {
-        Some(name) if name.len() < argument.len() && !is_small_number(argument, name) => {
+        Some(name) if name.len() < argument.len() && !has_small_integer_value(argument, name) => {
             format!("{name}{MASK}")
         }
         _ => argument.to_owned(),
@@ -43,12 +43,12 @@ pub(crate) fn mask_rejected(argument: &str) -> String {
 }
 
 /// Returns whether the argument is a setting such as `mtu=9000`. `name` is its start, including the separator.
-fn is_small_number(argument: &str, name: &str) -> bool {
-    argument[name.len()..].parse::<u16>().is_ok() && inline_secret(argument).is_none()
+fn has_small_integer_value(argument: &str, name: &str) -> bool {
+    argument[name.len()..].parse::<u16>().is_ok() && find_secret_in_key_value(argument).is_none()
 }
 
 /// Returns the text of a usage error, without the values of arguments that clap could not place.
-pub(crate) fn usage_error(error: &clap::Error) -> String {
+pub(crate) fn format_masked_usage_error(error: &clap::Error) -> String {
     let context = |kind| match error.get(kind) {
         Some(ContextValue::String(text)) => text.as_str(),
         _ => "",
@@ -57,11 +57,11 @@ pub(crate) fn usage_error(error: &clap::Error) -> String {
     let (typed, shown) = match error.kind() {
         ErrorKind::UnknownArgument => {
             let typed = context(ContextKind::InvalidArg);
-            (typed, mask_rejected(typed))
+            (typed, mask_rejected_argument(typed))
         }
         ErrorKind::InvalidSubcommand => {
             let typed = context(ContextKind::InvalidSubcommand);
-            (typed, mask_rejected(typed))
+            (typed, mask_rejected_argument(typed))
         }
         ErrorKind::ValueValidation if is_parameter => {
             (context(ContextKind::InvalidValue), MASK.to_owned())
@@ -76,22 +76,22 @@ pub(crate) fn usage_error(error: &clap::Error) -> String {
 fn find_secrets<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     let inline = arguments
         .iter()
-        .filter_map(|argument| inline_secret(argument));
+        .filter_map(|argument| find_secret_in_key_value(argument));
     let separate = arguments
         .windows(2)
-        .filter(|pair| expects_secret(pair[0]) && !pair[1].starts_with("--"));
+        .filter(|pair| next_argument_is_secret(pair[0]) && !pair[1].starts_with("--"));
     let secrets = inline.chain(separate.map(|pair| pair[1]));
     // Errors must be able to name the variable or file that holds a secret.
     let is_reference = |value: &str| {
         value.starts_with("env:")
             || value.starts_with('@')
-            || file_arguments::reject_file_name(value).is_err()
+            || file_arguments::reject_file_name_without_at_sign(value).is_err()
     };
     secrets.filter(|value| !is_reference(value)).collect()
 }
 
 /// Finds the value in `power_pass:VALUE`, or in `--power-parameters=power_pass=VALUE`.
-fn inline_secret(argument: &str) -> Option<&str> {
+fn find_secret_in_key_value(argument: &str) -> Option<&str> {
     let (name, value) = argument.split_once(SEPARATORS)?;
     if is_secret_name(name) {
         return Some(value.trim_start());
@@ -101,7 +101,7 @@ fn inline_secret(argument: &str) -> Option<&str> {
 }
 
 /// Returns whether the next argument is a secret, as after `--password` or `power_pass:`.
-fn expects_secret(argument: &str) -> bool {
+fn next_argument_is_secret(argument: &str) -> bool {
     let name = argument.trim_end_matches(SEPARATORS);
     let name = name.rsplit('=').next().unwrap_or(name);
     // A word such as `api-key` is a command.
@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn secrets_are_found_however_they_are_mistyped() {
+    fn secrets_are_detected_in_malformed_arguments() {
         for arguments in [
             &["power_pass:hunter2"][..],
             &["power_pass: hunter2"],

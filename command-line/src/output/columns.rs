@@ -5,7 +5,7 @@
 use sdk_transport::Error;
 use sdk_transport::definition::{Record, Type};
 
-use crate::output::jsonpath::{FieldPath, unquoted_chars};
+use crate::output::jsonpath::{FieldPath, chars_outside_quotes};
 
 const MAAS_COLUMNS: &[(&str, &str)] = &[
     (
@@ -453,8 +453,11 @@ impl Column {
 }
 
 /// Parses a specification such as `NAME:.hostname,MAC:.interface_set[*].mac_address`.
-pub(crate) fn parse(text: &str) -> Result<Vec<Column>, Error> {
-    split_columns(text).into_iter().map(parse_column).collect()
+pub(crate) fn parse_column_specs(text: &str) -> Result<Vec<Column>, Error> {
+    split_column_specs(text)
+        .into_iter()
+        .map(parse_column)
+        .collect()
 }
 
 fn parse_column(text: &str) -> Result<Column, Error> {
@@ -468,7 +471,7 @@ fn parse_column(text: &str) -> Result<Column, Error> {
         Some((text, "mib")) => (text, Some(Unit::Mebibytes)),
         _ => (text, None),
     };
-    let (title, path) = split_title(text);
+    let (title, path) = split_title_and_path(text);
     Ok(Column {
         title,
         path: FieldPath::parse(path)?,
@@ -478,7 +481,7 @@ fn parse_column(text: &str) -> Result<Column, Error> {
 }
 
 /// Splits `NAME:.hostname` into title and path. The default title is the last field of the path.
-pub(crate) fn split_title(text: &str) -> (String, &str) {
+pub(crate) fn split_title_and_path(text: &str) -> (String, &str) {
     let pair = text
         .split_once(':')
         .filter(|(title, _)| !title.contains(['.', '[', '{']));
@@ -492,9 +495,9 @@ pub(crate) fn split_title(text: &str) -> (String, &str) {
 }
 
 /// Splits at the commas that are outside brackets and quotes.
-pub(crate) fn split_columns(text: &str) -> Vec<&str> {
+pub(crate) fn split_column_specs(text: &str) -> Vec<&str> {
     let (mut parts, mut begin, mut depth) = (Vec::new(), 0, 0);
-    for (at, character) in unquoted_chars(text) {
+    for (at, character) in chars_outside_quotes(text) {
         match character {
             '[' | '{' => depth += 1,
             ']' | '}' => depth -= 1,
@@ -513,8 +516,8 @@ pub(crate) fn split_columns(text: &str) -> Vec<&str> {
 pub(crate) fn default_columns(kind: &Type) -> Result<Vec<Column>, Error> {
     match kind.required().0 {
         Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => default_columns(inner),
-        Type::Record(record) => match column_spec(record()) {
-            Some(columns) => parse(columns),
+        Type::Record(record) => match default_column_spec(record()) {
+            Some(columns) => parse_column_specs(columns),
             None => record()
                 .fields
                 .iter()
@@ -527,19 +530,19 @@ pub(crate) fn default_columns(kind: &Type) -> Result<Vec<Column>, Error> {
 }
 
 pub(crate) fn has_default_columns(kind: &Type) -> bool {
-    matches!(kind.required().0, Type::Record(record) if column_spec(record()).is_some())
+    matches!(kind.required().0, Type::Record(record) if default_column_spec(record()).is_some())
 }
 
 /// Whether the first default column is `NAME`, so that the name identifies an object.
 pub(crate) fn has_name_column(kind: &Type) -> bool {
     let columns = match kind.required().0 {
-        Type::Record(record) => column_spec(record()),
+        Type::Record(record) => default_column_spec(record()),
         _ => None,
     };
     columns.is_some_and(|columns| columns.starts_with("NAME"))
 }
 
-fn column_spec(record: &Record) -> Option<&'static str> {
+fn default_column_spec(record: &Record) -> Option<&'static str> {
     let lists = if record.module.starts_with("maas_client") {
         MAAS_COLUMNS
     } else {
@@ -572,9 +575,12 @@ mod tests {
                 continue;
             };
             let name = record().name;
-            assert!(column_spec(record()).is_some(), "{name} has no columns");
+            assert!(
+                default_column_spec(record()).is_some(),
+                "{name} has no columns"
+            );
             for column in default_columns(answer).unwrap() {
-                let path = column.path.clone().resolve(element);
+                let path = column.path.clone().validate_against_type(element);
                 let exists = path.is_ok_and(|path| path == column.path);
                 assert!(exists, "{name}: {}", column.title);
             }
@@ -593,7 +599,8 @@ mod tests {
 
     #[test]
     fn column_titles_are_explicit_or_derived_from_the_path() {
-        let columns = parse("A:.x[?(@.y==\"a,b\")].z,hostname,.zone.name,B:.q").unwrap();
+        let columns =
+            parse_column_specs("A:.x[?(@.y==\"a,b\")].z,hostname,.zone.name,B:.q").unwrap();
         let titles: Vec<&str> = columns.iter().map(|column| &*column.title).collect();
         assert_eq!(titles, ["A", "HOSTNAME", "NAME", "B"]);
         assert!(columns[0].has_title("a") && !columns[0].is_wide);

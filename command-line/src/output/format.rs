@@ -26,7 +26,7 @@ pub(crate) enum Format {
 
 impl Format {
     /// Whether the format contains all fields and not selected columns.
-    pub(crate) fn is_structured(self) -> bool {
+    pub(crate) fn includes_all_fields(self) -> bool {
         matches!(self, Self::Json | Self::Yaml | Self::Html)
     }
 }

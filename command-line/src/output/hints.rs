@@ -28,16 +28,16 @@ pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) 
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
         Suggestion::Call { resource, method } => {
             let accessor = resource.as_deref().and_then(|resource| resource.split('(').next());
-            call_command(accessor, method)?
+            cli_command_for_sdk_method(accessor, method)?
         }
-        Suggestion::ClusterCall(method) => call_command(Some("cluster"), method)?,
-        Suggestion::Method(method) => call_command(None, method)?,
-        Suggestion::GetRequest(path) => format!("`{}`", request_command("GET", |template| template == *path)?),
+        Suggestion::ClusterCall(method) => cli_command_for_sdk_method(Some("cluster"), method)?,
+        Suggestion::Method(method) => cli_command_for_sdk_method(None, method)?,
+        Suggestion::GetRequest(path) => format!("`{}`", cli_command_for_http_request("GET", |template| template == *path)?),
         Suggestion::DeleteRequest { collection, uid } => {
             let is_member = |template: &str| {
                 template.rsplit_once('/').is_some_and(|(parent, last)| parent == *collection && last.starts_with('{'))
             };
-            format!("`{} {uid}`", request_command("DELETE", is_member)?)
+            format!("`{} {uid}`", cli_command_for_http_request("DELETE", is_member)?)
         }
         Suggestion::MaasCommand { resource: "dnsresource", action } => format!("palette-maas maas dns-resources {action}"),
         Suggestion::MaasCommand { resource, action } => format!("palette-maas maas {resource} {action}"),
@@ -46,20 +46,24 @@ pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) 
 }
 
 /// Returns the command for a client's method, in backticks. MAAS is searched before Palette.
-fn call_command(accessor: Option<&str>, method: &str) -> Option<String> {
+fn cli_command_for_sdk_method(accessor: Option<&str>, method: &str) -> Option<String> {
     let is_match = |call: &Definition, _: &str, resource: &str| {
         call.function == method && accessor.is_none_or(|accessor| accessor == resource)
     };
-    let maas =
-        find_command_path::<Maas>(is_match).map(|path| format!("`palette-maas maas {path}`"));
+    let maas = find_matching_subcommand::<Maas>(is_match)
+        .map(|path| format!("`palette-maas maas {path}`"));
     maas.or_else(|| {
-        find_command_path::<Palette>(is_match).map(|path| format!("`palette-maas palette {path}`"))
+        find_matching_subcommand::<Palette>(is_match)
+            .map(|path| format!("`palette-maas palette {path}`"))
     })
 }
 
 /// Returns the command that sends a request to the Palette API.
-fn request_command(method: &str, matches_path: impl Fn(&str) -> bool) -> Option<String> {
-    let path = find_command_path::<Palette>(|call, _, _| {
+fn cli_command_for_http_request(
+    method: &str,
+    matches_path: impl Fn(&str) -> bool,
+) -> Option<String> {
+    let path = find_matching_subcommand::<Palette>(|call, _, _| {
         let operation = call.operation.as_ref();
         operation
             .is_some_and(|operation| operation.method == method && matches_path(operation.path))
@@ -68,15 +72,15 @@ fn request_command(method: &str, matches_path: impl Fn(&str) -> bool) -> Option<
 }
 
 /// Rewrites the rustdoc of a call as help text. `client` is `maas` or `palette`, and names in `options` become flags.
-pub(crate) fn render_help<A: Api>(client: &str, text: &str, options: &[&str]) -> String {
+pub(crate) fn rustdoc_to_help_text<A: Api>(client: &str, text: &str, options: &[&str]) -> String {
     let text = text.replace("`None`", "nothing");
     let parts = text.split('`').enumerate().map(|(index, part)| {
         let is_code = index % 2 == 1;
         match part {
             part if !is_code => part.to_owned(),
             part if options.contains(&part) => format!("--{}", part.replace('_', "-")),
-            part => translate_rust_path::<A>(client, part)
-                .or_else(|| resource_command::<A>(client, part))
+            part => rust_path_to_cli_syntax::<A>(client, part)
+                .or_else(|| cli_command_for_sdk_class::<A>(client, part))
                 .unwrap_or_else(|| part.to_owned()),
         }
     });
@@ -85,7 +89,7 @@ pub(crate) fn render_help<A: Api>(client: &str, text: &str, options: &[&str]) ->
 
 /// Translates a Rust path. `MachineHandle::deploy`, `machines.list()` and `block_devices().set_boot_disk()` become
 /// commands, `MachineFilter::agent_name` becomes an option, and `LinkMode::Static` becomes a value.
-fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
+fn rust_path_to_cli_syntax<A: Api>(client: &str, code: &str) -> Option<String> {
     let full_command = |place: String| format!("palette-maas {client} {place}");
     if let Some((class, name)) = code.trim_end_matches("()").split_once("::") {
         let is_name = |text: &str| {
@@ -95,15 +99,17 @@ fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
         if !is_name(class) || !is_name(name) {
             return None;
         }
-        return find_command_path::<A>(|call, known, _| call.function == name && known == class)
-            .map(full_command)
-            .or_else(|| match name.starts_with(char::is_uppercase) {
-                true => Some(split_camel_case(name).join("-")),
-                false if class.ends_with("Filter") || class.ends_with("Options") => {
-                    Some(format!("--{}", name.replace('_', "-")))
-                }
-                false => None,
-            });
+        return find_matching_subcommand::<A>(|call, known, _| {
+            call.function == name && known == class
+        })
+        .map(full_command)
+        .or_else(|| match name.starts_with(char::is_uppercase) {
+            true => Some(split_camel_case(name).join("-")),
+            false if class.ends_with("Filter") || class.ends_with("Options") => {
+                Some(format!("--{}", name.replace('_', "-")))
+            }
+            false => None,
+        });
     }
     if let Some(code) = code.strip_suffix("()") {
         let (resource, name) = match code.rsplit_once('.') {
@@ -112,7 +118,7 @@ fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
         };
         let matches_resource =
             |accessor: &str| resource.is_none_or(|resource| resource == accessor);
-        return find_command_path::<A>(|call, _, accessor| {
+        return find_matching_subcommand::<A>(|call, _, accessor| {
             call.function == name && matches_resource(accessor)
         })
         .map(full_command);
@@ -121,14 +127,14 @@ fn translate_rust_path<A: Api>(client: &str, code: &str) -> Option<String> {
 }
 
 /// Returns the command group for an SDK class such as `Interfaces`.
-fn resource_command<A: Api>(client: &str, class: &str) -> Option<String> {
+fn cli_command_for_sdk_class<A: Api>(client: &str, class: &str) -> Option<String> {
     let block = A::BLOCKS.iter().find(|block| block.class == class)?;
     let accessor = block.accessor?.replace('_', "-");
     Some(format!("palette-maas {client} {accessor}"))
 }
 
 /// Returns `RESOURCE CALL` for the first public call whose definition, class and resource match.
-fn find_command_path<A: Api>(
+fn find_matching_subcommand<A: Api>(
     matches_call: impl Fn(&Definition, &str, &str) -> bool,
 ) -> Option<String> {
     A::BLOCKS.iter().find_map(|block| {
@@ -166,7 +172,7 @@ mod tests {
     use crate::api::{self, ApiCall};
     use crate::args::Arguments;
 
-    fn code_spans(text: &str) -> impl Iterator<Item = &str> {
+    fn markdown_code_spans(text: &str) -> impl Iterator<Item = &str> {
         text.split('`').skip(1).step_by(2)
     }
 
@@ -187,7 +193,7 @@ mod tests {
             || code.starts_with("GET /")
     }
 
-    fn is_valid_command(command: &str) -> bool {
+    fn is_valid_cli_command(command: &str) -> bool {
         let words = command.split_whitespace().enumerate();
         // A placeholder can stand for a value, but not for the name of a command.
         let is_end = |(place, word): &(usize, &str)| {
@@ -200,15 +206,19 @@ mod tests {
         read.is_err_and(|error| error.kind() == ErrorKind::DisplayHelp)
     }
 
-    fn collect_invalid_references(place: &str, text: &str, invalid: &mut BTreeMap<String, String>) {
+    fn collect_rust_names_and_unknown_commands(
+        place: &str,
+        text: &str,
+        invalid: &mut BTreeMap<String, String>,
+    ) {
         let commands = text
             .split([':', '\n'])
             .map(str::trim)
             .filter(|text| text.starts_with("palette-maas "));
-        for code in code_spans(text).chain(commands) {
+        for code in markdown_code_spans(text).chain(commands) {
             let is_command = code.starts_with("palette-maas ");
             if !invalid.contains_key(code)
-                && (is_rust_identifier(code) || is_command && !is_valid_command(code))
+                && (is_rust_identifier(code) || is_command && !is_valid_cli_command(code))
             {
                 invalid.insert(code.to_owned(), place.to_owned());
             }
@@ -217,7 +227,7 @@ mod tests {
 
     #[test]
     fn help_refers_only_to_valid_commands() {
-        fn check_help(command: &Command, invalid: &mut BTreeMap<String, String>) {
+        fn collect_help_text_problems(command: &Command, invalid: &mut BTreeMap<String, String>) {
             let arguments = command.get_arguments();
             let help = arguments.filter_map(|argument| argument.get_help());
             for text in help
@@ -225,32 +235,32 @@ mod tests {
                 .chain(command.get_after_help())
             {
                 let text = text.to_string();
-                collect_invalid_references(command.get_name(), &text, invalid);
+                collect_rust_names_and_unknown_commands(command.get_name(), &text, invalid);
                 if text.ends_with("e.g") || text.contains("](") {
                     invalid.insert(text, command.get_name().to_owned());
                 }
             }
             for inner in command.get_subcommands() {
-                check_help(inner, invalid);
+                collect_help_text_problems(inner, invalid);
             }
         }
         let mut invalid = BTreeMap::new();
         for command in [
             Arguments::command(),
-            api::build_command::<maas_client::Client>("maas"),
-            api::build_command::<palette_client::Client>("palette"),
+            api::build_api_command_tree::<maas_client::Client>("maas"),
+            api::build_api_command_tree::<palette_client::Client>("palette"),
         ] {
-            check_help(&command, &mut invalid);
+            collect_help_text_problems(&command, &mut invalid);
         }
         assert!(invalid.is_empty(), "{invalid:#?}");
     }
 
-    fn render(suggestion: &Suggestion) -> Option<String> {
+    fn render_test_suggestion(suggestion: &Suggestion) -> Option<String> {
         render_suggestion(suggestion, &["agent_name", "owner"])
     }
 
     #[test]
-    fn suggested_calls_and_requests_become_valid_commands() {
+    fn suggested_sdk_calls_are_rendered_as_valid_cli_commands() {
         for (suggestion, expected) in [
             (Suggestion::LogIn, "login"),
             (Suggestion::Update, "apply"),
@@ -319,15 +329,15 @@ mod tests {
                 "maas machine release abc",
             ),
         ] {
-            let text = render(&suggestion).unwrap_or_default();
+            let text = render_test_suggestion(&suggestion).unwrap_or_default();
             let command = text.trim_matches('`');
             assert_eq!(command, format!("palette-maas {expected}"));
-            assert!(is_valid_command(command), "{command}");
+            assert!(is_valid_cli_command(command), "{command}");
         }
     }
 
     #[test]
-    fn suggested_driver_options_become_existing_flags() {
+    fn suggested_driver_options_are_rendered_as_existing_flags() {
         let root = Arguments::command();
         for (command, option) in [
             ("apply", "approve_repave"),
@@ -340,26 +350,29 @@ mod tests {
             let arguments = root.find_subcommand(command).unwrap().get_arguments();
             let mut flags =
                 arguments.filter_map(|argument| Some(format!("`--{}`", argument.get_long()?)));
-            let rendered = render(&Suggestion::Option(option)).unwrap();
+            let rendered = render_test_suggestion(&Suggestion::Option(option)).unwrap();
             assert!(flags.any(|flag| flag == rendered), "{rendered}");
         }
     }
 
     #[test]
-    fn argument_becomes_a_flag_only_if_the_running_command_has_it() {
+    fn hint_names_a_flag_only_if_the_running_command_accepts_it() {
         assert_eq!(
-            render(&Suggestion::argument("agent_name")).unwrap(),
+            render_test_suggestion(&Suggestion::argument("agent_name")).unwrap(),
             "`--agent-name`"
         );
-        assert_eq!(render(&Suggestion::argument("keep_disks")), None);
+        assert_eq!(
+            render_test_suggestion(&Suggestion::argument("keep_disks")),
+            None
+        );
     }
 
     #[test]
-    fn quoted_text_is_printed_unchanged_next_to_a_suggestion() {
+    fn rendering_a_hint_does_not_rewrite_quoted_user_text() {
         let quoted =
             "`power_cycle`, `max_lost`, `None`, `log_in()`, the same call, DELETE /v1/overlords/u1";
         let error = Error::invalid_input(quoted).with_hint(message!["repeat ", Suggestion::Retry]);
-        let (text, hint) = sync_scope(render, || (error.to_string(), error.hint()));
+        let (text, hint) = sync_scope(render_test_suggestion, || (error.to_string(), error.hint()));
         assert_eq!(
             text,
             format!("INVALID_INPUT: {quoted}; repeat the same command")

@@ -91,7 +91,7 @@ impl Timeline {
         }
     }
 
-    fn node_entry(&mut self, pool: &str, name: &str) -> &mut Node {
+    fn get_or_insert_node(&mut self, pool: &str, name: &str) -> &mut Node {
         let index = self
             .nodes
             .iter()
@@ -127,14 +127,16 @@ impl Timeline {
                 };
                 match &action.verb {
                     Verb::Deploy { .. } => {
-                        let node = timeline.node_entry(pool, name);
+                        let node = timeline.get_or_insert_node(pool, name);
                         node.set_phase(now, Some(Phase::Provisioning));
                         node.set_phase(next, Some(Phase::Ready));
                     }
                     Verb::Drain { .. } => timeline
-                        .node_entry(pool, name)
+                        .get_or_insert_node(pool, name)
                         .set_phase(now, Some(Phase::Draining)),
-                    Verb::Release { .. } => timeline.node_entry(pool, name).set_phase(next, None),
+                    Verb::Release { .. } => timeline
+                        .get_or_insert_node(pool, name)
+                        .set_phase(next, None),
                     _ => {}
                 }
             }
@@ -172,7 +174,9 @@ impl Timeline {
                         _ if *ready => Some(Phase::Ready),
                         _ => Some(Phase::Provisioning),
                     };
-                    timeline.node_entry(pool, node).set_phase(now, phase);
+                    timeline
+                        .get_or_insert_node(pool, node)
+                        .set_phase(now, phase);
                 }
                 EventKind::Progress { .. } => {}
                 kind => timeline.steps.push((now, kind.to_string())),
@@ -182,7 +186,7 @@ impl Timeline {
     }
 
     /// Returns the number of ready nodes at each phase change.
-    fn ready_counts(&self) -> Vec<(f64, usize)> {
+    fn ready_node_counts_over_time(&self) -> Vec<(f64, usize)> {
         let is_ready = |node: &Node, at: f64| {
             let phase = node.phases.iter().rfind(|(since, _)| *since <= at);
             phase.is_some_and(|(_, phase)| *phase == Some(Phase::Ready))
@@ -221,10 +225,10 @@ impl Timeline {
                 "<line class=\"grid\" x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"10\" y2=\"{bottom:.0}\"/>\
                  <text x=\"{x:.1}\" y=\"{:.0}\" text-anchor=\"{anchor}\">{}</text>",
                 height - 4.0,
-                format_offset(at)
+                format_elapsed_time(at)
             );
         }
-        let ready = self.ready_counts();
+        let ready = self.ready_node_counts_over_time();
         let most = ready.iter().map(|(_, count)| *count).max().unwrap_or(0);
         let y = |count: usize| 10.0 + GRAPH * (1.0 - count as f64 / most.max(1) as f64);
         let mut path = format!("M{:.1} {:.1}", x(0.0), y(0));
@@ -260,8 +264,8 @@ impl Timeline {
                     "<rect class=\"{phase}\" x=\"{from:.1}\" y=\"{y:.0}\" width=\"{:.1}\" height=\"15\" rx=\"2\">\
                      <title>{name}: {phase} from {} to {}</title></rect>",
                     (to - from).max(1.0),
-                    format_offset(*since),
-                    format_offset(until)
+                    format_elapsed_time(*since),
+                    format_elapsed_time(until)
                 );
             }
         }
@@ -275,8 +279,13 @@ impl Section {
         let begins = Timestamp::from_millisecond(self.timeline.start_ms).unwrap_or_default();
         let begins = begins.to_zoned(TimeZone::system());
         let steps = self.timeline.steps.iter();
-        let steps = steps
-            .map(|(at, what)| format!("<tr><td>{}<td>{}", format_offset(*at), escape_html(what)));
+        let steps = steps.map(|(at, what)| {
+            format!(
+                "<tr><td>{}<td>{}",
+                format_elapsed_time(*at),
+                escape_html(what)
+            )
+        });
         let steps: Vec<String> = steps.collect();
         let key = Phase::ALL.map(|phase| {
             let name = phase.name();
@@ -305,7 +314,7 @@ pub(crate) fn render_page(sections: &[Section]) -> String {
     )
 }
 
-fn format_offset(seconds: f64) -> String {
+fn format_elapsed_time(seconds: f64) -> String {
     duration_text(seconds.round() as u32)
 }
 
@@ -318,7 +327,7 @@ fn escape_html(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn node_event(at_ms: i64, name: &str, state: &str, ready: bool) -> Event {
+    fn build_test_node_event(at_ms: i64, name: &str, state: &str, ready: bool) -> Event {
         let kind = EventKind::Node {
             node: name.to_owned(),
             pool: "workers".to_owned(),
@@ -337,16 +346,16 @@ mod tests {
     #[test]
     fn page_counts_ready_nodes_and_escapes_html() {
         let events = [
-            node_event(0, "old", "Running", true),
-            node_event(60_000, "<new>", "Provisioning", false),
-            node_event(120_000, "<new>", "Running", true),
-            node_event(180_000, "old", "Deleting", false),
-            node_event(240_000, "old", "Gone", false),
-            node_event(300_000, "<new>", "Running", true),
+            build_test_node_event(0, "old", "Running", true),
+            build_test_node_event(60_000, "<new>", "Provisioning", false),
+            build_test_node_event(120_000, "<new>", "Running", true),
+            build_test_node_event(180_000, "old", "Deleting", false),
+            build_test_node_event(240_000, "old", "Gone", false),
+            build_test_node_event(300_000, "<new>", "Running", true),
         ];
         let timeline = Timeline::from_events(&events, None);
         let ready = [(0.0, 1), (60.0, 1), (120.0, 2), (180.0, 1), (240.0, 1)];
-        assert_eq!(timeline.ready_counts(), ready);
+        assert_eq!(timeline.ready_node_counts_over_time(), ready);
         let page = render_page(&[Section {
             title: "a & b".to_owned(),
             summary: "done".to_owned(),

@@ -45,7 +45,10 @@ impl FieldPath {
         while !rest.is_empty() {
             if let Some(after) = rest.strip_prefix('[') {
                 let end = find_closing_bracket(after).ok_or_else(|| invalid("`]` is missing"))?;
-                steps.push(parse_bracket(&after[..end]).ok_or_else(|| invalid(&rest[..end + 2]))?);
+                steps.push(
+                    parse_bracket_selector(&after[..end])
+                        .ok_or_else(|| invalid(&rest[..end + 2]))?,
+                );
                 rest = &after[end + 1..];
                 continue;
             }
@@ -67,14 +70,14 @@ impl FieldPath {
 
     /// Validates the path against a type, and replaces the API's field names with the SDK's. Fails for an unknown
     /// field.
-    pub(crate) fn resolve(mut self, kind: &Type) -> Result<Self, Error> {
+    pub(crate) fn validate_against_type(mut self, kind: &Type) -> Result<Self, Error> {
         let mut kinds = vec![*kind];
         for step in &mut self.0 {
             // A field name after a list applies to each element.
             if let Step::Field(name) = step {
                 kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
-                let fields = matching_fields(&kinds, name);
-                if fields.is_empty() && kinds.iter().all(has_fixed_fields) {
+                let fields = find_fields_by_name(&kinds, name);
+                if fields.is_empty() && kinds.iter().all(type_has_known_field_names) {
                     return Err(unknown_field_error(name, &kinds));
                 }
                 if let Some((known, _)) = fields.first() {
@@ -84,11 +87,11 @@ impl FieldPath {
             } else {
                 if let Step::Filter { path, .. } = step {
                     for kind in &kinds {
-                        *path = path.clone().resolve(element_type(kind))?;
+                        *path = path.clone().validate_against_type(element_type(kind))?;
                     }
                 }
                 if let Step::QuotedField(name) = step {
-                    let fields = matching_fields(&kinds, name);
+                    let fields = find_fields_by_name(&kinds, name);
                     kinds = fields.into_iter().map(|(_, kind)| kind).collect();
                 } else {
                     kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
@@ -102,7 +105,7 @@ impl FieldPath {
     }
 
     /// Returns the top-level field of the path, or `None` if the path starts with a wildcard, index or filter.
-    pub(crate) fn first_field(&self) -> Option<&str> {
+    pub(crate) fn top_level_field(&self) -> Option<&str> {
         match self.0.first()? {
             Step::Field(name) | Step::QuotedField(name) => Some(name),
             _ => None,
@@ -115,7 +118,7 @@ impl FieldPath {
         for step in &self.0 {
             found = found
                 .into_iter()
-                .flat_map(|value| step.select(value))
+                .flat_map(|value| step.select_json_values(value))
                 .collect();
         }
         found.retain(|value| !value.is_null());
@@ -124,11 +127,12 @@ impl FieldPath {
 }
 
 impl Step {
-    fn select<'a>(&self, value: &'a Value) -> Vec<&'a Value> {
+    fn select_json_values<'a>(&self, value: &'a Value) -> Vec<&'a Value> {
         match (self, value) {
-            (Self::Field(_), Value::Array(items)) => {
-                items.iter().flat_map(|item| self.select(item)).collect()
-            }
+            (Self::Field(_), Value::Array(items)) => items
+                .iter()
+                .flat_map(|item| self.select_json_values(item))
+                .collect(),
             (Self::Field(name) | Self::QuotedField(name), value) => {
                 value.get(name).into_iter().collect()
             }
@@ -156,7 +160,10 @@ impl Step {
             ) => {
                 let is_match = |item: &&Value| {
                     let found = path.find(item);
-                    found.iter().any(|found| scalar_text(found) == *value) == *is_equal
+                    found
+                        .iter()
+                        .any(|found| json_scalar_to_string(found) == *value)
+                        == *is_equal
                 };
                 items.iter().filter(is_match).collect()
             }
@@ -165,7 +172,7 @@ impl Step {
     }
 }
 
-fn scalar_text(value: &Value) -> String {
+fn json_scalar_to_string(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         other => other.to_string(),
@@ -173,7 +180,7 @@ fn scalar_text(value: &Value) -> String {
 }
 
 /// Returns the characters outside quotes, with their byte offsets.
-pub(crate) fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> + '_ {
+pub(crate) fn chars_outside_quotes(text: &str) -> impl Iterator<Item = (usize, char)> + '_ {
     let mut quote = None;
     text.char_indices().filter(move |(_, character)| {
         if quote.is_some() {
@@ -188,7 +195,7 @@ pub(crate) fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> 
 /// Returns the offset of the `]` that closes a bracket opened before `text`, skipping quotes and nested brackets.
 fn find_closing_bracket(text: &str) -> Option<usize> {
     let mut depth = 0;
-    let mut letters = unquoted_chars(text);
+    let mut letters = chars_outside_quotes(text);
     let closing = letters.find(|(_, character)| {
         depth += i32::from(*character == '[') - i32::from(*character == ']');
         depth < 0
@@ -196,7 +203,7 @@ fn find_closing_bracket(text: &str) -> Option<usize> {
     closing.map(|(at, _)| at)
 }
 
-fn parse_bracket(text: &str) -> Option<Step> {
+fn parse_bracket_selector(text: &str) -> Option<Step> {
     let text = text.trim();
     if text == "*" || text.is_empty() {
         return Some(Step::Each);
@@ -255,7 +262,7 @@ fn element_type(kind: &Type) -> &Type {
     }
 }
 
-fn record_types(kind: &Type) -> Vec<&'static Record> {
+fn struct_schemas_of_type(kind: &Type) -> Vec<&'static Record> {
     match kind.required().0 {
         Type::Record(record) => vec![record()],
         Type::OneOf(records) => records.iter().map(|(_, record)| record()).collect(),
@@ -263,12 +270,12 @@ fn record_types(kind: &Type) -> Vec<&'static Record> {
     }
 }
 
-fn has_fixed_fields(kind: &Type) -> bool {
+fn type_has_known_field_names(kind: &Type) -> bool {
     !matches!(kind.required().0, Type::Map(_) | Type::Json | Type::Secrets)
 }
 
-fn matching_fields(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
-    let records = kinds.iter().flat_map(record_types);
+fn find_fields_by_name(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
+    let records = kinds.iter().flat_map(struct_schemas_of_type);
     let known = records.filter_map(|record| {
         let field = record.fields.get(record.place(name)?)?;
         Some((field.name, *field.kind.required().0))
@@ -277,7 +284,7 @@ fn matching_fields(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
 }
 
 fn unknown_field_error(name: &str, kinds: &[Type]) -> Error {
-    let records: Vec<_> = kinds.iter().flat_map(record_types).collect();
+    let records: Vec<_> = kinds.iter().flat_map(struct_schemas_of_type).collect();
     let known = records.iter().flat_map(|record| record.fields);
     let known: Vec<&str> = known.map(|field| field.name).collect();
     let error = input::unknown(name, &known);
@@ -336,13 +343,17 @@ mod tests {
     }
 
     #[test]
-    fn field_names_are_validated_and_accept_wire_names() {
+    fn unknown_fields_are_rejected_and_api_field_names_are_accepted() {
         let (_, entry) =
             sdk_transport::definition::find::<maas_client::Client>("Machines.list").unwrap();
         let Type::Elements(machine) = entry.definition.answer else {
             panic!("a list");
         };
-        let resolve = |path: &str| FieldPath::parse(path).unwrap().resolve(machine);
+        let resolve = |path: &str| {
+            FieldPath::parse(path)
+                .unwrap()
+                .validate_against_type(machine)
+        };
         let wire_path = resolve(".interface_set[*].type").unwrap();
         assert_eq!(
             wire_path,

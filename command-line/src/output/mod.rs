@@ -1,16 +1,16 @@
 //! Terminal input and output. Results go to standard output; logs and prompts go to standard error.
 
+pub(crate) mod api_response;
+pub(crate) mod apply_report;
 pub(crate) mod columns;
+pub(crate) mod document_results;
 pub(crate) mod format;
 pub(crate) mod hints;
 pub(crate) mod html;
 pub(crate) mod jsonpath;
 pub(crate) mod node_table;
 pub(crate) mod progress;
-pub(crate) mod response;
-pub(crate) mod results;
-pub(crate) mod run_report;
-pub(crate) mod secrets;
+pub(crate) mod secret_masking;
 pub(crate) mod shell;
 pub(crate) mod table;
 pub(crate) mod watch;
@@ -32,7 +32,7 @@ use tokio::time::timeout;
 use crate::input::secret_arguments;
 use crate::session::ExitReason;
 use format::{Format, OutputArgs};
-use secrets::mask_url_passwords;
+use secret_masking::mask_url_passwords;
 use table::{TableWriter, object_name};
 
 pub(crate) struct Output {
@@ -83,18 +83,21 @@ impl Output {
         columns: &str,
         mut rows: Vec<Value>,
     ) -> Result<(), ExitReason> {
-        let mut table_writer =
-            TableWriter::new(&self.output_args, &columns::parse(columns)?, &Type::Json)?;
+        let mut table_writer = TableWriter::new(
+            &self.output_args,
+            &columns::parse_column_specs(columns)?,
+            &Type::Json,
+        )?;
         table_writer.sort(&mut rows);
         match self.format {
-            Some(format) if format.is_structured() => self.print_data(format, &rows),
+            Some(format) if format.includes_all_fields() => self.print_serialized(format, &rows),
             Some(Format::Name) => self.print_lines(rows.iter().filter_map(object_name)),
             _ => self.print_text(&table_writer.render(&rows)),
         }
     }
 
     /// Formats a value with `Display`. `-o wide` selects the alternate form, which does not abbreviate.
-    pub(crate) fn format_display(&self, value: &impl Display) -> String {
+    pub(crate) fn format_as_text(&self, value: &impl Display) -> String {
         match self.format {
             Some(Format::Wide) => format!("{value:#}"),
             _ => value.to_string(),
@@ -109,15 +112,15 @@ impl Output {
     ) -> Result<(), ExitReason> {
         match self.format {
             None | Some(Format::Table | Format::Wide) => {
-                self.print_text(&self.format_display(value))
+                self.print_text(&self.format_as_text(value))
             }
             Some(Format::Name) => self.print_text(&one_line(name)),
-            Some(format) => self.print_data(format, value),
+            Some(format) => self.print_serialized(format, value),
         }
     }
 
     /// Serializes a value and prints it in `format`.
-    pub(crate) fn print_data(
+    pub(crate) fn print_serialized(
         &self,
         format: Format,
         value: &impl Serialize,
@@ -162,7 +165,7 @@ pub(crate) fn has_json_logs() -> bool {
 
 /// Writes a message to standard error, with secrets masked. Write errors are ignored.
 pub(crate) fn write_log(text: &str) {
-    let text = &secret_arguments::mask(text);
+    let text = &secret_arguments::mask_registered_secrets(text);
     let shown = mask_url_passwords(text);
     let shown = shown.as_deref().unwrap_or(text);
     let shown = match has_json_logs() {
@@ -196,7 +199,7 @@ pub(crate) fn can_prompt() -> bool {
 }
 
 /// Prompts for confirmation. Any reply other than `y` or `yes` exits with status 1.
-pub(crate) async fn confirm(question: &str) -> Result<(), ExitReason> {
+pub(crate) async fn prompt_for_confirmation(question: &str) -> Result<(), ExitReason> {
     if !can_prompt() {
         let error = Error::invalid_input("there is no terminal to ask on");
         return Err(error.with_hint("add --yes if this is what you want").into());
@@ -215,11 +218,14 @@ pub(crate) async fn confirm(question: &str) -> Result<(), ExitReason> {
 const RECONFIRM_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Prompts for approval of a plan. `is_repeat` means that the plan changed after an earlier approval.
-pub(crate) async fn confirm_plan(question: &str, is_repeat: bool) -> Result<(), ExitReason> {
+pub(crate) async fn prompt_for_plan_approval(
+    question: &str,
+    is_repeat: bool,
+) -> Result<(), ExitReason> {
     if !is_repeat {
-        return confirm(question).await;
+        return prompt_for_confirmation(question).await;
     }
-    match timeout(RECONFIRM_TIMEOUT, confirm(question)).await {
+    match timeout(RECONFIRM_TIMEOUT, prompt_for_confirmation(question)).await {
         Ok(answered) => answered,
         Err(_) => {
             log_lines!("\nNobody has answered: nothing more is changed.");
@@ -233,7 +239,7 @@ const MAX_REPLY_BYTES: usize = 1 << 20;
 
 pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{}", one_line(question));
-    read_on_thread(|| {
+    read_input_on_thread(|| {
         let mut answer = String::new();
         let mut input = std::io::stdin().lock().take(MAX_REPLY_BYTES as u64);
         match input.read_line(&mut answer)? {
@@ -247,11 +253,11 @@ pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
 /// Prompts for a secret without echoing it.
 pub(crate) async fn prompt_secret(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{question}");
-    read_on_thread(|| console::Term::stderr().read_secure_line()).await
+    read_input_on_thread(|| console::Term::stderr().read_secure_line()).await
 }
 
 /// Runs a blocking read on its own thread, so that the process can exit while it waits for input.
-async fn read_on_thread(
+async fn read_input_on_thread(
     answer: impl FnOnce() -> std::io::Result<String> + Send + 'static,
 ) -> Result<String, ExitReason> {
     let (sender, receiver) = tokio::sync::oneshot::channel();

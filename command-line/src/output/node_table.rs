@@ -27,7 +27,7 @@ impl NodeTable {
         let rows = snapshot
             .nodes
             .iter()
-            .map(|node| node_row(node, snapshot))
+            .map(|node| node_to_table_row(node, snapshot))
             .collect();
         let is_machine_pools = matches!(driver, AnyDriver::Pools(_));
         let headline = match is_machine_pools {
@@ -53,8 +53,11 @@ impl NodeTable {
 
     /// Renders the headline and the sorted table.
     pub(crate) fn render(mut self, output_args: &OutputArgs) -> Result<String, Error> {
-        let mut table_writer =
-            TableWriter::new(output_args, &columns::parse(self.columns)?, &Type::Json)?;
+        let mut table_writer = TableWriter::new(
+            output_args,
+            &columns::parse_column_specs(self.columns)?,
+            &Type::Json,
+        )?;
         table_writer.sort(&mut self.rows);
         let headline = self.headline.filter(|_| !output_args.no_headers);
         let headline = headline.map(into_one_line);
@@ -64,7 +67,7 @@ impl NodeTable {
     }
 }
 
-fn node_row(node: &NodeSeen, snapshot: &Look) -> Value {
+fn node_to_table_row(node: &NodeSeen, snapshot: &Look) -> Value {
     let mut machines = snapshot.machines.iter();
     let machine = machines.find(|machine| machine.hostname == node.name);
     let cordoned = if node.cordoned { ", cordoned" } else { "" };

@@ -42,23 +42,23 @@ pub(crate) async fn run_with_progress<T>(
     session: &Session,
     operation: Operation<T>,
 ) -> Result<T, Error> {
-    run_with_listener(session, operation, |_| ()).await
+    run_with_progress_and_callback(session, operation, |_| ()).await
 }
 
 /// Like [`run_with_progress`], but also passes each event to `on_event`.
-pub(crate) async fn run_with_listener<T>(
+pub(crate) async fn run_with_progress_and_callback<T>(
     session: &Session,
     mut operation: Operation<T>,
     mut on_event: impl FnMut(Event),
 ) -> Result<T, Error> {
     let remainder = operation.remainder_handle();
-    session.set_interrupt_report(move || describe_remainder(&remainder()));
+    session.set_interrupt_message_callback(move || describe_leftover_resources(&remainder()));
     let is_json = output::has_json_logs();
     let bar = (supports_progress_bar() && !is_json).then(new_progress_bar);
     let metrics = session.metrics();
     let calls = metrics.map(|metrics| {
         let metrics = Arc::clone(metrics);
-        record::tell(move |record| metrics.record_call(&record))
+        record::tell(move |record| metrics.record_api_call(&record))
     });
     let mut tenths = 0;
     loop {
@@ -74,8 +74,9 @@ pub(crate) async fn run_with_listener<T>(
         match (&bar, &event.kind) {
             _ if !session.is_verbose && is_verbose_event(&event) => {}
             _ if is_json => output::log_event(&event),
-            (_, EventKind::Warning { problem }) if session.take_printed(problem) => {}
-            (Some(bar), _) => show_on_bar(bar, &event),
+            (_, EventKind::Warning { problem })
+                if session.take_already_printed_warning(problem) => {}
+            (Some(bar), _) => show_event_on_progress_bar(bar, &event),
             // Log progress only once for every 10 percent.
             (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}
             (None, kind) => {
@@ -127,7 +128,7 @@ fn new_progress_bar() -> ProgressBar {
 }
 
 /// Updates the bar for a progress event, and prints other events above it.
-fn show_on_bar(bar: &ProgressBar, event: &Event) {
+fn show_event_on_progress_bar(bar: &ProgressBar, event: &Event) {
     if let EventKind::Progress {
         percent,
         done,
@@ -158,9 +159,10 @@ fn show_on_bar(bar: &ProgressBar, event: &Event) {
 
 /// Describes what an interrupted operation leaves behind, with a command for each resource. Returns `None` if it leaves
 /// nothing.
-pub(crate) fn describe_remainder(remainder: &Remainder) -> Option<String> {
+pub(crate) fn describe_leftover_resources(remainder: &Remainder) -> Option<String> {
     let resources = remainder.created.resources().iter();
-    let resources = resources.map(|resource| format!("{resource}: {}", next_step_hint(resource)));
+    let resources =
+        resources.map(|resource| format!("{resource}: {}", hint_for_leftover_resource(resource)));
     let lines: Vec<String> = resources
         .chain(remainder.goes_on.clone())
         .map(into_one_line)
@@ -168,7 +170,7 @@ pub(crate) fn describe_remainder(remainder: &Remainder) -> Option<String> {
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-fn next_step_hint(resource: &Resource) -> String {
+fn hint_for_leftover_resource(resource: &Resource) -> String {
     let Resource { name, uid, .. } = resource;
     let through = match resource.namespace {
         Some(_) => " --through cluster-api",

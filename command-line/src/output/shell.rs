@@ -44,7 +44,7 @@ impl Shell {
     }
 
     /// Formats one line that blanks the variables in `emptied` and unsets `removed`.
-    pub(crate) fn format_reset(self, emptied: &[&str], removed: &str) -> String {
+    pub(crate) fn format_unset_variables(self, emptied: &[&str], removed: &str) -> String {
         // Windows treats an empty variable as unset, which would activate the default profile. Use a space instead.
         let blank = |between: &str| {
             let blank: Vec<String> = emptied
@@ -76,7 +76,7 @@ impl Shell {
 
 /// Builds a command that runs a user's command line in the system shell.
 #[cfg(unix)]
-pub(crate) fn shell_command(command: &str) -> Command {
+pub(crate) fn build_system_shell_command(command: &str) -> Command {
     let mut shell = Command::new("sh");
     shell.args(["-c", command]);
     shell
@@ -84,7 +84,7 @@ pub(crate) fn shell_command(command: &str) -> Command {
 
 /// `cmd` does not support `\"`. With `/S`, it takes everything between the first and the last quote literally.
 #[cfg(windows)]
-pub(crate) fn shell_command(command: &str) -> Command {
+pub(crate) fn build_system_shell_command(command: &str) -> Command {
     use std::os::windows::process::CommandExt;
 
     let mut shell = Command::new("cmd");
@@ -93,7 +93,9 @@ pub(crate) fn shell_command(command: &str) -> Command {
 }
 
 /// Runs a command and returns its status with the end of its standard error. All other output is discarded.
-pub(crate) fn run_with_stderr_tail(mut command: Command) -> io::Result<(ExitStatus, Vec<u8>)> {
+pub(crate) fn run_and_capture_stderr_tail(
+    mut command: Command,
+) -> io::Result<(ExitStatus, Vec<u8>)> {
     const MAX_TAIL_BYTES: usize = 64 << 10;
     let mut child = command
         .stdout(Stdio::null())
@@ -119,8 +121,9 @@ mod tests {
     #[cfg(unix)]
     #[test]
     fn only_the_end_of_long_hook_output_is_kept() {
-        let command = shell_command("yes | head -c 1000000 >&2; echo last >&2; exit 3");
-        let (status, errors) = run_with_stderr_tail(command).unwrap();
+        let command =
+            build_system_shell_command("yes | head -c 1000000 >&2; echo last >&2; exit 3");
+        let (status, errors) = run_and_capture_stderr_tail(command).unwrap();
         assert_eq!((status.code(), errors.len()), (Some(3), 64 << 10));
         assert!(errors.ends_with(b"last\n"));
     }
@@ -130,7 +133,7 @@ mod tests {
         let lines = |shell: Shell| {
             [
                 shell.format_export("A", "it's $x"),
-                shell.format_reset(&["A"], "B"),
+                shell.format_unset_variables(&["A"], "B"),
             ]
         };
         assert_eq!(

@@ -68,7 +68,7 @@ impl TableWriter {
     }
 
     /// Returns the top-level fields that are needed to sort and print a row, or `None` if any field may be needed.
-    pub(crate) fn required_fields(&self) -> Option<BTreeSet<String>> {
+    pub(crate) fn fields_needed_to_render(&self) -> Option<BTreeSet<String>> {
         let columns = self.columns.iter();
         let columns = columns.filter(|column| match self.format {
             Format::Name => false,
@@ -78,7 +78,7 @@ impl TableWriter {
         let paths = columns.map(|column| &column.path);
         let paths = paths.chain(self.sort_by.iter().map(|(path, _)| path));
         let read: Option<BTreeSet<_>> = paths
-            .map(|path| Some(path.first_field()?.to_owned()))
+            .map(|path| Some(path.top_level_field()?.to_owned()))
             .collect();
         let names = NAME_POINTERS
             .iter()
@@ -98,8 +98,8 @@ impl TableWriter {
                     (None, None) => Ordering::Equal,
                     (None, _) => Ordering::Greater,
                     (_, None) => Ordering::Less,
-                    (Some(a), Some(b)) if *is_descending => natural_order(b, a),
-                    (Some(a), Some(b)) => natural_order(a, b),
+                    (Some(a), Some(b)) if *is_descending => compare_in_natural_order(b, a),
+                    (Some(a), Some(b)) => compare_in_natural_order(a, b),
                 }
             });
             orders.fold(Ordering::Equal, Ordering::then)
@@ -120,7 +120,9 @@ impl TableWriter {
         let lines: Vec<Vec<String>> = titles.into_iter().chain(cells).collect();
         if self.format == Format::Csv {
             let lines = lines.iter().map(|line| {
-                let cells = line.iter().map(|cell| quote_csv(&escape_formula(cell)));
+                let cells = line
+                    .iter()
+                    .map(|cell| quote_csv(&escape_spreadsheet_formula(cell)));
                 cells.collect::<Vec<_>>().join(",")
             });
             return lines.collect::<Vec<_>>().join("\n");
@@ -129,7 +131,7 @@ impl TableWriter {
     }
 
     /// Renders one object with a line for each column, including wide columns.
-    pub(crate) fn render_record(&self, row: &Value) -> String {
+    pub(crate) fn render_single_object(&self, row: &Value) -> String {
         let lines = self.columns.iter().map(|column| {
             let cell = self.format_cell(column, row);
             vec![column.title.clone(), cell]
@@ -140,8 +142,8 @@ impl TableWriter {
     fn format_cell(&self, column: &Column, row: &Value) -> String {
         let found = column.path.find(row);
         let cells = found.into_iter().map(|value| match column.unit {
-            Some(unit) if self.format != Format::Csv => format_size(value, unit),
-            _ => format_value(value),
+            Some(unit) if self.format != Format::Csv => format_byte_size(value, unit),
+            _ => format_json_as_cell(value),
         });
         let cell = cells
             .filter(|cell| !cell.is_empty())
@@ -159,8 +161,8 @@ impl TableWriter {
 
 /// Parses user-selected columns, each given as a default column's title or as a path.
 fn parse_custom_columns(text: &str, defaults: &[Column], row: &Type) -> Result<Vec<Column>, Error> {
-    let chosen = columns::split_columns(text).into_iter().map(|text| {
-        let (title, path) = columns::split_title(text);
+    let chosen = columns::split_column_specs(text).into_iter().map(|text| {
+        let (title, path) = columns::split_title_and_path(text);
         let Column { path, .. } = find_column(path, defaults.iter(), row)?;
         Ok(Column {
             title,
@@ -181,7 +183,7 @@ fn find_column<'a>(
     if let Some(known) = known.find(|column| column.has_title(name)) {
         return Ok(known.clone());
     }
-    let path = FieldPath::parse(name)?.resolve(row)?;
+    let path = FieldPath::parse(name)?.validate_against_type(row)?;
     Ok(Column {
         title: name.to_owned(),
         path,
@@ -191,12 +193,12 @@ fn find_column<'a>(
 }
 
 /// Formats a value for a table cell. An object is shown by its name, if it has one.
-pub(crate) fn format_value(value: &Value) -> String {
+pub(crate) fn format_json_as_cell(value: &Value) -> String {
     let joined = |cells: Vec<String>| cells.join(",");
     match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
-        Value::Array(items) => joined(items.iter().map(format_value).collect()),
+        Value::Array(items) => joined(items.iter().map(format_json_as_cell).collect()),
         Value::Object(fields) => match object_name(value) {
             Some(name) => name,
             None if fields
@@ -207,7 +209,8 @@ pub(crate) fn format_value(value: &Value) -> String {
             }
             None => {
                 let pairs = fields.iter();
-                let pairs = pairs.map(|(name, value)| format!("{name}={}", format_value(value)));
+                let pairs =
+                    pairs.map(|(name, value)| format!("{name}={}", format_json_as_cell(value)));
                 joined(pairs.collect())
             }
         },
@@ -236,12 +239,12 @@ pub(crate) fn object_name(value: &Value) -> Option<String> {
     let found = NAME_POINTERS
         .iter()
         .filter_map(|place| value.pointer(place));
-    found.map(format_value).find(|name| !name.is_empty())
+    found.map(format_json_as_cell).find(|name| !name.is_empty())
 }
 
-fn format_size(value: &Value, unit: Unit) -> String {
+fn format_byte_size(value: &Value, unit: Unit) -> String {
     let Some(number) = value.as_f64() else {
-        return format_value(value);
+        return format_json_as_cell(value);
     };
     let (number, step, units) = match unit {
         Unit::Bytes => (number, 1000.0, ["B", "kB", "MB", "GB", "TB", "PB"]),
@@ -264,7 +267,7 @@ fn format_size(value: &Value, unit: Unit) -> String {
 }
 
 /// Prefixes a cell with `'` if a spreadsheet could evaluate it. Numbers such as `-1.5` are not changed.
-fn escape_formula(cell: &str) -> String {
+fn escape_spreadsheet_formula(cell: &str) -> String {
     const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     let is_number = cell.parse::<f64>().is_ok_and(f64::is_finite);
     // Some spreadsheets skip leading whitespace.
@@ -287,12 +290,14 @@ fn quote_csv(cell: &str) -> String {
 }
 
 /// Compares numbers by value, including numbers in text: `node9` comes before `node10`.
-fn natural_order(a: &Value, b: &Value) -> Ordering {
+fn compare_in_natural_order(a: &Value, b: &Value) -> Ordering {
     if let (Some(a), Some(b)) = (a.as_f64(), b.as_f64()) {
         return a.total_cmp(&b);
     }
-    let (a, b) = (format_value(a), format_value(b));
-    sort_tokens(&a).cmp(sort_tokens(&b)).then_with(|| a.cmp(&b))
+    let (a, b) = (format_json_as_cell(a), format_json_as_cell(b));
+    split_into_natural_sort_tokens(&a)
+        .cmp(split_into_natural_sort_tokens(&b))
+        .then_with(|| a.cmp(&b))
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -302,7 +307,7 @@ enum SortToken {
     Letter(char),
 }
 
-fn sort_tokens(text: &str) -> impl Iterator<Item = SortToken> + '_ {
+fn split_into_natural_sort_tokens(text: &str) -> impl Iterator<Item = SortToken> + '_ {
     let mut rest = text;
     std::iter::from_fn(move || {
         let character = rest.chars().next()?;
@@ -363,7 +368,7 @@ mod tests {
             "10.0.0.9",
             "10.0.0.10",
         ];
-        names.sort_by(|a, b| natural_order(&json!(a), &json!(b)));
+        names.sort_by(|a, b| compare_in_natural_order(&json!(a), &json!(b)));
         assert_eq!(
             names,
             [
@@ -380,22 +385,22 @@ mod tests {
     #[test]
     fn sizes_are_formatted_with_units() {
         assert_eq!(
-            format_size(&json!(480_103_981_056_i64), Unit::Bytes),
+            format_byte_size(&json!(480_103_981_056_i64), Unit::Bytes),
             "480.1 GB"
         );
-        assert_eq!(format_size(&json!(8192), Unit::Mebibytes), "8 GiB");
-        assert_eq!(format_size(&json!(0), Unit::Bytes), "0 B");
+        assert_eq!(format_byte_size(&json!(8192), Unit::Mebibytes), "8 GiB");
+        assert_eq!(format_byte_size(&json!(0), Unit::Bytes), "0 B");
     }
 
     #[test]
-    fn formulas_become_text_and_numbers_stay_numbers() {
+    fn spreadsheet_formulas_are_escaped_but_numbers_are_not() {
         for cell in [
             "=1+1", "+1+1", "-2+3", "@SUM(1)", "\tx", "\rx", " =1", "\n=1", "-inf", "＝1",
         ] {
-            assert_eq!(escape_formula(cell), format!("'{cell}"));
+            assert_eq!(escape_spreadsheet_formula(cell), format!("'{cell}"));
         }
         for cell in ["-1", "+1.5", "-1e3", "a=1", ""] {
-            assert_eq!(escape_formula(cell), cell);
+            assert_eq!(escape_spreadsheet_formula(cell), cell);
         }
     }
 

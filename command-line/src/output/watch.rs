@@ -18,14 +18,17 @@ use crate::session::{ExitReason, Session};
 const POLL_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Prints the events of an operation until it ends or standard output is closed.
-pub(crate) async fn watch_events(
+pub(crate) async fn print_events_until_stdout_closes(
     session: &Session,
     operation: Operation<()>,
 ) -> Result<(), ExitReason> {
-    until_stdout_closed(write_events(session, operation)).await
+    run_until_stdout_closes(print_operation_events(session, operation)).await
 }
 
-async fn write_events(session: &Session, mut operation: Operation<()>) -> Result<(), ExitReason> {
+async fn print_operation_events(
+    session: &Session,
+    mut operation: Operation<()>,
+) -> Result<(), ExitReason> {
     let mut last_failure = None;
     while let Some(event) = operation.next().await {
         // Report an outage once, however many polls fail.
@@ -59,15 +62,15 @@ impl WatchLine {
 }
 
 /// Polls a list and prints each item that is new, changed or gone, until standard output is closed.
-pub(crate) async fn watch_list(
+pub(crate) async fn watch_list_until_stdout_closes(
     session: &Session,
     clock: &Clock,
     lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
 ) -> Result<(), ExitReason> {
-    until_stdout_closed(write_changes(session, clock, lines)).await
+    run_until_stdout_closes(poll_and_print_list_changes(session, clock, lines)).await
 }
 
-async fn write_changes(
+async fn poll_and_print_list_changes(
     session: &Session,
     clock: &Clock,
     lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
@@ -124,7 +127,7 @@ fn print_change(session: &Session, text: &str, value: &impl Serialize) -> Result
         }
         Some(Format::Yaml) => {
             session.output.print_text("---")?;
-            session.output.print_data(Format::Yaml, value)
+            session.output.print_serialized(Format::Yaml, value)
         }
         Some(_) => {
             let error = Error::invalid_input("changes are written as text, JSON or YAML");
@@ -134,18 +137,18 @@ fn print_change(session: &Session, text: &str, value: &impl Serialize) -> Result
 }
 
 /// Runs `work` until it finishes or standard output is closed. A reader such as `grep -m1` exits before the next write.
-pub(crate) async fn until_stdout_closed(
+pub(crate) async fn run_until_stdout_closes(
     work: impl Future<Output = Result<(), ExitReason>>,
 ) -> Result<(), ExitReason> {
     tokio::select! {
         result = work => result,
-        () = stdout_closed() => Ok(()),
+        () = wait_for_stdout_to_close() => Ok(()),
     }
 }
 
 /// Never completes if the system does not report closure, as for regular files.
 #[cfg(unix)]
-async fn stdout_closed() {
+async fn wait_for_stdout_to_close() {
     use std::os::fd::AsFd;
 
     use tokio::io::{Interest, unix::AsyncFd};
@@ -168,6 +171,6 @@ async fn stdout_closed() {
 }
 
 #[cfg(not(unix))]
-async fn stdout_closed() {
+async fn wait_for_stdout_to_close() {
     std::future::pending::<()>().await;
 }

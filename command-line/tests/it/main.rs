@@ -5,8 +5,8 @@
 mod api;
 mod commands;
 mod context;
+mod documented_commands;
 mod input;
-mod manual_examples;
 mod metrics;
 mod output;
 mod shell_examples;

@@ -27,7 +27,7 @@ fn http_get(port: u16, path: &str) -> Option<String> {
 }
 
 /// Returns a testbed, a folder with `pools.yaml`, and a free port.
-async fn setup() -> (Testbed, TempDir, u16) {
+async fn start_testbed_with_pools_file() -> (Testbed, TempDir, u16) {
     let testbed = Testbed::builder().speed(2000.0).healthy(true);
     let folder = tempfile::tempdir().unwrap();
     let document =
@@ -40,7 +40,7 @@ async fn setup() -> (Testbed, TempDir, u16) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn metrics_are_served_while_maas_is_unresponsive() {
-    let (testbed, folder, port) = setup().await;
+    let (testbed, folder, port) = start_testbed_with_pools_file().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",
@@ -78,8 +78,8 @@ async fn metrics_are_served_while_maas_is_unresponsive() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn watch_serves_metrics_without_hostnames() {
-    let (testbed, folder, port) = setup().await;
+async fn watch_mode_serves_metrics_that_contain_no_hostnames() {
+    let (testbed, folder, port) = start_testbed_with_pools_file().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",
@@ -148,7 +148,7 @@ async fn watch_serves_metrics_without_hostnames() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn idle_clients_are_disconnected_and_do_not_block_health_checks() {
-    let (testbed, folder, port) = setup().await;
+    let (testbed, folder, port) = start_testbed_with_pools_file().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",

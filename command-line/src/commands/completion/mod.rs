@@ -1,8 +1,8 @@
 //! `palette-maas completion`: prints the completion script of a shell, or the candidates that the script requests.
 
 mod object_names;
-mod shell_line;
-mod values;
+mod shell_syntax;
+mod value_completers;
 
 use std::ffi::OsString;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ use crate::api::{self, PartialCommand};
 use crate::args::Arguments;
 use crate::session::{ExitReason, Session};
 use object_names::{CompletionContext, LOOKUP_TIMEOUT};
-use shell_line::ShellLine;
+use shell_syntax::ShellLine;
 
 #[derive(Args, Debug)]
 pub(crate) struct CompletionArguments {
@@ -60,20 +60,25 @@ fn completion_script(shell: Shell) -> Vec<u8> {
         Shell::Fish => include_bytes!("fish.fish").to_vec(),
         other => {
             let mut text = Vec::new();
-            clap_complete::generate(other, &mut full_command(), "palette-maas", &mut text);
+            clap_complete::generate(
+                other,
+                &mut build_full_command_tree(),
+                "palette-maas",
+                &mut text,
+            );
             text
         }
     }
 }
 
 /// Builds the top-level command, including all API commands.
-pub(crate) fn full_command() -> Command {
+pub(crate) fn build_full_command_tree() -> Command {
     Arguments::command()
         .mut_subcommand("maas", |_| {
-            api::build_command::<maas_client::Client>("maas")
+            api::build_api_command_tree::<maas_client::Client>("maas")
         })
         .mut_subcommand("palette", |_| {
-            api::build_command::<palette_client::Client>("palette")
+            api::build_api_command_tree::<palette_client::Client>("palette")
         })
 }
 
@@ -89,14 +94,14 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
     };
     let profile = matches.get_one::<String>("profile").cloned();
     let mut command = match matches.subcommand() {
-        Some(("maas", call)) => with_api_completers::<maas_client::Client>(
+        Some(("maas", call)) => build_command_with_api_completers::<maas_client::Client>(
             "maas",
             profile,
             call,
             &mut before,
             &mut current,
         ),
-        Some(("palette", call)) => with_api_completers::<palette_client::Client>(
+        Some(("palette", call)) => build_command_with_api_completers::<palette_client::Client>(
             "palette",
             profile,
             call,
@@ -117,7 +122,12 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
                 uses_cluster_api,
             });
             let supports_html = matches.subcommand_name() == Some("plan");
-            values::add_command_completers(Arguments::command(), "", supports_html, &context)
+            value_completers::add_command_completers(
+                Arguments::command(),
+                "",
+                supports_html,
+                &context,
+            )
         }
     };
     // Nothing can follow an unknown subcommand.
@@ -140,7 +150,7 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
 }
 
 /// Builds the top-level command with the API commands of one client, and adds completers to the selected command.
-fn with_api_completers<A: Api>(
+fn build_command_with_api_completers<A: Api>(
     name: &'static str,
     profile: Option<String>,
     call: &ArgMatches,
@@ -152,7 +162,7 @@ fn with_api_completers<A: Api>(
     let words = before.split_off(before.len().saturating_sub(words));
     let (partial, words) = PartialCommand::parse::<A>(name, words);
     before.extend(words);
-    let calls = api::build_command::<A>(name);
+    let calls = api::build_api_command_tree::<A>(name);
     let calls = match partial {
         None => {
             // Command names can be typed with underscores.
@@ -169,12 +179,18 @@ fn with_api_completers<A: Api>(
             modify_subcommand(calls, &partial.path, &mut |call| {
                 call.mut_args(
                     |argument| match partial.fields.get(argument.get_id().as_str()) {
-                        Some(field) => {
-                            values::add_field_completer(argument, field, name == "maas", &context)
-                        }
-                        None => {
-                            values::add_option_completer(argument, partial.answer, false, &context)
-                        }
+                        Some(field) => value_completers::add_api_argument_completer(
+                            argument,
+                            field,
+                            name == "maas",
+                            &context,
+                        ),
+                        None => value_completers::add_option_completer(
+                            argument,
+                            partial.answer,
+                            false,
+                            &context,
+                        ),
                     },
                 )
             })

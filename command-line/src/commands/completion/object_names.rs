@@ -8,10 +8,10 @@ use sdk_transport::definition::{Api, RecordOf, Recorded, Type, name_of, some_of}
 use serde_json::{Map, Value};
 use tokio::time::Instant;
 
+use crate::context::api_clients::ApiConfig;
 use crate::context::kubeconfig;
-use crate::context::servers::ApiServers;
 use crate::output::columns;
-use crate::output::table::format_value;
+use crate::output::table::format_json_as_cell;
 
 /// Maximum time that completion waits for the APIs. Process startup adds to the delay.
 pub(super) const LOOKUP_TIMEOUT: Duration = Duration::from_millis(1500);
@@ -48,11 +48,11 @@ pub(super) struct ObjectKind {
 
 impl ObjectKind {
     pub(super) fn new<T: Recorded>(server: ApiScope) -> Self {
-        Self::for_field(server, T::record, &Type::Text)
+        Self::referenced_by_field(server, T::record, &Type::Text)
     }
 
     /// Returns the kind of object that an argument of type `key_type` refers to.
-    pub(super) fn for_field(server: ApiScope, kind: RecordOf, key_type: &Type) -> Self {
+    pub(super) fn referenced_by_field(server: ApiScope, kind: RecordOf, key_type: &Type) -> Self {
         Self {
             server,
             kind,
@@ -61,7 +61,7 @@ impl ObjectKind {
     }
 
     /// Returns the object names, each with a short description.
-    pub(super) fn names(self, context: &CompletionContext) -> Vec<CompletionCandidate> {
+    pub(super) fn name_candidates(self, context: &CompletionContext) -> Vec<CompletionCandidate> {
         let columns = columns::default_columns(&Type::Record(self.kind)).unwrap_or_default();
         let help = |object: &Value| {
             let detail_columns = columns
@@ -70,12 +70,18 @@ impl ObjectKind {
             let cells =
                 detail_columns.flat_map(|column| column.path.find(object).into_iter().take(1));
             let cells = cells.filter(|cell| !cell.is_object() && !cell.is_array());
-            let cells = cells.map(format_value).filter(|cell| !cell.is_empty());
+            let cells = cells
+                .map(format_json_as_cell)
+                .filter(|cell| !cell.is_empty());
             cells.take(2).collect::<Vec<_>>().join(", ")
         };
-        let listed = self.list(context);
+        let listed = self.list_objects_or_empty(context);
         let named = listed.iter().filter_map(|object| {
-            let key = || object.pointer(&format!("/{}", self.key)).map(format_value);
+            let key = || {
+                object
+                    .pointer(&format!("/{}", self.key))
+                    .map(format_json_as_cell)
+            };
             let name = name_of(object).map(str::to_owned).or_else(key)?;
             // MAAS expects the prefix `custom/` for uploaded images.
             let is_uploaded = object.get("kind").is_some_and(|kind| kind == "Uploaded");
@@ -92,8 +98,8 @@ impl ObjectKind {
     }
 
     /// Returns the names of the machine pool documents that own the listed machines.
-    pub(super) fn pool_names(self, context: &CompletionContext) -> Vec<String> {
-        let machines = self.list(context);
+    pub(super) fn machine_pool_names(self, context: &CompletionContext) -> Vec<String> {
+        let machines = self.list_objects_or_empty(context);
         let members = machines.iter().filter_map(|machine| {
             let member = machine
                 .get("workload_annotations")?
@@ -108,16 +114,22 @@ impl ObjectKind {
     }
 
     /// Lists the objects with one request. Returns nothing after an error or a timeout.
-    fn list(self, context: &CompletionContext) -> Vec<Value> {
+    fn list_objects_or_empty(self, context: &CompletionContext) -> Vec<Value> {
         if context.uses_cluster_api && self.server != ApiScope::Maas {
             return Vec::new();
         }
         let listed = async {
-            let servers = ApiServers::resolve(context.profile.as_deref())?;
+            let servers = ApiConfig::from_profile_or_env(context.profile.as_deref())?;
             match self.server {
-                ApiScope::Maas => self.fetch(&servers.maas()?, context).await,
-                ApiScope::Palette => self.fetch(&servers.palette()?, context).await,
-                ApiScope::Tenant => self.fetch(&servers.palette()?.tenant(), context).await,
+                ApiScope::Maas => self.fetch_objects(&servers.maas_client()?, context).await,
+                ApiScope::Palette => {
+                    self.fetch_objects(&servers.palette_client()?, context)
+                        .await
+                }
+                ApiScope::Tenant => {
+                    self.fetch_objects(&servers.palette_client()?.tenant(), context)
+                        .await
+                }
             }
         };
         let listed = tokio::task::block_in_place(|| {
@@ -127,7 +139,7 @@ impl ObjectKind {
         listed.ok().and_then(Result::ok).unwrap_or_default()
     }
 
-    async fn fetch<A: Api>(
+    async fn fetch_objects<A: Api>(
         self,
         client: &A,
         context: &CompletionContext,
@@ -138,7 +150,7 @@ impl ObjectKind {
 
 /// The contexts of the kubeconfig that `kubectl` uses.
 pub(super) fn kubeconfig_contexts() -> Vec<String> {
-    let files = kubeconfig::read(None).into_iter();
+    let files = kubeconfig::read_kubeconfig_files(None).into_iter();
     let contexts = files.flat_map(|file| file["contexts"].as_array().cloned().unwrap_or_default());
     contexts
         .filter_map(|context| Some(context.get("name")?.as_str()?.to_owned()))

@@ -12,40 +12,44 @@ use serde_json::json;
 
 use crate::args::GatewayCommand;
 use crate::commands::init::write_new_file;
-use crate::output::confirm;
+use crate::output::document_results::is_human_readable_format;
 use crate::output::progress::run_with_progress;
-use crate::output::results::is_human_readable;
-use crate::output::watch::{WatchLine, watch_list};
+use crate::output::prompt_for_confirmation;
+use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
 use crate::session::{ExitReason, Session};
 use prompts::prompt_for_reply;
 
 pub(crate) async fn run(session: &Session, command: GatewayCommand) -> Result<(), ExitReason> {
     match command {
-        GatewayCommand::Init { write } => init(session, &write).await,
-        GatewayCommand::Status { watch } => status(session, watch).await,
-        GatewayCommand::Upgrade { name, yes } => upgrade(session, &name, yes).await,
-        GatewayCommand::Delete { name, yes } => delete(session, &name, yes).await,
+        GatewayCommand::Init { write } => run_init_wizard(session, &write).await,
+        GatewayCommand::Status { watch } => print_gateway_status(session, watch).await,
+        GatewayCommand::Upgrade { name, yes } => upgrade_gateway(session, &name, yes).await,
+        GatewayCommand::Delete { name, yes } => delete_gateway(session, &name, yes).await,
     }
 }
 
-pub(crate) async fn delete(session: &Session, name: &str, yes: bool) -> Result<(), ExitReason> {
+pub(crate) async fn delete_gateway(
+    session: &Session,
+    name: &str,
+    yes: bool,
+) -> Result<(), ExitReason> {
     if !yes {
         let question = "Delete the gateway {}, and give its machines back to MAAS?";
-        confirm(&question.replace("{}", name)).await?;
+        prompt_for_confirmation(&question.replace("{}", name)).await?;
     }
-    let driver = session.servers()?.driver()?;
+    let driver = session.resolve_api_config()?.palette_driver()?;
     let deleted = run_with_progress(session, driver.delete_gateway(name)).await?;
     session.output.print_value(name, &deleted)
 }
 
-async fn init(session: &Session, file: &Path) -> Result<(), ExitReason> {
+async fn run_init_wizard(session: &Session, file: &Path) -> Result<(), ExitReason> {
     if !std::io::stdin().is_terminal() {
         let error = Error::invalid_input("there is no terminal to ask on");
         return Err(error
             .with_hint("`palette-maas init gateway` writes a document without questions")
             .into());
     }
-    let driver = session.servers()?.driver()?;
+    let driver = session.resolve_api_config()?.palette_driver()?;
     log!("An empty line takes what stands in brackets, `<` goes back.");
     let gateway = driver.guide_gateway(prompt_for_reply).await?;
     write_new_file(session, file, &format!("---\n{}", write(&gateway)?))?;
@@ -53,15 +57,21 @@ async fn init(session: &Session, file: &Path) -> Result<(), ExitReason> {
     Ok(())
 }
 
-pub(crate) async fn status(session: &Session, watch: bool) -> Result<(), ExitReason> {
-    let palette = session.servers()?.palette()?.tenant();
+pub(crate) async fn print_gateway_status(session: &Session, watch: bool) -> Result<(), ExitReason> {
+    let palette = session.resolve_api_config()?.palette_client()?.tenant();
     let gateways = async || palette.gateways().list().await?.complete();
     if watch {
-        let lines = async || Ok(gateways().await?.iter().map(to_watch_line).collect());
-        return watch_list(session, palette.clock(), lines).await;
+        let lines = async || {
+            Ok(gateways()
+                .await?
+                .iter()
+                .map(gateway_to_watch_line)
+                .collect())
+        };
+        return watch_list_until_stdout_closes(session, palette.clock(), lines).await;
     }
     let gateways = gateways().await?;
-    if gateways.is_empty() && is_human_readable(session) {
+    if gateways.is_empty() && is_human_readable_format(session) {
         log!("There are no gateways. `palette-maas gateway init` begins with one.");
         return Ok(());
     }
@@ -70,7 +80,7 @@ pub(crate) async fn status(session: &Session, watch: bool) -> Result<(), ExitRea
     session.output.print_table(columns, rows.collect())
 }
 
-fn to_watch_line(gateway: &Gateway) -> WatchLine {
+fn gateway_to_watch_line(gateway: &Gateway) -> WatchLine {
     let status = &gateway.status;
     let is = |is: bool| if is { "" } else { "not " };
     let state = format!(
@@ -87,8 +97,8 @@ fn to_watch_line(gateway: &Gateway) -> WatchLine {
     WatchLine::new(name, state, &value)
 }
 
-async fn upgrade(session: &Session, name: &str, yes: bool) -> Result<(), ExitReason> {
-    let palette = session.servers()?.palette()?.tenant();
+async fn upgrade_gateway(session: &Session, name: &str, yes: bool) -> Result<(), ExitReason> {
+    let palette = session.resolve_api_config()?.palette_client()?.tenant();
     let gateway = palette.gateways().find(name).await?;
     let handle = palette.gateway(&gateway.metadata.uid);
     let updates = handle.updates().await?;
@@ -101,10 +111,12 @@ async fn upgrade(session: &Session, name: &str, yes: bool) -> Result<(), ExitRea
         log!("{name} {version}");
     }
     if !yes {
-        confirm("Install these? Palette may replace the gateway's nodes.").await?;
+        prompt_for_confirmation("Install these? Palette may replace the gateway's nodes.").await?;
     }
     handle.apply_updates().await?;
-    session.set_interrupt_report(|| Some("Palette goes on with the upgrade by itself".to_owned()));
+    session.set_interrupt_message_callback(|| {
+        Some("Palette goes on with the upgrade by itself".to_owned())
+    });
     match handle.wait_running(&WaitOptions::default()).await {
         Ok(_) => {
             log!("{name} runs.");

@@ -18,7 +18,7 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
     for problem in &question.problems {
         log!("  ! {problem}");
     }
-    let is_numbered = is_numbered(&question);
+    let is_numbered = can_select_choice_by_number(&question);
     for (number, choice) in (1..).zip(&question.choices) {
         let marker = if is_numbered {
             format!("{number})")
@@ -27,13 +27,13 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
         };
         log!(
             "  {marker} {}  {}",
-            escape_control_chars(&format_answer(&choice.value)),
+            escape_control_chars(&format_value_as_user_input(&choice.value)),
             choice.detail
         );
     }
     let prompt = format!(
         "[{}] > ",
-        escape_control_chars(&format_answer(&question.proposal))
+        escape_control_chars(&format_value_as_user_input(&question.proposal))
     );
     let answer = match prompt_line(&prompt).await {
         Ok(answer) => answer,
@@ -49,8 +49,12 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
 }
 
 /// Whether choices can be selected by number. That would be ambiguous for free text, or if a choice is itself a number.
-fn is_numbered(question: &GatewayQuestion) -> bool {
-    let is_number = |choice: &Choice| format_answer(&choice.value).parse::<f64>().is_ok();
+fn can_select_choice_by_number(question: &GatewayQuestion) -> bool {
+    let is_number = |choice: &Choice| {
+        format_value_as_user_input(&choice.value)
+            .parse::<f64>()
+            .is_ok()
+    };
     question.kind != AnswerKind::Text && !question.choices.iter().any(is_number)
 }
 
@@ -61,13 +65,16 @@ fn parse_reply(question: &GatewayQuestion, answer: &str) -> Reply {
         _ => {}
     }
     let chosen = |word: &str| {
-        let place = word.parse::<usize>().ok().filter(|_| is_numbered(question));
+        let place = word
+            .parse::<usize>()
+            .ok()
+            .filter(|_| can_select_choice_by_number(question));
         let choices = &question.choices;
         let choice = match place.and_then(|place| place.checked_sub(1)) {
             Some(place) => choices.get(place),
             None => choices
                 .iter()
-                .find(|choice| format_answer(&choice.value) == word),
+                .find(|choice| format_value_as_user_input(&choice.value) == word),
         };
         choice.map_or_else(|| json!(word), |choice| choice.value.clone())
     };
@@ -91,7 +98,7 @@ fn parse_reply(question: &GatewayQuestion, answer: &str) -> Reply {
 }
 
 /// Formats a value as the user would type it. A secret reference becomes `env:NAME` or `@FILE`.
-fn format_answer(value: &Value) -> String {
+fn format_value_as_user_input(value: &Value) -> String {
     match value {
         Value::Object(place) => match (&place.get("env"), &place.get("file")) {
             (Some(Value::String(name)), _) => format!("env:{name}"),
@@ -103,7 +110,7 @@ fn format_answer(value: &Value) -> String {
         Value::String(text) => text.clone(),
         Value::Array(items) => items
             .iter()
-            .map(format_answer)
+            .map(format_value_as_user_input)
             .collect::<Vec<_>>()
             .join(", "),
         other => other.to_string(),
@@ -114,7 +121,7 @@ fn format_answer(value: &Value) -> String {
 mod tests {
     use super::*;
 
-    fn parsed_answer(kind: &str, choices: &Value, typed: &str) -> Value {
+    fn parse_test_reply(kind: &str, choices: &Value, typed: &str) -> Value {
         let choices = choices.as_array().unwrap().iter();
         let choices: Vec<Value> = choices.map(|value| json!({"value": value})).collect();
         let question =
@@ -126,26 +133,29 @@ mod tests {
     }
 
     #[test]
-    fn choices_are_selected_by_number_unless_they_are_numeric() {
+    fn menu_index_selects_a_choice_unless_the_choices_are_numbers() {
         let pools = json!(["default", "storage"]);
-        assert_eq!(parsed_answer("one", &pools, "2"), "storage");
-        assert_eq!(parsed_answer("one", &pools, "storage"), "storage");
-        assert_eq!(parsed_answer("one", &pools, "3"), "3");
+        assert_eq!(parse_test_reply("one", &pools, "2"), "storage");
+        assert_eq!(parse_test_reply("one", &pools, "storage"), "storage");
+        assert_eq!(parse_test_reply("one", &pools, "3"), "3");
         assert_eq!(
-            parsed_answer("several", &pools, "2, default"),
+            parse_test_reply("several", &pools, "2, default"),
             json!(["storage", "default"])
         );
-        assert_eq!(parsed_answer("text", &json!([]), "2"), "2");
-        assert_eq!(parsed_answer("yes_no", &json!([]), "Yes"), true);
+        assert_eq!(parse_test_reply("text", &json!([]), "2"), "2");
+        assert_eq!(parse_test_reply("yes_no", &json!([]), "Yes"), true);
         let places = json!([{"env": "KEY"}, "prompt"]);
-        assert_eq!(parsed_answer("secret", &places, "1"), json!({"env": "KEY"}));
         assert_eq!(
-            parsed_answer("secret", &places, "@key"),
+            parse_test_reply("secret", &places, "1"),
+            json!({"env": "KEY"})
+        );
+        assert_eq!(
+            parse_test_reply("secret", &places, "@key"),
             json!({"file": "key"})
         );
         // Sizes are numbers, and a pool can have a numeric name.
-        assert_eq!(parsed_answer("one", &json!([1, 3]), "3"), 3);
-        assert_eq!(parsed_answer("one", &json!([1, 3]), "2"), "2");
-        assert_eq!(parsed_answer("one", &json!(["default", "1"]), "1"), "1");
+        assert_eq!(parse_test_reply("one", &json!([1, 3]), "3"), 3);
+        assert_eq!(parse_test_reply("one", &json!([1, 3]), "2"), "2");
+        assert_eq!(parse_test_reply("one", &json!(["default", "1"]), "1"), "1");
     }
 }

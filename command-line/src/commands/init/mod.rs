@@ -13,9 +13,9 @@ use palette_client::{CloudAccountFilter, ClusterProfileFilter};
 use sdk_transport::Error;
 
 use crate::args::{DocumentKind, InitArguments};
-use crate::context::servers::ApiServers;
+use crate::context::api_clients::ApiConfig;
 use crate::session::{ExitReason, Session};
-use unique_name::{choose_name, existing_names};
+use unique_name::{choose_unused_name, fetch_names_in_use};
 
 /// The candidates for each template placeholder, best first.
 type TemplateValues = BTreeMap<&'static str, Vec<String>>;
@@ -29,11 +29,11 @@ pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(
     let file = arguments.write.unwrap_or_else(|| PathBuf::from(file));
     let given = arguments.name.as_deref();
     let wanted = given.unwrap_or(name);
-    let known = match session.servers() {
+    let known = match session.resolve_api_config() {
         Ok(servers) => {
             let fetched = tokio::try_join!(
                 fetch_template_values(&servers, arguments.kind),
-                existing_names(&servers, arguments.kind, wanted)
+                fetch_names_in_use(&servers, arguments.kind, wanted)
             );
             fetched.unwrap_or_else(|error| {
                 log!("The servers were not asked what they have: {error}");
@@ -48,10 +48,10 @@ pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(
         }
     };
     let (mut values, existing) = known;
-    let name = choose_name(arguments.kind, given, name, &existing)?;
+    let name = choose_unused_name(arguments.kind, given, name, &existing)?;
     values.insert("name", vec![name]);
     let text = render_template(template, &values);
-    check_name(&text)?;
+    validate_document_name(&text)?;
     write_new_file(session, &file, &text)?;
     if file.as_os_str() != "-" {
         log!("Wrote {0}. Next: palette-maas check {0}", file.display());
@@ -60,7 +60,7 @@ pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(
 }
 
 /// Rejects an invalid name before the document is written.
-fn check_name(text: &str) -> Result<(), Error> {
+fn validate_document_name(text: &str) -> Result<(), Error> {
     let Err(error) = AnyDocument::parse(text, "") else {
         return Ok(());
     };
@@ -92,10 +92,10 @@ pub(crate) fn write_new_file(session: &Session, file: &Path, text: &str) -> Resu
 }
 
 async fn fetch_template_values(
-    servers: &ApiServers,
+    servers: &ApiConfig,
     kind: DocumentKind,
 ) -> Result<TemplateValues, Error> {
-    let maas = servers.maas()?;
+    let maas = servers.maas_client()?;
     let images = BootResourceFilter::new();
     let (zones, pools, domains, subnets, images, keys) = tokio::try_join!(
         async { maas.zones().list().await?.complete() },
@@ -108,7 +108,7 @@ async fn fetch_template_values(
     let mut domains = domains;
     domains.sort_by_key(|domain| !domain.is_default);
     let mut subnets = subnets;
-    subnets.sort_by_key(subnet_rank);
+    subnets.sort_by_key(subnet_preference_key);
     let mut images: Vec<String> = images.iter().map(BootResource::deployed_as).collect();
     // Ubuntu release names are alphabetical, so reversing the order puts the newest first.
     images.sort_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
@@ -141,7 +141,7 @@ async fn fetch_template_values(
         ),
     ]);
     if kind != DocumentKind::Pools && servers.has_palette() {
-        let palette = servers.palette()?;
+        let palette = servers.palette_client()?;
         let filter = ClusterProfileFilter::new().clouds(["maas".to_owned()]);
         let tenant = palette.tenant();
         let (profiles, accounts, gateways) = tokio::try_join!(
@@ -180,7 +180,7 @@ async fn fetch_template_values(
 }
 
 /// Returns a sort key that prefers managed IPv4 subnets with a gateway, where machines usually are.
-fn subnet_rank(subnet: &Subnet) -> (bool, bool, bool) {
+fn subnet_preference_key(subnet: &Subnet) -> (bool, bool, bool) {
     (
         subnet.cidr.contains(':'),
         !subnet.managed,
@@ -216,12 +216,12 @@ fn render_template(template: &str, values: &TemplateValues) -> String {
             let listed = choices.join(", ").replace(char::is_control, " ");
             Some(format!("{indent}# There are: {listed}\n"))
         }
-        None => Some(render_line(line, values)),
+        None => Some(render_template_line(line, values)),
     });
     lines.collect()
 }
 
-fn render_line(line: &str, values: &TemplateValues) -> String {
+fn render_template_line(line: &str, values: &TemplateValues) -> String {
     let mut parts = line.split('@');
     let mut filled = parts.next().unwrap_or_default().to_owned();
     for part in parts {

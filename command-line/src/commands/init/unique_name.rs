@@ -7,24 +7,24 @@ use palette_client::{ClusterFilter, Gateway};
 use sdk_transport::Error;
 
 use crate::args::DocumentKind;
-use crate::context::servers::ApiServers;
+use crate::context::api_clients::ApiConfig;
 
 /// Names that are in use, each with a description for messages.
 pub(crate) type ExistingNames = BTreeMap<String, String>;
 
 /// Fetches the names that could conflict with `name` or its numbered variants.
-pub(crate) async fn existing_names(
-    servers: &ApiServers,
+pub(crate) async fn fetch_names_in_use(
+    servers: &ApiConfig,
     kind: DocumentKind,
     name: &str,
 ) -> Result<ExistingNames, Error> {
     if kind == DocumentKind::Pools {
-        return existing_pool_names(servers.maas()?, name).await;
+        return fetch_machine_pool_names_in_use(servers.maas_client()?, name).await;
     }
     if !servers.has_palette() {
         return Ok(ExistingNames::new());
     }
-    let palette = servers.palette()?;
+    let palette = servers.palette_client()?;
     let filter = ClusterFilter::new().name_contains(name);
     let clusters = palette.clusters().list(&filter).collect_all().await?;
     let clusters = clusters.complete()?.into_iter().map(|cluster| {
@@ -47,7 +47,7 @@ pub(crate) async fn existing_names(
     Ok(clusters.chain(gateways).collect())
 }
 
-async fn existing_pool_names(
+async fn fetch_machine_pool_names_in_use(
     maas: maas_client::Client,
     name: &str,
 ) -> Result<ExistingNames, Error> {
@@ -76,7 +76,7 @@ async fn existing_pool_names(
 ///
 /// # Errors
 /// Fails if the given name is in use, except for a gateway.
-pub(crate) fn choose_name(
+pub(crate) fn choose_unused_name(
     kind: DocumentKind,
     given: Option<&str>,
     default_name: &str,

@@ -16,7 +16,7 @@ use testbed::maas::SavedRegion;
 use testbed::{Testbed, TestbedError};
 use url::{Host, Url};
 
-use crate::context::servers::{ApiServers, VARIABLES, non_empty_var};
+use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
 use crate::output::Output;
 use crate::output::shell::Shell;
 use crate::session::{ExitReason, Session};
@@ -72,12 +72,18 @@ type StartupResult = Result<Variables, String>;
 
 /// Prints a line that clears the endpoint variables. It comes first, so that `eval` never leaves the previous endpoints
 /// active after a failed start.
-pub(crate) fn print_environment_reset(output: &Output, shell: Shell) -> Result<(), ExitReason> {
-    output.print_text(&shell.format_reset(&VARIABLES, "PALETTE_MAAS_PROFILE"))
+pub(crate) fn print_unset_endpoint_variables(
+    output: &Output,
+    shell: Shell,
+) -> Result<(), ExitReason> {
+    output.print_text(&shell.format_unset_variables(&VARIABLES, "PALETTE_MAAS_PROFILE"))
 }
 
 /// Whether a command line that clap has rejected was probably meant to start the simulator.
-pub(crate) fn was_start_intended(words: &[OsString], error: &clap::Error) -> bool {
+pub(crate) fn invalid_args_look_like_simulator_start(
+    words: &[OsString],
+    error: &clap::Error,
+) -> bool {
     let has_word = |wanted: &str| words.iter().any(|word| word == wanted);
     let similar = error.get(ContextKind::SuggestedSubcommand);
     let is_similar = similar.is_some_and(|names| names.to_string().contains("simulate"));
@@ -86,12 +92,12 @@ pub(crate) fn was_start_intended(words: &[OsString], error: &clap::Error) -> boo
 
 pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Result<(), ExitReason> {
     if arguments.stop {
-        return stop().await;
+        return stop_simulator().await;
     }
     if arguments.background {
         return start_in_background(session, &arguments).await;
     }
-    let started = start(&arguments).await;
+    let started = start_simulator(&arguments).await;
     if let Some(file) = &arguments.answer {
         let startup: StartupResult = match &started {
             Ok((_, variables)) => Ok(variables.clone()),
@@ -105,13 +111,13 @@ pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Resu
     let end = "Ctrl-C or `palette-maas simulate --stop` ends the servers";
     session
         .output
-        .print_text(&format_environment(arguments.shell, &variables, end))?;
+        .print_text(&format_shell_exports(arguments.shell, &variables, end))?;
     testbed.asked_to_stop().await;
     testbed.stop().await;
     Ok(())
 }
 
-async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Error> {
+async fn start_simulator(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Error> {
     let mut builder = Testbed::builder()
         .port(arguments.port)
         .speed(arguments.speed)
@@ -122,7 +128,7 @@ async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Er
         builder = builder.tls();
     }
     if let Some(file) = &arguments.like {
-        builder = builder.like_saved(read_snapshot(file)?);
+        builder = builder.like_saved(read_region_snapshot(file)?);
     }
     let failed = |error: TestbedError| Error::invalid_input(error.to_string());
     let testbed = builder.start().await.map_err(failed)?;
@@ -132,14 +138,14 @@ async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Er
 }
 
 /// Formats the variables as shell assignments, followed by a comment.
-fn format_environment(shell: Shell, variables: &Variables, comment: &str) -> String {
+fn format_shell_exports(shell: Shell, variables: &Variables, comment: &str) -> String {
     let set = |(name, value): &(String, String)| shell.format_export(name, value) + "\n";
     let lines: String = variables.iter().map(set).collect();
     format!("{lines}{} {comment}", shell.comment_prefix())
 }
 
 /// Reads a region snapshot that `twin save` has written.
-fn read_snapshot(file: &Path) -> Result<SavedRegion, Error> {
+fn read_region_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     let unreadable = |reason: String| {
         let message = format!("cannot read {}: {reason}", file.display());
         Error::invalid_input(message)
@@ -204,12 +210,12 @@ async fn start_in_background(
     let end = "`palette-maas simulate --stop` ends the servers";
     session
         .output
-        .print_text(&format_environment(arguments.shell, &variables, end))
+        .print_text(&format_shell_exports(arguments.shell, &variables, end))
 }
 
-async fn stop() -> Result<(), ExitReason> {
+async fn stop_simulator() -> Result<(), ExitReason> {
     let urls = ["PALETTE_URL", "MAAS_URL"];
-    let url = urls.iter().find_map(|name| non_empty_var(name));
+    let url = urls.iter().find_map(|name| non_empty_env_var(name));
     let url = url.ok_or_else(|| {
         Error::invalid_input("nothing says which servers")
             .with_hint("set the variables that `palette-maas simulate` has printed")
@@ -226,8 +232,8 @@ async fn stop() -> Result<(), ExitReason> {
         ("PALETTE_API_KEY", "none"),
     ];
     let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let palette = ApiServers::from_variables(variables.into())
-        .palette()?
+    let palette = ApiConfig::from_variables(variables.into())
+        .palette_client()?
         .tenant();
     palette
         .call(http::Method::POST, "/_testbed/stop", &[], None)

@@ -15,7 +15,7 @@ async fn run_line(testbed: &Testbed, folder: &Path, line: &str) -> (i32, String,
 }
 
 /// Runs all commands in order on a new testbed, and reports each one that fails or does not print its expected text.
-async fn assert_outputs(commands: &[(&str, &str)]) {
+async fn assert_command_outputs(commands: &[(&str, &str)]) {
     let testbed = Testbed::builder().speed(3000.0).healthy(true);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -119,7 +119,7 @@ async fn read_only_aliases_print_the_same_as_the_full_commands() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn label_selector_is_rejected_by_lists_without_tags() {
+async fn label_selector_flag_is_rejected_for_resources_without_tags() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let line = "maas vlans list fabric-lab -l x";
@@ -129,8 +129,8 @@ async fn label_selector_is_rejected_by_lists_without_tags() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn list_is_implied_unless_help_is_requested() {
-    assert_outputs(&[
+async fn resource_without_subcommand_defaults_to_list_unless_help_is_requested() {
+    assert_command_outputs(&[
         (
             "maas machines deploy node09 --os jammy --wait",
             "Deployed\n",
@@ -143,7 +143,7 @@ async fn list_is_implied_unless_help_is_requested() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn network_and_script_aliases_create_and_list_objects() {
-    assert_outputs(&[
+    assert_command_outputs(&[
         ("maas scripts create burn-in @burn-in.sh", "burn-in\n"),
         ("maas dns create www.maas 10.10.0.9", "www.maas\n"),
         ("maas ip reserve 10.10.0.77", "10.10.0.77"),
@@ -158,7 +158,7 @@ async fn network_and_script_aliases_create_and_list_objects() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tag_aliases_create_assign_and_list_tags() {
-    assert_outputs(&[
+    assert_command_outputs(&[
         ("maas tags add fleet", "fleet\n"),
         ("maas tag add fleet node03 node05", "added: 2"),
         (
@@ -172,7 +172,7 @@ async fn tag_aliases_create_assign_and_list_tags() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_aliases_update_and_allocate_machines() {
-    assert_outputs(&[
+    assert_command_outputs(&[
         ("maas machine rename node05 web05", "web05\n"),
         ("maas machine set-zone node03 zone-b", "zone-b\n"),
         ("maas machine allocate node07", "Allocated\n"),
@@ -183,7 +183,7 @@ async fn machine_aliases_update_and_allocate_machines() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn lifecycle_aliases_deploy_power_release_and_test_machines() {
-    assert_outputs(&[
+    assert_command_outputs(&[
         ("maas machine deploy node03 --os jammy --wait", "Deployed\n"),
         ("maas machine deploy node06 jammy --wait", "Deployed\n"),
         ("maas machine reboot node03", "node03\n"),
@@ -196,8 +196,8 @@ async fn lifecycle_aliases_deploy_power_release_and_test_machines() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn plural_resource_accepts_a_single_machine() {
-    assert_outputs(&[
+async fn machines_command_accepts_single_machine_subcommands() {
+    assert_command_outputs(&[
         (
             "maas machines deploy node09 --os jammy --wait",
             "Deployed\n",

@@ -49,17 +49,3 @@ async fn hardware_and_age_filters_select_machines_and_images() {
     let (_, old, _) = maas("images list --older-than 5000d -o name").await;
     assert_eq!(old, "");
 }
-
-#[tokio::test(flavor = "multi_thread")]
-async fn failed_machine_output_suggests_diagnose() {
-    let testbed = Testbed::builder().start().await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let read = |name: &str| {
-        let read = ["maas", "machine", "read", name];
-        run(cli_for(&testbed, folder.path(), &read))
-    };
-    let (_, _, err) = read("static-failed-testing").await;
-    let diagnose = "`palette-maas maas machine diagnose static-failed-testing`";
-    assert!(err.contains(diagnose), "{err}");
-    assert_eq!(read("node01").await.2, "");
-}

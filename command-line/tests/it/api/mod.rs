@@ -1,6 +1,7 @@
 //! Tests of the `maas` and `palette` API commands.
 
 mod aliases;
-mod calls;
+mod api_commands;
 mod hardware_filter;
+mod hostname_resolution;
 mod partial_failure;

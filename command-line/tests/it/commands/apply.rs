@@ -82,7 +82,7 @@ async fn machine_pools_are_found_by_name_without_palette() {
 
 /// Palette may have an unrelated cluster with the same name.
 #[tokio::test(flavor = "multi_thread")]
-async fn force_delete_of_a_cluster_api_cluster_sends_no_requests() {
+async fn force_delete_of_a_cluster_api_cluster_without_kubeconfig_fails_before_any_request() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     run(cli_for(
@@ -102,7 +102,7 @@ async fn force_delete_of_a_cluster_api_cluster_sends_no_requests() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn check_works_before_during_and_after_cluster_creation() {
+async fn check_passes_before_during_and_after_cluster_creation() {
     let testbed = Testbed::builder()
         .speed(200.0)
         .healthy(true)
@@ -163,7 +163,7 @@ async fn check_works_before_during_and_after_cluster_creation() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn plan_apply_status_and_delete_work_for_machine_pools() {
+async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
@@ -243,13 +243,16 @@ async fn apply_watch_runs_hooks_and_stops_on_ctrl_c() {
 
 /// Sends Ctrl-C once a log line contains `until`. Returns the exit code and the rest of the log.
 #[cfg(unix)]
-async fn interrupt_after(command: Command, until: &'static str) -> (Option<i32>, String) {
-    signal_after(command, until, rustix::process::Signal::INT).await
+async fn send_ctrl_c_after_log_line(
+    command: Command,
+    until: &'static str,
+) -> (Option<i32>, String) {
+    send_signal_after_log_line(command, until, rustix::process::Signal::INT).await
 }
 
-/// Like [`interrupt_after`], with any signal.
+/// Like [`send_ctrl_c_after_log_line`], with any signal.
 #[cfg(unix)]
-async fn signal_after(
+async fn send_signal_after_log_line(
     mut command: Command,
     until: &'static str,
     signal: rustix::process::Signal,
@@ -280,7 +283,7 @@ async fn ctrl_c_exits_immediately_and_lists_created_resources() {
     .await;
     let apply = ["apply", "cluster.yaml", "--yes", "--report", "run.html"];
     let apply = cli_for(&testbed, folder.path(), &apply);
-    let (code, rest) = interrupt_after(apply, "+ cluster lab").await;
+    let (code, rest) = send_ctrl_c_after_log_line(apply, "+ cluster lab").await;
     assert_eq!(code, Some(130));
     // The hints are CLI commands.
     assert!(rest.contains("`palette-maas delete lab`"), "{rest}");
@@ -340,7 +343,7 @@ async fn repave_needs_approval_and_interruption_does_not_suggest_releasing_nodes
         folder.path(),
         &["apply", "cluster.yaml", "--yes", "--approve-repave"],
     );
-    let (code, rest) = interrupt_after(approved, "of control-plane is ready").await;
+    let (code, rest) = send_ctrl_c_after_log_line(approved, "of control-plane is ready").await;
     assert_eq!(code, Some(130));
     assert!(
         rest.contains("machine ") && !rest.contains(" release "),
@@ -390,7 +393,7 @@ fn invalid_input_fails_with_an_actionable_message() {
 
 /// Runs `command` through a wrapper such as `nohup`.
 #[cfg(target_os = "linux")]
-fn wrap_command(program: &[&str], command: &Command) -> Command {
+fn prefix_command_with_wrapper(program: &[&str], command: &Command) -> Command {
     let mut wrapper = Command::new(program[0]);
     wrapper.args(&program[1..]);
     wrapper.arg(command.get_program()).args(command.get_args());
@@ -411,7 +414,7 @@ fn wrap_command(program: &[&str], command: &Command) -> Command {
 
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
-async fn hangup_logs_created_resources_unless_ignored_by_nohup() {
+async fn sighup_logs_created_resources_unless_ignored_by_nohup() {
     let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let pools =
@@ -424,15 +427,15 @@ async fn hangup_logs_created_resources_unless_ignored_by_nohup() {
         &["apply", "pools.yaml", "--yes", "--verbose"],
     );
     // The test runner may ignore SIGHUP, and child processes inherit that.
-    let apply = wrap_command(&["env", "--default-signal=HUP"], &apply);
-    let (code, rest) = signal_after(apply, "taking ", hangup).await;
+    let apply = prefix_command_with_wrapper(&["env", "--default-signal=HUP"], &apply);
+    let (code, rest) = send_signal_after_log_line(apply, "taking ", hangup).await;
     assert_eq!(code, Some(130));
     assert!(rest.contains("Stopped. What there is now:"), "{rest}");
 
     testbed.clock().set_speed(3000.0).unwrap();
     let apply = cli_for(&testbed, folder.path(), &["apply", "pools.yaml", "--yes"]);
-    let nohup = wrap_command(&["nohup"], &apply);
-    let (code, rest) = signal_after(nohup, "looking at ", hangup).await;
+    let nohup = prefix_command_with_wrapper(&["nohup"], &apply);
+    let (code, rest) = send_signal_after_log_line(nohup, "looking at ", hangup).await;
     assert_eq!(code, Some(0), "{rest}");
 }
 

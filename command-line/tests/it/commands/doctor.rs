@@ -6,7 +6,7 @@ use testbed::{Fault, FaultKind, Testbed};
 use crate::support::{cli, cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn doctor_reports_each_call_and_changes_nothing() {
+async fn doctor_reports_each_api_call_and_changes_nothing() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)
@@ -59,7 +59,7 @@ async fn doctor_reports_each_call_and_changes_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn doctor_works_with_only_maas_or_only_palette() {
+async fn doctor_checks_only_the_configured_api() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (first, other) in [("MAAS", "PALETTE"), ("PALETTE", "MAAS")] {

@@ -5,7 +5,7 @@ use testbed::Testbed;
 use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn files_from_init_can_be_concatenated() {
+async fn concatenated_init_files_form_valid_multi_document_yaml() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let mut all = Vec::new();

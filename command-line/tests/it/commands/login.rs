@@ -51,7 +51,7 @@ async fn login_prompts_again_only_for_the_invalid_value() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn profiles_from_other_versions_are_preserved() {
+async fn login_preserves_profiles_written_by_other_cli_versions() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("palette-maas/profiles.json");
@@ -113,7 +113,7 @@ async fn profiles_from_other_versions_are_preserved() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn login_stores_a_private_profile_and_logout_removes_it() {
+async fn login_stores_an_owner_only_profile_file_and_logout_removes_the_profile() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);

@@ -1,11 +1,11 @@
 //! Tests of the subcommands.
 
+mod ansible_inventory;
 mod apply;
 mod completion;
 mod doctor;
 mod gateway;
 mod init;
-mod inventory;
 mod login;
 mod plan;
 mod repair;
@@ -13,4 +13,4 @@ mod scale;
 mod service;
 mod simulate;
 mod status;
-mod twin;
+mod twin_snapshot;

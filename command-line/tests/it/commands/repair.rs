@@ -50,7 +50,7 @@ async fn repair_restarts_a_machine_by_hostname() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn plan_warnings_are_not_repeated_during_the_run() {
+async fn apply_repair_and_service_print_each_plan_warning_once() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let text =

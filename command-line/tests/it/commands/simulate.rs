@@ -6,7 +6,10 @@ use crate::support::{cli, cli_for, run};
 
 /// Runs `eval "$(palette-maas …)"` in a shell, prints the endpoint and profile variables, and then runs `then`.
 #[cfg(unix)]
-async fn after_eval(start: std::process::Command, then: &str) -> (i32, String, String) {
+async fn endpoint_variables_after_eval(
+    start: std::process::Command,
+    then: &str,
+) -> (i32, String, String) {
     let words = start.get_args().map(|word| word.to_str().unwrap());
     let script = format!(
         "eval \"$(\"$0\" {})\"\necho \"<${{MAAS_URL-unset}}> <${{PALETTE_URL-unset}}> <${{PALETTE_MAAS_PROFILE-unset}}>\"\n{then}",
@@ -57,7 +60,7 @@ async fn failed_simulate_clears_the_previous_endpoints_in_the_shell() {
         &["simulate", "--background", "-o", "html"],
         &["simualte", "--background"],
     ] {
-        let (code, out, err) = after_eval(with_profile(arguments), next).await;
+        let (code, out, err) = endpoint_variables_after_eval(with_profile(arguments), next).await;
         assert_eq!(
             (code, &*out),
             (1, "<> <> <unset>\n"),
@@ -68,7 +71,7 @@ async fn failed_simulate_clears_the_previous_endpoints_in_the_shell() {
     // A successful start selects the simulator.
     let start = with_profile(&["simulate", "--background", "--speed", "1000"]);
     let next = "\"$0\" maas whoami >/dev/null && \"$0\" simulate --stop";
-    let (code, out, err) = after_eval(start, next).await;
+    let (code, out, err) = endpoint_variables_after_eval(start, next).await;
     assert!(
         code == 0 && out.contains("<http://127.0.0.1:"),
         "{out}{err}"
@@ -104,7 +107,7 @@ async fn killed_simulate_clears_the_previous_endpoints_in_the_shell() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn simulate_stop_works_with_either_url() {
+async fn simulate_stop_finds_the_simulator_by_maas_or_palette_url() {
     for is_maas in [true, false] {
         let testbed = Testbed::builder().start().await.unwrap();
         let folder = tempfile::tempdir().unwrap();

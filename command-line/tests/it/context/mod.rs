@@ -1,3 +1,3 @@
 //! Tests of endpoints, credentials and profiles.
 
-mod servers;
+mod api_clients;

@@ -1,5 +1,5 @@
 //! Tests of documents, saved plans and other input files.
 
 mod documents;
-mod file_limits;
-mod plan_file;
+mod file_io;
+mod saved_plan;

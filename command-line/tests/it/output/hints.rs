@@ -42,7 +42,7 @@ async fn hints_name_cli_commands_instead_of_sdk_methods() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unknown_document_field_is_quoted_as_written() {
+async fn error_quotes_an_unknown_document_field_verbatim() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = include_str!("../../../../examples/pools.yaml");
@@ -60,7 +60,7 @@ async fn unknown_document_field_is_quoted_as_written() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unknown_hostname_is_quoted_as_typed() {
+async fn error_quotes_an_unknown_hostname_verbatim() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let arguments = ["maas", "machine", "get", "`power_cycle`"];
@@ -70,4 +70,18 @@ async fn unknown_hostname_is_quoted_as_typed() {
         err.contains("`power_cycle`") && !err.contains("power-cycle"),
         "{err}"
     );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn failed_machine_output_suggests_diagnose() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let read = |name: &str| {
+        let read = ["maas", "machine", "read", name];
+        run(cli_for(&testbed, folder.path(), &read))
+    };
+    let (_, _, err) = read("static-failed-testing").await;
+    let diagnose = "`palette-maas maas machine diagnose static-failed-testing`";
+    assert!(err.contains(diagnose), "{err}");
+    assert_eq!(read("node01").await.2, "");
 }

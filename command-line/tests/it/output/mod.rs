@@ -1,6 +1,7 @@
 //! Tests of output formats, hints and masking.
 
 mod hints;
-mod secrets;
+mod secret_masking;
+mod stdout_errors;
 mod table;
 mod untrusted_text;

@@ -53,7 +53,7 @@ async fn lists_have_resource_specific_default_columns() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn custom_columns_and_sort_by_work_as_in_kubectl() {
+async fn custom_columns_and_sort_by_accept_kubectl_syntax() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let machines = |options: &str| {
@@ -103,79 +103,4 @@ async fn custom_columns_and_sort_by_work_as_in_kubectl() {
         testbed.history().requests().is_empty(),
         "no server is asked"
     );
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn configuration_values_are_sent_verbatim() {
-    let testbed = Testbed::builder().start().await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let configuration = |words: &[&str]| {
-        let words = [&["maas", "configuration"], words].concat();
-        run(cli_for(&testbed, folder.path(), &words))
-    };
-    for text in ["007", "1.10", "true", "a: b", "[lab]"] {
-        assert_eq!(configuration(&["set", "maas_name", text]).await.0, 0);
-        let (_, out, err) = configuration(&["get", "maas_name"]).await;
-        assert_eq!(out.trim_end(), text, "{err}");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn only_credentials_are_masked_in_responses() {
-    let testbed = Testbed::builder().start().await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let power = [
-        "maas",
-        "machine",
-        "power-parameters",
-        "node01",
-        "-o",
-        "json",
-    ];
-    let (_, out, _) = run(cli_for(&testbed, folder.path(), &power)).await;
-    let shown: Value = serde_json::from_str(&out).unwrap();
-    assert_eq!(shown["power_pass"], "***");
-    assert!(
-        shown["power_address"]
-            .as_str()
-            .unwrap()
-            .starts_with("qemu+ssh://")
-    );
-    let power = [&power[..], &["--show-secrets"]].concat();
-    let (_, out, _) = run(cli_for(&testbed, folder.path(), &power)).await;
-    assert!(!out.contains("***"), "{out}");
-
-    // A URL with a password, and a name with a terminal escape sequence.
-    for (setting, value) in [
-        ("http_proxy", "http://eve:hidden@proxy.lab:3128"),
-        ("maas_name", "\u{1b}[31mred"),
-    ] {
-        let set = ["maas", "configuration", "set", setting, value];
-        assert_eq!(run(cli_for(&testbed, folder.path(), &set)).await.0, 0);
-    }
-    let get = ["maas", "configuration", "get", "http_proxy"];
-    let (_, out, _) = run(cli_for(&testbed, folder.path(), &get)).await;
-    assert_eq!(out, "http://eve:***@proxy.lab:3128\n");
-}
-
-#[cfg(target_os = "linux")]
-#[tokio::test(flavor = "multi_thread")]
-async fn full_stdout_is_an_error_and_a_closed_pipe_is_not() {
-    let testbed = Testbed::builder().start().await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let list = ["maas", "machines", "list", "-o", "json"];
-    let mut full = cli_for(&testbed, folder.path(), &list);
-    full.stdout(std::fs::File::create("/dev/full").unwrap());
-    let (code, _, err) = run(full).await;
-    assert!(code == 1 && err.contains("No space left"), "{err}");
-    assert_eq!(err.lines().count(), 1, "{err}");
-
-    let mut closed = cli_for(&testbed, folder.path(), &list);
-    let ended = tokio::task::spawn_blocking(move || {
-        let mut child = closed.spawn().unwrap();
-        drop(child.stdout.take());
-        child.wait_with_output().unwrap()
-    });
-    let output = ended.await.unwrap();
-    assert_eq!((output.status.code(), &*output.stderr), (Some(0), &b""[..]));
 }

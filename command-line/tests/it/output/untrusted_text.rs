@@ -5,7 +5,7 @@ use testbed::Testbed;
 use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn annotation_cannot_forge_a_line_or_a_formula() {
+async fn annotation_cannot_inject_an_output_line_or_a_csv_formula() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
     let region = testbed.region();
     let forged = "\nFORGED\u{1b}[2K";

@@ -5,11 +5,11 @@ use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{ApplyOptions, IN_MAINTENANCE};
 use maas_client::{CreateTag, UpdateTagNodes};
 
-use crate::support::documents::{edge_cluster, example_cluster, example_cluster_with};
+use crate::support::accelerated_clock::maas_client;
 use crate::support::fake_management_cluster::FakeManagementCluster;
-use crate::support::palette::start_palette;
-use crate::support::requests::write_summaries;
-use crate::support::scaled_time::maas_client;
+use crate::support::palette_fixture::start_palette;
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{edge_cluster, example_cluster, example_cluster_with};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn palette_driver_refuses_to_release_a_machine_in_maintenance() {

@@ -1,5 +1,5 @@
 //! Features that more than one back end shares.
 
-mod check;
 mod maintenance;
+mod preflight;
 mod vm_hosts;

@@ -10,13 +10,13 @@ use maas_client::{CreateBond, LinkMode, LinkOptions};
 use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::small_cluster_api_cluster;
-use crate::support::events::run_with_events;
-use crate::support::faults::inject_fault;
-use crate::support::palette::{PaletteFixture, start_palette};
+use crate::support::accelerated_clock::maas_client;
+use crate::support::event_collection::run_with_events;
+use crate::support::fault_injection::inject_fault;
+use crate::support::palette_fixture::{PaletteFixture, start_palette};
 use crate::support::real_management_cluster::RealManagementCluster;
-use crate::support::requests::write_summaries;
-use crate::support::scaled_time::maas_client;
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::small_cluster_api_cluster;
 
 fn parse_cluster(text: &str) -> ClusterDocument {
     read_cluster(text)
@@ -247,7 +247,7 @@ fn control_plane_cannot_be_both_vm_host_and_guest() {
 
 /// The provider creates a bridge on the boot NIC, and supports no other network layout.
 #[tokio::test(flavor = "multi_thread")]
-async fn check_reports_vm_host_candidate_that_boots_from_a_bond() {
+async fn preflight_reports_vm_host_candidate_that_boots_from_a_bond() {
     let fixture = start_palette().await;
     let key = fixture.testbed.maas_api_key().to_owned();
     let maas = maas_client(&fixture.testbed, &key);
@@ -272,7 +272,7 @@ async fn check_reports_vm_host_candidate_that_boots_from_a_bond() {
 
 /// MAAS 4 returns 404 for the VM host endpoints.
 #[tokio::test(flavor = "multi_thread")]
-async fn check_reports_maas_without_vm_host_support() {
+async fn preflight_reports_maas_without_vm_host_support() {
     let fixture = start_palette().await;
     let missing = FaultKind::Status {
         status: 404,

@@ -3,7 +3,7 @@
 use lifecycle_driver::pools::ServiceOptions;
 use serde_json::{Value, json};
 
-use crate::support::events::run_with_events;
+use crate::support::event_collection::run_with_events;
 use crate::support::fake_management_cluster::{
     FakeManagementCluster, start_cluster_with_one_worker,
 };
@@ -17,7 +17,7 @@ impl FakeManagementCluster {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn service_drains_pods_according_to_machine_drain_rules() {
+async fn rolling_restart_drains_pods_according_to_machine_drain_rules() {
     let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
     let of_app = |app: &str| json!([{"selector": {"matchLabels": {"app": app}}}]);
     let of_team = json!([{"namespaceSelector": {"matchLabels": {"team": "storage"}}}]);

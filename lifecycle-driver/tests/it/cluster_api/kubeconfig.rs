@@ -10,12 +10,12 @@ use wiremock::matchers::{any, header, path};
 use wiremock::{Mock, MockServer, ResponseTemplate};
 
 /// Calls `describe` against this API server, and returns the error.
-async fn describe_error(server: &MockServer) -> Error {
-    describe_error_as(server, json!({"token": "a-token"})).await
+async fn error_from_describe(server: &MockServer) -> Error {
+    error_from_describe_as_user(server, json!({"token": "a-token"})).await
 }
 
 /// Calls `describe` with `user` as the kubeconfig's user entry, and returns the error.
-async fn describe_error_as(server: &MockServer, user: Value) -> Error {
+async fn error_from_describe_as_user(server: &MockServer, user: Value) -> Error {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("management.kubeconfig");
     let text = json!({
@@ -52,7 +52,7 @@ async fn expired_credentials_error_names_the_kubeconfig() {
         .respond_with(response)
         .mount(&server)
         .await;
-    let error = describe_error(&server).await;
+    let error = error_from_describe(&server).await;
     assert_eq!(error.kind(), ErrorKind::Unauthorized);
     let text = error.to_string();
     assert!(
@@ -70,7 +70,7 @@ async fn missing_cluster_api_is_distinguished_from_an_outdated_version() {
         .with_priority(9)
         .mount(&server)
         .await;
-    let error = describe_error(&server).await;
+    let error = error_from_describe(&server).await;
     assert_eq!(error.kind(), ErrorKind::NotFound);
     let text = error.to_string();
     assert!(text.contains("has no "), "{text}");
@@ -92,7 +92,7 @@ async fn missing_cluster_api_is_distinguished_from_an_outdated_version() {
         .respond_with(ResponseTemplate::new(200).set_body_json(kinds))
         .mount(&server)
         .await;
-    let error = describe_error(&server).await;
+    let error = error_from_describe(&server).await;
     assert_eq!(error.kind(), ErrorKind::ServerTooOld);
     let text = error.to_string();
     assert!(text.contains("as v1beta1, not as v1beta2"), "{text}");
@@ -132,7 +132,7 @@ async fn exec_plugin_is_run_again_when_its_token_is_rejected() {
         r#"echo "$KUBERNETES_EXEC_INFO" >> {count}
         echo '{{"kind": "ExecCredential", "status": {{"token": "'$AUDIENCE-token-$(wc -l < {count} | tr -d ' ')'"}}}}'"#
     ));
-    let error = describe_error_as(&server, user).await;
+    let error = error_from_describe_as_user(&server, user).await;
     assert!(error.to_string().contains("clusterctl init"), "{error}");
     let exec_requests = std::fs::read_to_string(count.to_string()).unwrap();
     let exec_requests: Vec<Value> = exec_requests
@@ -175,7 +175,7 @@ async fn exec_plugin_failure_is_explained_without_leaking_its_output() {
             "gave no usable certificate",
         ),
     ] {
-        let error = describe_error_as(&server, exec_plugin_user(text)).await;
+        let error = error_from_describe_as_user(&server, exec_plugin_user(text)).await;
         let text = error.to_string();
         assert!(
             text.contains(expected) && text.contains("a terminal"),
@@ -185,7 +185,9 @@ async fn exec_plugin_failure_is_explained_without_leaking_its_output() {
     }
     let mut missing = exec_plugin_user("");
     missing["exec"]["command"] = "./login-of-the-lab".into();
-    let error = describe_error_as(&server, missing).await.to_string();
+    let error = error_from_describe_as_user(&server, missing)
+        .await
+        .to_string();
     assert!(error.contains("install the login of the lab"), "{error}");
     assert!(server.received_requests().await.unwrap().is_empty());
 }

@@ -10,10 +10,10 @@ use lifecycle_driver::{ApplyOptions, CheckName, CheckOutcome};
 use maas_client::{MachineFilter, MachineUpdate, NodeStatus};
 use sdk_transport::Error;
 
-use crate::support::documents::{EXAMPLE, example_cluster, example_cluster_with};
-use crate::support::palette::start_palette;
-use crate::support::requests::write_summaries;
-use crate::support::scaled_time::maas_client;
+use crate::support::accelerated_clock::maas_client;
+use crate::support::palette_fixture::start_palette;
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{EXAMPLE, example_cluster, example_cluster_with};
 
 /// Written by `palette-maas manifests examples/cluster.yaml`.
 const GOLDEN: &str = include_str!("../../../../examples/manifests.yaml");

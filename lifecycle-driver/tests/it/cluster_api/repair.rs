@@ -6,9 +6,9 @@ use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::RepairOptions;
 use serde_json::Value;
 
-use crate::support::events::run_with_events;
+use crate::support::event_collection::run_with_events;
 use crate::support::fake_management_cluster::start_cluster_with_one_worker;
-use crate::support::requests::shut_down_hook;
+use crate::support::request_history::shut_down_hook;
 
 fn options_with_policy(repair: Repair) -> RepairOptions {
     RepairOptions::new().allowed(repair)
@@ -46,7 +46,7 @@ async fn unreachable_worker_is_restarted_and_its_pause_annotation_is_removed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn terminate_label_replaces_the_worker_and_marks_it_broken() {
+async fn terminate_node_label_replaces_the_worker_and_marks_it_broken() {
     let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
     {
         let mut state = kubernetes.state();
@@ -99,7 +99,7 @@ async fn terminate_label_replaces_the_worker_and_marks_it_broken() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn preview_warns_if_the_health_check_fires_before_the_repair() {
+async fn preview_warns_if_a_machine_health_check_would_fire_before_the_repair() {
     let (management, ..) = start_cluster_with_one_worker().await;
     let workers = management.driver.workers("edge");
     for (after_s, is_late) in [(600, false), (7200, true)] {

@@ -6,9 +6,9 @@ use lifecycle_driver::document::write;
 use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 use serde_json::{Value, json};
 
-use crate::support::documents::edge_cluster;
-use crate::support::events::run_with_events;
+use crate::support::event_collection::run_with_events;
 use crate::support::fake_management_cluster::{FakeManagementCluster, Objects};
+use crate::support::sample_documents::edge_cluster;
 
 const APPROVAL_ANNOTATION: &str = "/metadata/annotations/palette-maas~1approved";
 
@@ -57,7 +57,7 @@ async fn machine_replacement_requires_approval() {
 
 /// The output of `describe` is serialized and parsed again, as it would be through a file.
 #[tokio::test(flavor = "multi_thread")]
-async fn describe_output_previews_as_no_change() {
+async fn document_exported_by_describe_plans_no_changes() {
     let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
     let driver = &management.driver;
     let described = write(&driver.describe("edge").await.unwrap()).unwrap();

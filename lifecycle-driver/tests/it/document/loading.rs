@@ -139,7 +139,7 @@ fn autoscaling_bounds_must_be_complete_and_ordered() {
 }
 
 #[test]
-fn five_structural_errors_are_all_reported() {
+fn multiple_structural_errors_are_all_reported() {
     let text = EXAMPLE
         .replace("  size: 3\n", "  sise: 3\n")
         .replace("min_cpu: 8\n", "min_cpu: eight\n")
@@ -343,7 +343,7 @@ fn unreadable_section_neither_hides_nor_adds_other_errors() {
 }
 
 #[test]
-fn master_is_accepted_as_an_alias_but_never_printed() {
+fn master_is_accepted_as_an_alias_of_control_plane_but_never_printed() {
     let text = example_with("control_plane:\n", "master:\n")
         .replace("  size: 3\n", "  size: 4\n  extra: 1\n");
     let error = read_cluster(&text).unwrap_err();
@@ -531,7 +531,7 @@ fn large_kubeconfig_is_not_subject_to_document_size_limits() {
 }
 
 #[test]
-fn revision_changes_only_for_fields_that_replace_nodes() {
+fn pool_revision_hash_changes_only_for_fields_that_replace_nodes() {
     let plan = |text: &str| {
         read_cluster(text)
             .unwrap_or_else(|e| panic!("{e}"))
@@ -569,7 +569,7 @@ fn revision_changes_only_for_fields_that_replace_nodes() {
 }
 
 #[test]
-fn engine_managed_cluster_needs_no_profile_or_cloud_account() {
+fn cluster_managed_without_palette_needs_no_profile_or_cloud_account() {
     let start = EXAMPLE.find("# The cluster profile holds").unwrap();
     let end = EXAMPLE.find("# The DNS domain").unwrap();
     let text = format!(
@@ -633,7 +633,7 @@ fn recorded_inventory() -> Vec<Machine> {
 }
 
 #[test]
-fn recorded_inventory_fits_the_example_with_one_spare_per_pool() {
+fn capacity_check_of_the_example_against_recorded_machines_finds_one_spare_per_pool() {
     let (document, _) = read_cluster(EXAMPLE).unwrap();
     let mut world = World::new(1_770_000_000_000);
     world.observed.machines = recorded_inventory();

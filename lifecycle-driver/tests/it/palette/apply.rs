@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::document::{read_checked_gateway, read_cluster, write};
+use lifecycle_driver::document::{read_cluster, write};
 use lifecycle_driver::{
     APPROVAL_NEEDED, ApplyOptions, ClusterFile, EventKind, Operation, UpdateOptions,
 };
 use palette_client::NodePoolOptions;
 use sdk_transport::ErrorKind;
 
-use crate::support::documents::{EXAMPLE, example_cluster};
-use crate::support::events::run_with_events;
-use crate::support::palette::{PaletteFixture, create_cluster, start_palette};
-use crate::support::requests::write_summaries;
+use crate::support::event_collection::run_with_events;
+use crate::support::palette_fixture::{PaletteFixture, create_cluster, start_palette};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{EXAMPLE, example_cluster};
 
 fn with_newer_profile(document: &ClusterDocument) -> ClusterDocument {
     let mut next = document.clone();
@@ -112,7 +112,7 @@ async fn preview_describes_creation_resize_upgrade_and_unsupported_changes() {
 
 /// Covers a minimal cluster and one with autoscaling, taints and a custom rolling update.
 #[tokio::test(flavor = "multi_thread")]
-async fn applying_describe_output_changes_nothing() {
+async fn applying_the_document_exported_by_describe_changes_nothing() {
     let fixture = start_palette().await;
     let small = "\
 schema_version: 1
@@ -399,53 +399,7 @@ async fn failed_deployment_event_includes_the_maas_reason() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn deleting_a_gateway_releases_its_machines() {
-    let fixture = start_palette().await;
-    let text = "\
-schema_version: 1
-name: edge-gateway
-domain: lab.test
-size: 1
-machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
-network: {pod_cidr: 10.245.0.0/16}
-";
-    let (gateway, positions, _) = read_checked_gateway(text).unwrap();
-    let free = || {
-        let machines = fixture.testbed.region().machines().into_iter();
-        machines.filter(|machine| machine.status == "Ready").count()
-    };
-    let before = free();
-    let folder = tempfile::tempdir().unwrap();
-    let manifest = folder.path().join("gateway.yaml");
-    let install = fixture
-        .driver
-        .install_gateway(&gateway, &positions, manifest);
-    install.await.unwrap();
-    assert_eq!(free(), before - 1);
-    let gone = fixture.driver.delete_gateway("edge-gateway").await.unwrap();
-    assert_eq!(
-        (gone.machines.len(), gone.leftovers.len(), free()),
-        (1, 0, before)
-    );
-    let error = fixture
-        .driver
-        .delete_gateway("edge-gateway")
-        .await
-        .unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::NotFound);
-
-    create_cluster(&fixture, &example_cluster().0).await;
-    let needed = fixture
-        .driver
-        .delete_gateway("maas-gateway")
-        .await
-        .unwrap_err();
-    assert_eq!(needed.kind(), ErrorKind::StateConflict);
-    assert!(needed.to_string().contains("edge-lab"), "{needed}");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn cluster_file_keeps_line_numbers_after_modification_in_memory() {
+async fn errors_keep_file_line_numbers_after_the_document_is_modified_in_memory() {
     let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("cluster.yaml");

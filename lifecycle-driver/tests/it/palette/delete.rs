@@ -6,8 +6,8 @@ use lifecycle_driver::{ApplyOptions, EventKind};
 use palette_client::CloudAccountFilter;
 use sdk_transport::ErrorKind;
 
-use crate::support::documents::example_cluster;
-use crate::support::palette::{project_client, start_palette};
+use crate::support::palette_fixture::{project_client, start_palette};
+use crate::support::sample_documents::example_cluster;
 
 /// The cloud account contains the MAAS API key, so it must not be left behind.
 #[tokio::test(flavor = "multi_thread")]

@@ -11,11 +11,13 @@ use palette_client::{VariableOptions, VariablesOptions};
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::{EXAMPLE, schema_field_paths};
-use crate::support::events::run_with_events;
-use crate::support::faults::inject_fault;
-use crate::support::palette::{PaletteFixture, create_cluster, project_client, start_palette};
-use crate::support::requests::write_summaries;
+use crate::support::event_collection::run_with_events;
+use crate::support::fault_injection::inject_fault;
+use crate::support::palette_fixture::{
+    PaletteFixture, create_cluster, project_client, start_palette,
+};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{EXAMPLE, schema_field_paths};
 
 fn cluster_schema_fields() -> BTreeSet<String> {
     schema_field_paths(include_str!(
@@ -461,7 +463,7 @@ async fn reordered_ssh_keys_and_reformatted_pack_values_are_no_change() {
 
 /// The CIDR is only in the document, not in the profile or in a pack override.
 #[tokio::test(flavor = "multi_thread")]
-async fn pod_cidr_is_applied_without_a_pack_override() {
+async fn pod_cidr_is_applied_even_if_the_document_overrides_no_pack_values() {
     let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document.cluster_profile.as_mut().unwrap().packs.clear();
@@ -500,7 +502,7 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
 
 /// Palette reads an empty name as "any resource pool".
 #[tokio::test(flavor = "multi_thread")]
-async fn pool_without_a_resource_pool_can_be_resized() {
+async fn node_pool_without_a_maas_resource_pool_can_be_resized() {
     let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document.workers[0].machines.resource_pool.clear();
@@ -513,7 +515,7 @@ async fn pool_without_a_resource_pool_can_be_resized() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pool_whose_bounds_equal_its_size_can_be_resized() {
+async fn pool_whose_min_and_max_equal_its_size_can_be_resized() {
     let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     let pool = &mut document.workers[0];

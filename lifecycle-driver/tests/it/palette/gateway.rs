@@ -11,10 +11,11 @@ use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::palette::{
-    driver_with_keys, driver_without_account_credentials, start_palette,
+use crate::support::palette_fixture::{
+    create_cluster, driver_with_keys, driver_without_account_credentials, start_palette,
 };
-use crate::support::requests::write_summaries;
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::example_cluster;
 
 /// Records the path of each prompt, and accepts the proposed value unless the test needs another.
 #[tokio::test(flavor = "multi_thread")]
@@ -145,7 +146,7 @@ proxy:
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn secrets_are_referenced_by_source_and_never_printed() {
+async fn secrets_must_be_env_or_file_references_and_are_never_printed() {
     let text = "\
 schema_version: 1
 name: gw
@@ -319,7 +320,7 @@ network: {pod_cidr: 10.245.0.0/16}
 
 /// Neither installation adopts the other's gateway, even if both write their manifests to one folder.
 #[tokio::test(flavor = "multi_thread")]
-async fn installation_adopts_only_the_gateway_of_its_own_manifest() {
+async fn resumed_installation_adopts_only_the_gateway_registered_by_its_manifest() {
     let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let install = |name: &str, file: &str| {
@@ -373,7 +374,7 @@ async fn installation_adopts_only_the_gateway_of_its_own_manifest() {
 /// The second installation starts up to a minute after the first. Each manifest must name the gateway that registers
 /// with it.
 #[tokio::test(flavor = "multi_thread")]
-async fn concurrent_installations_do_not_swap_gateways() {
+async fn concurrent_installations_each_configure_their_own_gateway() {
     for seed in 0..6 {
         let testbed = Testbed::builder().speed(1000.0).seed(seed).healthy(true);
         let testbed = testbed.start().await.unwrap();
@@ -566,4 +567,50 @@ async fn installation_uses_the_api_keys_named_in_the_document() {
     let account = client.cloud_account(uid).get().await.unwrap();
     let key = account.spec.api_key.map(|key| key.expose().to_owned());
     assert_eq!(key.as_deref(), Some(testbed.maas_user_api_key()));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deleting_a_gateway_releases_its_machines() {
+    let fixture = start_palette().await;
+    let text = "\
+schema_version: 1
+name: edge-gateway
+domain: lab.test
+size: 1
+machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
+network: {pod_cidr: 10.245.0.0/16}
+";
+    let (gateway, positions, _) = read_checked_gateway(text).unwrap();
+    let free = || {
+        let machines = fixture.testbed.region().machines().into_iter();
+        machines.filter(|machine| machine.status == "Ready").count()
+    };
+    let before = free();
+    let folder = tempfile::tempdir().unwrap();
+    let manifest = folder.path().join("gateway.yaml");
+    let install = fixture
+        .driver
+        .install_gateway(&gateway, &positions, manifest);
+    install.await.unwrap();
+    assert_eq!(free(), before - 1);
+    let gone = fixture.driver.delete_gateway("edge-gateway").await.unwrap();
+    assert_eq!(
+        (gone.machines.len(), gone.leftovers.len(), free()),
+        (1, 0, before)
+    );
+    let error = fixture
+        .driver
+        .delete_gateway("edge-gateway")
+        .await
+        .unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::NotFound);
+
+    create_cluster(&fixture, &example_cluster().0).await;
+    let needed = fixture
+        .driver
+        .delete_gateway("maas-gateway")
+        .await
+        .unwrap_err();
+    assert_eq!(needed.kind(), ErrorKind::StateConflict);
+    assert!(needed.to_string().contains("edge-lab"), "{needed}");
 }

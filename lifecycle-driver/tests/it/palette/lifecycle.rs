@@ -10,12 +10,12 @@ use sdk_transport::ErrorKind;
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::example_cluster;
-use crate::support::events::run_with_events;
-use crate::support::faults::inject_fault;
-use crate::support::palette::{PaletteFixture, driver_with_keys, start_palette};
-use crate::support::requests::write_summaries;
-use crate::support::scaled_time::maas_client;
+use crate::support::accelerated_clock::maas_client;
+use crate::support::event_collection::run_with_events;
+use crate::support::fault_injection::inject_fault;
+use crate::support::palette_fixture::{PaletteFixture, driver_with_keys, start_palette};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::example_cluster;
 
 const CLUSTERS: &str = "/v1/spectroclusters/maas";
 const ACCOUNTS: &str = "/v1/cloudaccounts/maas";
@@ -30,7 +30,7 @@ fn lost_response_fault(path: &str) -> Fault {
 }
 
 async fn create_example_cluster(fixture: &PaletteFixture) {
-    crate::support::palette::create_cluster(fixture, &example_cluster().0).await;
+    crate::support::palette_fixture::create_cluster(fixture, &example_cluster().0).await;
 }
 
 /// Creates, previews, upgrades, force-deletes too early and deletes. Every write must be a Palette API call.
@@ -378,7 +378,7 @@ async fn provisioning_cluster_can_be_aborted_but_not_deleted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn force_delete_after_fifteen_minutes_lists_unreleased_machines() {
+async fn force_delete_of_a_cluster_stuck_for_fifteen_minutes_lists_unreleased_machines() {
     let fixture = start_palette().await;
     create_example_cluster(&fixture).await;
     let error = fixture.driver.abort("edge-lab").await.unwrap_err();
@@ -572,7 +572,7 @@ fn count_ready_nodes(look: &lifecycle_driver::Look, pool: &str) -> usize {
 
 /// A step event is emitted before the step, so the caller can still prevent it.
 #[tokio::test(flavor = "multi_thread")]
-async fn operation_dropped_at_a_step_event_does_not_execute_the_step() {
+async fn operation_dropped_after_announcing_a_step_does_not_execute_it() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let mut creation = fixture.driver.create(&document, &positions);
@@ -619,7 +619,7 @@ async fn update_without_a_spare_machine_is_rejected_before_any_write() {
 /// The simulator uses the engine instead of Palette's own planner. A machine in maintenance is neither powered on nor
 /// replaced while the others are rolled. It is replaced when its maintenance ends.
 #[tokio::test(flavor = "multi_thread")]
-async fn engine_rollout_defers_a_machine_in_maintenance() {
+async fn rolling_update_postpones_replacing_a_machine_in_maintenance() {
     let fixture = start_palette().await;
     fixture.testbed.palette().set_planner(Planner::Engine);
     let (mut document, positions) = example_cluster();

@@ -9,6 +9,6 @@ mod node_pools;
 mod preflight;
 mod projects;
 mod repave_approval;
-mod service;
+mod rolling_restart;
 mod timeout;
-mod vendor_behavior;
+mod vendor_quirks;

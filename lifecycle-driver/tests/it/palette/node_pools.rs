@@ -4,13 +4,13 @@ use lifecycle_core::spec::WorkerPoolDocument;
 use lifecycle_driver::document::read_checked_cluster;
 use lifecycle_driver::{EventKind, UpdateOptions};
 
-use crate::support::documents::{EXAMPLE, example_cluster};
-use crate::support::events::run_with_events;
-use crate::support::palette::{create_cluster, start_palette};
-use crate::support::requests::write_summaries;
+use crate::support::event_collection::run_with_events;
+use crate::support::palette_fixture::{create_cluster, start_palette};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{EXAMPLE, example_cluster};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn scale_down_removes_the_nodes_in_remove_first() {
+async fn scale_down_removes_the_nodes_listed_in_the_remove_first_field() {
     let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
@@ -59,7 +59,7 @@ fn rolled_pools(events: &[EventKind]) -> Vec<&str> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_rolled_in_update_order() {
+async fn pools_are_updated_in_the_configured_update_order() {
     let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
@@ -106,7 +106,7 @@ async fn pools_are_rolled_in_update_order() {
 }
 
 #[test]
-fn update_order_rejects_duplicates_and_the_control_plane() {
+fn update_order_field_rejects_duplicates_and_the_control_plane_pool() {
     for (order, wrong) in [
         ("[workers]", None),
         ("[control-plane]", Some("/update_order/0")),

@@ -5,10 +5,10 @@ use lifecycle_driver::{CheckName, CheckOutcome, Preflight, Problem};
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::{EXAMPLE, example_cluster, example_cluster_with};
-use crate::support::faults::inject_fault;
-use crate::support::palette::{driver_with_keys, start_palette};
-use crate::support::requests::write_summaries;
+use crate::support::fault_injection::inject_fault;
+use crate::support::palette_fixture::{driver_with_keys, start_palette};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{EXAMPLE, example_cluster, example_cluster_with};
 
 fn only_error(preflight: &Preflight) -> &Problem {
     let errors: Vec<&Problem> = preflight
@@ -51,7 +51,7 @@ async fn example_cluster_passes_without_writes() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn findings_have_a_code_a_path_and_a_line() {
+async fn preflight_problems_have_an_error_code_a_field_path_and_a_line_number() {
     let fixture = start_palette().await;
     for (from, to, code, path, expected) in [
         (
@@ -201,7 +201,7 @@ async fn unknown_zones_and_resource_pools_are_reported() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn stopped_gateway_is_reported_with_its_line() {
+async fn stopped_gateway_is_reported_with_its_document_line_number() {
     let fixture = start_palette().await;
     fixture
         .testbed

@@ -8,10 +8,10 @@ use palette_client::{
 use sdk_transport::{ErrorKind, WaitOptions};
 use testbed::Testbed;
 
-use crate::support::documents::example_cluster;
-use crate::support::palette::{PaletteFixture, start_palette};
-use crate::support::requests::write_summaries;
-use crate::support::scaled_time::{maas_client, scaled_clock};
+use crate::support::accelerated_clock::{maas_client, scaled_clock};
+use crate::support::palette_fixture::{PaletteFixture, start_palette};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::example_cluster;
 
 /// A tenant-scoped client, which is the default if no project is named.
 fn tenant_client(testbed: &Testbed) -> palette_client::Client {
@@ -41,7 +41,7 @@ async fn create_second_project(testbed: &Testbed) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn only_project_is_used_by_default() {
+async fn sole_project_of_a_tenant_is_used_by_default() {
     let PaletteFixture { testbed, .. } = start_palette().await;
     let (document, _) = example_cluster();
     let (nameless, named) = (

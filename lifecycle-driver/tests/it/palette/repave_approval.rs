@@ -7,12 +7,12 @@ use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, UpdateOptions};
 use serde_json::json;
 use testbed::Testbed;
 
-use crate::support::documents::example_cluster;
-use crate::support::events::run_with_events;
-use crate::support::palette::{
+use crate::support::event_collection::run_with_events;
+use crate::support::palette_fixture::{
     PaletteFixture, create_cluster, driver_with_keys, start_palette, start_palette_with,
 };
-use crate::support::requests::write_summaries;
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::example_cluster;
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";

@@ -8,14 +8,14 @@ use sdk_transport::ErrorKind;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
-use crate::support::documents::example_cluster;
-use crate::support::events::run_with_events;
-use crate::support::faults::inject_fault;
+use crate::support::event_collection::run_with_events;
+use crate::support::fault_injection::inject_fault;
+use crate::support::sample_documents::example_cluster;
 use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
 
 /// The cluster is created within the timeout, but its agent never picks up the change.
 #[tokio::test]
-async fn wait_for_an_unresponsive_agent_uses_only_the_remaining_timeout() {
+async fn wait_for_an_unresponsive_cluster_agent_counts_toward_the_overall_timeout() {
     let testbed = testbed_builder().start().await.unwrap();
     let limit = Duration::from_secs(1800);
     let driver = palette_driver(&testbed).watch(watch_options().timeout(limit));

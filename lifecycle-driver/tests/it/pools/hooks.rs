@@ -10,8 +10,8 @@ use maas_client::UpdateSubnet;
 use sdk_transport::Error;
 use tokio::net::TcpListener;
 
-use crate::support::events::run_with_events;
-use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
+use crate::support::event_collection::run_with_events;
+use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
 
 type SharedHostnames = Arc<Mutex<BTreeSet<String>>>;
 
@@ -116,7 +116,7 @@ async fn machine_is_ready_once_its_port_accepts_connections() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unready_machine_is_replaced_after_replace_after_s() {
+async fn unready_machine_is_replaced_after_the_configured_delay() {
     let (_testbed, driver, client) = start_region().await;
     let dead = SharedHostnames::default();
     let known = dead.clone();

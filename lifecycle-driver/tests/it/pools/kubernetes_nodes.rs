@@ -13,10 +13,10 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::run_with_events;
+use crate::support::event_collection::run_with_events;
 use crate::support::fake_kubernetes::FakeKubernetes;
-use crate::support::faults::inject_fault;
-use crate::support::pools::{
+use crate::support::fault_injection::inject_fault;
+use crate::support::pools_fixture::{
     allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
 };
 
@@ -176,7 +176,7 @@ async fn nodes_are_drained_before_deletion_releases_their_machines() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn watch_survives_an_api_server_outage() {
+async fn continuous_reconcile_survives_an_api_server_outage() {
     let fixture = start_workers_fixture().await;
     fixture
         .driver
@@ -302,7 +302,7 @@ async fn drain_deadline_overrides_a_disruption_budget_only_with_force() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn manually_cordoned_node_is_skipped() {
+async fn rollout_skips_a_manually_cordoned_node() {
     let fixture = start_workers_fixture().await;
     let workers = |text: &str| {
         let mut file = fixture.workers_document(2, text);
@@ -718,7 +718,7 @@ fn documented_permissions() -> BTreeSet<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn drain_warns_and_counts_volumes_if_it_cannot_list_them() {
+async fn drain_without_permission_to_list_volumes_warns_and_still_waits_for_detachment() {
     let fixture = start_workers_fixture().await;
     fixture
         .driver
@@ -792,7 +792,7 @@ async fn drain_of_a_dead_node_blocked_by_a_budget_suggests_force() {
 /// A node can be cordoned before its machine is annotated as leaving. Its pods must not then count as created after the
 /// drain began.
 #[tokio::test(flavor = "multi_thread")]
-async fn delayed_annotation_write_leaves_no_pod_undrained() {
+async fn all_pods_are_drained_even_if_maas_annotation_writes_fail_temporarily() {
     let fixture = start_workers_fixture().await;
     fixture
         .driver

@@ -6,12 +6,12 @@ use lifecycle_driver::pools::{PoolsFile, RepairOptions};
 use maas_client::{CreateResourcePool, MachineFilter, NodeStatus, StorageLayout, UploadOptions};
 use sdk_transport::ErrorKind;
 
-use crate::support::events::read_events_until;
-use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
-use crate::support::requests::write_summaries;
+use crate::support::event_collection::read_events_until;
+use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
+use crate::support::request_history::write_summaries;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pool_is_created_rolled_scaled_down_and_deleted() {
+async fn pool_is_created_updated_scaled_down_and_deleted() {
     let (testbed, driver, client) = start_region().await;
     let preview = driver.preview(&storage_pool(3, "a: 1")).await.unwrap();
     assert!(preview.feasible && preview.releases.is_empty(), "{preview}");
@@ -83,7 +83,7 @@ async fn interrupted_apply_resumes_without_allocating_twice() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn same_machine_pool_redeploys_its_machines_and_preserves_disks() {
+async fn redeploy_in_place_pool_reuses_its_machines_and_preserves_disks() {
     let (testbed, driver, client) = start_region().await;
     let document = |text: &str, size: u32| {
         let mut file = storage_pool(size, text);
@@ -175,7 +175,7 @@ async fn infeasible_pool_is_rejected_before_allocation() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn in_memory_pool_needs_no_storage_layout() {
+async fn pool_deployed_in_memory_accepts_machines_without_a_storage_layout() {
     let (_testbed, driver, client) = start_region().await;
     let free = MachineFilter::new().status([NodeStatus::Ready]);
     for machine in client.machines().list(&free).await.unwrap() {

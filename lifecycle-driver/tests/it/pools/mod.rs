@@ -1,18 +1,18 @@
 //! Machine pools on MAAS.
 
-mod admin;
-mod conflicts;
+mod admin_commands;
+mod continuous_reconcile;
+mod controller_conflicts;
 mod hooks;
 mod kubernetes_nodes;
 mod lifecycle;
-mod loss_limits;
+mod machine_release;
+mod machine_release_limits;
 mod ownership;
-mod power_state;
+mod power_and_ip_recovery;
 mod preserved_disks;
-mod release;
 mod repair;
-mod service;
-mod stable_revisions;
+mod restarts_and_hardware_tests;
+mod stable_revision_hashes;
 mod upgrade_compatibility;
 mod user_data;
-mod watch;

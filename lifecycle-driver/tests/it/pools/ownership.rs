@@ -7,9 +7,9 @@ use lifecycle_driver::NodeSeen;
 use lifecycle_driver::pools::{PoolDriver, RepairOptions, ServiceOptions};
 use sdk_transport::ErrorKind;
 
-use crate::support::events::pause_at_event;
-use crate::support::pools::{HOUR, PoolsFixture, lab_document};
-use crate::support::requests::write_summaries;
+use crate::support::event_collection::pause_at_event;
+use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
+use crate::support::request_history::write_summaries;
 
 /// Adds every hook to a driver. The list collects the hostnames for which any of them is called.
 fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
@@ -32,7 +32,7 @@ fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
 }
 
 #[tokio::test]
-async fn watch_ignores_another_users_machines_and_warns_once() {
+async fn continuous_reconcile_ignores_another_users_machines_and_warns_once() {
     let fixture = PoolsFixture::start().await;
     let file = lab_document(2, "jammy", "min_size: 1, max_size: 4");
     let mut watch = fixture.admin.keep(file.clone());
@@ -56,7 +56,7 @@ async fn watch_ignores_another_users_machines_and_warns_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn commands_use_only_the_callers_machines() {
+async fn pool_operations_affect_only_the_calling_users_machines() {
     let fixture = PoolsFixture::start_running().await;
     let file = lab_document(2, "jammy", "");
     fixture.admin.apply(&file).await.unwrap();
@@ -90,7 +90,7 @@ async fn commands_use_only_the_callers_machines() {
 }
 
 #[tokio::test]
-async fn admin_without_members_can_read_but_not_change() {
+async fn maas_admin_can_read_but_not_change_another_users_pools() {
     let fixture = PoolsFixture::start().await;
     let file = lab_document(2, "jammy", "min_size: 1, max_size: 4");
     fixture.user.apply(&file).await.unwrap();

@@ -10,9 +10,9 @@ use maas_client::{
 };
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::read_events_until;
-use crate::support::faults::inject_fault;
-use crate::support::pools::{
+use crate::support::event_collection::read_events_until;
+use crate::support::fault_injection::inject_fault;
+use crate::support::pools_fixture::{
     allocated_hostnames, create_store_resource_pool, disk_preserving_pool, driver_and_client,
     start_region, storage_pool,
 };
@@ -143,7 +143,7 @@ async fn ambiguous_disks_are_rejected_and_not_erased() {
     assert!(disks.iter().any(|disk| disk.name == "sdb" && disk.survived));
 
     // Two disks with the same serial number.
-    let machines = add_machines_to_store(&client, 1).await;
+    let machines = add_machines_to_store_resource_pool(&client, 1).await;
     for name in ["sdc", "sdd"] {
         add_disk(&client, &machines[0], name, "S-TWIN").await;
     }
@@ -156,7 +156,7 @@ async fn ambiguous_disks_are_rejected_and_not_erased() {
 }
 
 /// Moves `count` more free machines into the resource pool `store`.
-async fn add_machines_to_store(client: &Client, count: usize) -> Vec<Machine> {
+async fn add_machines_to_store_resource_pool(client: &Client, count: usize) -> Vec<Machine> {
     let free = MachineFilter::new()
         .status([NodeStatus::Ready])
         .pool(["pool-a"]);
@@ -172,7 +172,7 @@ async fn add_machines_to_store(client: &Client, count: usize) -> Vec<Machine> {
 
 /// Earlier releases recorded no disks in the pool's tag, and MAAS has no record of the preserved disk.
 #[tokio::test(flavor = "multi_thread")]
-async fn pool_from_an_earlier_release_without_disk_records_keeps_its_disks() {
+async fn pool_created_by_an_older_version_without_disk_annotations_keeps_its_disks() {
     let (testbed, driver, client) = start_region().await;
     let machines = create_store_resource_pool(&client, 2).await;
     for machine in &machines {
@@ -278,7 +278,7 @@ async fn invalid_keep_disks_is_rejected_by_preview_and_apply_without_leftovers()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn preview_warns_once_that_machines_are_briefly_unallocated() {
+async fn preview_warns_once_that_redeployment_briefly_unallocates_machines() {
     let (_testbed, driver, client) = start_region().await;
     create_store_resource_pool(&client, 2).await;
     let mut file = disk_preserving_pool(1, "a: 1", "sdb");
@@ -415,7 +415,7 @@ async fn machine_allocated_by_another_client_is_not_deployed_and_keeps_its_disks
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn secure_erase_is_rejected_if_maas_would_downgrade_it() {
+async fn secure_erase_is_rejected_if_maas_settings_would_make_it_a_quick_erase() {
     let (_testbed, driver, client) = start_region().await;
     let mut document = storage_pool(1, "a: 1");
     document.document.pools[0].erase = Erase::Secure;
@@ -436,7 +436,7 @@ async fn secure_erase_is_rejected_if_maas_would_downgrade_it() {
 
 /// A machine that is redeployed stays Ready only briefly, whatever the poll interval.
 #[tokio::test(flavor = "multi_thread")]
-async fn same_machine_is_reallocated_without_waiting_for_the_next_poll() {
+async fn machine_released_for_redeployment_is_reallocated_without_waiting_for_the_next_poll() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
     let (driver, client) = driver_and_client(&testbed);
     let rarely = WatchOptions::new().interval(Duration::from_secs(600));

@@ -14,11 +14,13 @@ use tempfile::TempDir;
 use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::events::run_with_events;
+use crate::support::event_collection::run_with_events;
 use crate::support::fake_kubernetes::FakeKubernetes;
-use crate::support::faults::inject_fault;
-use crate::support::pools::{allocated_hostnames, driver_and_client, start_region, storage_pool};
-use crate::support::requests::{write_requests, write_summaries};
+use crate::support::fault_injection::inject_fault;
+use crate::support::pools_fixture::{
+    allocated_hostnames, driver_and_client, start_region, storage_pool,
+};
+use crate::support::request_history::{write_requests, write_summaries};
 
 /// Unreachable machines by hostname, each with the boot count at which it recovers.
 type Outages = Arc<Mutex<BTreeMap<String, u32>>>;
@@ -112,7 +114,7 @@ async fn unrecoverable_machine_is_marked_broken_and_replaced() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_repair_policy_only_named_machines_are_repaired() {
+async fn without_a_repair_policy_only_explicitly_requested_machines_are_repaired() {
     let (testbed, ..) = start_region().await;
     let outages = Outages::default();
     let (driver, client) = driver_with_ready_check(&testbed, &outages);
@@ -239,7 +241,7 @@ impl WorkersFixture {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn reboot_label_drains_and_restarts_the_node() {
+async fn reboot_node_label_drains_and_restarts_the_node() {
     let workers = start_workers_fixture(Repair::new().power_cycle_after_s(1_000_000)).await;
     let name = &controllable_hostnames(&workers.client).await[1];
     let (_, before) = workers.label_and_boot_id(name, RESTART);
@@ -273,7 +275,7 @@ async fn reboot_label_drains_and_restarts_the_node() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn terminate_label_replaces_the_machine() {
+async fn terminate_node_label_replaces_the_machine() {
     let workers = start_workers_fixture(Repair::new()).await;
     let name = &controllable_hostnames(&workers.client).await[1];
     for _ in 0..4 {
@@ -436,7 +438,7 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
 
 /// The error says why the machine cannot be repaired.
 #[tokio::test(flavor = "multi_thread")]
-async fn named_machine_in_maintenance_or_without_power_control_is_rejected() {
+async fn manual_repair_rejects_a_machine_in_maintenance_or_without_power_control() {
     let (testbed, driver, client) = start_region().await;
     let file = storage_pool(4, "a: 1");
     driver.apply(&file).await.unwrap();
@@ -473,7 +475,7 @@ async fn named_machine_in_maintenance_or_without_power_control_is_rejected() {
 
 /// Redeployment keeps the machine's disks, so it is tried before replacement.
 #[tokio::test(flavor = "multi_thread")]
-async fn same_machine_pool_redeploys_once_before_replacing() {
+async fn redeploy_in_place_pool_redeploys_an_unreachable_machine_once_before_replacing_it() {
     let (testbed, ..) = start_region().await;
     let outages = Outages::default();
     let (driver, client) = driver_with_ready_check(&testbed, &outages);
@@ -506,7 +508,7 @@ async fn same_machine_pool_redeploys_once_before_replacing() {
 
 /// Naming a machine allows a restart even if the policy does not, but never allows a replacement.
 #[tokio::test(flavor = "multi_thread")]
-async fn named_machine_is_restarted_but_never_replaced() {
+async fn manual_repair_restarts_the_machine_but_never_replaces_it() {
     let (testbed, ..) = start_region().await;
     let outages = Outages::default();
     let (driver, client) = driver_with_ready_check(&testbed, &outages);
@@ -766,7 +768,7 @@ async fn machine_still_unreachable_after_redeployment_is_replaced() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn policy_with_a_destructive_test_is_rejected_before_any_step() {
+async fn repair_policy_with_a_destructive_hardware_test_is_rejected_before_any_step() {
     let (testbed, ..) = start_region().await;
     let outages = Outages::default();
     let (driver, client) = driver_with_ready_check(&testbed, &outages);

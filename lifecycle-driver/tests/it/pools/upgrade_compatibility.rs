@@ -7,7 +7,7 @@ use maas_client::{CreateTag, UpdateTagNodes};
 use serde::Deserialize;
 use testbed::Testbed;
 
-use crate::support::pools::driver_and_client;
+use crate::support::pools_fixture::driver_and_client;
 
 #[derive(Deserialize)]
 struct StoredState {
@@ -30,7 +30,7 @@ const FOLDER: &str = concat!(
 );
 
 #[tokio::test(flavor = "multi_thread")]
-async fn annotations_from_an_earlier_release_cause_no_replacement() {
+async fn annotations_written_by_an_older_version_cause_no_machine_replacement() {
     let text = std::fs::read_to_string(format!("{FOLDER}/notes.json")).unwrap();
     let stored: StoredState = serde_json::from_str(&text).unwrap();
     let testbed = Testbed::builder().speed(3000.0).healthy(true);

@@ -3,7 +3,7 @@
 use lifecycle_driver::pools::{PoolsFile, RepairOptions};
 use maas_client::{AllocateOptions, DeployOptions, user_data_error};
 
-use crate::support::pools::{HOUR, PoolsFixture, lab_document};
+use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 
 fn with_user_data(text: &str, strategy: &str) -> PoolsFile {
     let mut file = lab_document(1, "jammy", &format!("rolling_update: {strategy}"));
@@ -12,7 +12,7 @@ fn with_user_data(text: &str, strategy: &str) -> PoolsFile {
 }
 
 #[tokio::test]
-async fn unusable_user_data_releases_no_machine() {
+async fn invalid_user_data_is_rejected_before_any_machine_is_released() {
     let fixture = PoolsFixture::start().await;
     fixture
         .admin
@@ -55,7 +55,7 @@ async fn ignition_talos_and_shell_user_data_are_accepted() {
 
 /// U+FFFE is `77++` in Base64, and a form escapes each `+` as three bytes.
 #[tokio::test]
-async fn size_check_agrees_with_the_request_limit() {
+async fn user_data_size_check_matches_the_maas_request_size_limit() {
     let fixture = PoolsFixture::start().await;
     let machine = fixture
         .maas
@@ -73,7 +73,8 @@ async fn size_check_agrees_with_the_request_limit() {
 }
 
 #[tokio::test]
-async fn watch_rejects_bad_user_data_even_if_no_spare_was_free_at_first() {
+async fn continuous_reconcile_rejects_invalid_user_data_even_if_no_spare_machine_was_free_at_first()
+{
     let fixture = PoolsFixture::start().await;
     fixture
         .admin
@@ -91,7 +92,7 @@ async fn watch_rejects_bad_user_data_even_if_no_spare_was_free_at_first() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn repair_replaces_no_machine_with_unusable_user_data() {
+async fn repair_replaces_no_machine_if_the_user_data_is_invalid() {
     let fixture = PoolsFixture::start_running().await;
     let fields = "rolling_update: contract_first, repair: {restart_after_s: 600}";
     let mut file = lab_document(2, "jammy", fields);

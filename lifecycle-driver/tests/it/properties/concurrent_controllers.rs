@@ -15,10 +15,10 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 use tokio::task::JoinSet;
 
-use crate::support::cases::{assert_all_passed, run_in_parallel, seeded_random};
-use crate::support::documents::example_cluster;
+use crate::support::case_runners::{assert_all_passed, run_in_parallel, seeded_random};
 use crate::support::fake_management_cluster::FakeManagementCluster;
-use crate::support::pools::storage_pool;
+use crate::support::pools_fixture::storage_pool;
+use crate::support::sample_documents::example_cluster;
 use crate::support::simulated_time::{
     maas_client, maas_client_with_key, palette_driver, testbed_builder, watch_options,
 };
@@ -369,7 +369,7 @@ fn seed_count() -> u64 {
 }
 
 #[test]
-fn second_maas_user_neither_loses_machines_nor_causes_losses() {
+fn two_maas_users_with_the_same_pool_name_never_release_each_others_machines() {
     let seeds: Vec<u64> = (0..seed_count()).collect();
     let outcomes = run_in_parallel(&seeds, async |(): &mut (), seed| {
         (
@@ -381,7 +381,7 @@ fn second_maas_user_neither_loses_machines_nor_causes_losses() {
 }
 
 #[test]
-fn lifecycle_works_on_maas_without_vm_hosts() {
+fn create_update_and_delete_succeed_on_maas_without_vm_host_support() {
     let back_ends = [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines];
     let outcomes = run_in_parallel(&back_ends, async |(): &mut (), back_end| {
         let environment = Environment::start(*back_end, 0).await;

@@ -1,7 +1,7 @@
 //! Properties that are checked over many generated cases.
 
 mod concurrent_controllers;
-mod every_edit;
+mod document_edits;
 mod pool_invariants;
 mod saved_plan_clusters;
 mod saved_plan_pools;

@@ -16,8 +16,10 @@ use testbed::{Fault, FaultKind, SimClock, Testbed};
 use tokio::sync::broadcast::Receiver;
 use tokio::task::JoinSet;
 
-use crate::support::faults::{fail_next_deploy, inject_fault};
-use crate::support::pools::{allocated_hostnames, driver_and_client, start_region, storage_pool};
+use crate::support::fault_injection::{fail_next_deploy, inject_fault};
+use crate::support::pools_fixture::{
+    allocated_hostnames, driver_and_client, start_region, storage_pool,
+};
 
 const SIZE: u32 = 4;
 const PARALLEL: u32 = 2;

@@ -8,12 +8,12 @@ use lifecycle_driver::{Agreement, ApplyOptions, Look, NodeSeen, PLAN_CHANGED, TO
 use proptest::prelude::*;
 use sdk_transport::Error;
 
-use crate::support::cases::check_async_property;
-use crate::support::documents::{edge_cluster, example_cluster};
-use crate::support::events::pause_at_event;
+use crate::support::case_runners::check_async_property;
+use crate::support::event_collection::pause_at_event;
 use crate::support::fake_management_cluster::FakeManagementCluster;
-use crate::support::palette::{PaletteFixture, create_cluster, start_palette};
-use crate::support::requests::write_summaries;
+use crate::support::palette_fixture::{PaletteFixture, create_cluster, start_palette};
+use crate::support::request_history::write_summaries;
+use crate::support::sample_documents::{edge_cluster, example_cluster};
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
@@ -137,7 +137,7 @@ async fn interrupted_update_resumes_with_the_same_saved_plan() {
 
 /// Another user adds a node while the SSH keys are being changed.
 #[tokio::test(flavor = "multi_thread")]
-async fn node_added_during_an_update_is_not_removed() {
+async fn saved_plan_does_not_remove_a_node_that_another_client_adds_during_the_update() {
     let fixture = start_palette().await;
     let options = ApplyOptions::new();
     create_cluster(&fixture, &small_cluster()).await;
@@ -348,7 +348,7 @@ fn cluster_api_changes_never_exceed_the_saved_plan() {
 
 /// Each update replaces the control plane and the workers, and starts within its limit.
 #[tokio::test(flavor = "multi_thread")]
-async fn max_lost_counts_nodes_that_are_added_during_an_update() {
+async fn update_fails_if_a_concurrent_scale_up_makes_it_exceed_the_node_replacement_limit() {
     let approved = ApplyOptions::new().approve_repave(true);
 
     let fixture = start_palette().await;

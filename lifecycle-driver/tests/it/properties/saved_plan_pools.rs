@@ -10,10 +10,10 @@ use proptest::prelude::*;
 use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 
-use crate::support::cases::check_async_property;
-use crate::support::faults::fail_next_deploy;
-use crate::support::pools::{allocated_hostnames, start_region, storage_pool};
-use crate::support::requests::{write_requests, write_summaries};
+use crate::support::case_runners::check_async_property;
+use crate::support::fault_injection::fail_next_deploy;
+use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
+use crate::support::request_history::{write_requests, write_summaries};
 
 async fn saved_plan_for(driver: &PoolDriver, file: &PoolsFile) -> Agreement {
     let preview = driver.preview(file).await.unwrap();
@@ -110,7 +110,7 @@ async fn interrupted_apply_resumes_with_the_same_saved_plan() {
 
 /// An operator removes one machine while another is being added.
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_removed_during_a_run_is_not_released_without_a_new_plan() {
+async fn removal_requested_while_applying_a_saved_plan_fails_the_run_and_releases_nothing() {
     let (_testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let before = allocated_hostnames(&client).await;
@@ -134,7 +134,7 @@ async fn machine_removed_during_a_run_is_not_released_without_a_new_plan() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn delete_and_service_enforce_their_saved_plans() {
+async fn deletion_and_rolling_restart_enforce_their_saved_plans() {
     let (_testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(1, "a: 1")).await.unwrap();
     let deletion = driver.preview_delete("lab", None).await.unwrap();
@@ -162,7 +162,7 @@ async fn delete_and_service_enforce_their_saved_plans() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn max_lost_blocks_a_change_that_replaces_the_whole_pool() {
+async fn release_limit_blocks_a_change_that_replaces_the_whole_pool() {
     let (_testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
     let mut wrong = storage_pool(3, "a: 2");
@@ -227,7 +227,7 @@ enum Interference {
     Nothing,
 }
 
-fn interferences() -> impl Strategy<Value = Interference> {
+fn concurrent_change_strategy() -> impl Strategy<Value = Interference> {
     prop_oneof![
         (0..5_u32, 1..4_u32).prop_map(|(size, text)| Interference::Applies { size, text }),
         (1..4_u32).prop_map(|size| Interference::DeletesAndApplies { size }),
@@ -241,7 +241,7 @@ fn allocations_and_releases_never_exceed_the_saved_plan() {
     let sizes = (1..4_u32, 0..5_u32, 1..3_u32);
     check_async_property(
         12,
-        (sizes, interferences()),
+        (sizes, concurrent_change_strategy()),
         async |((before, size, text), interference)| {
             assert_apply_stays_within_plan(before, size, text, &interference).await;
         },
@@ -249,10 +249,10 @@ fn allocations_and_releases_never_exceed_the_saved_plan() {
 }
 
 #[test]
-fn service_touches_only_the_machines_in_the_saved_plan() {
+fn rolling_restart_touches_only_the_machines_in_the_saved_plan() {
     check_async_property(
         6,
-        (1..4_u32, interferences()),
+        (1..4_u32, concurrent_change_strategy()),
         async |(before, interference)| {
             let (testbed, driver, client) = start_region().await;
             let file = storage_pool(before, "a: 1");
@@ -260,7 +260,7 @@ fn service_touches_only_the_machines_in_the_saved_plan() {
             let options = ServiceOptions::new().allow_power_cut(true);
             let plan = driver.preview_service(&file, &options).await.unwrap();
             let plan = plan.agreement.unwrap();
-            interfere(&driver, &client, &interference).await;
+            make_concurrent_change(&driver, &client, &interference).await;
             let sent = write_summaries(&testbed).len();
             let servicing = driver.agreed(&plan).service(&file, &options).await;
             for change in &write_summaries(&testbed)[sent..] {
@@ -272,7 +272,7 @@ fn service_touches_only_the_machines_in_the_saved_plan() {
     );
 }
 
-async fn interfere(driver: &PoolDriver, client: &Client, interference: &Interference) {
+async fn make_concurrent_change(driver: &PoolDriver, client: &Client, interference: &Interference) {
     match interference {
         Interference::Applies { size, text } => {
             let theirs = storage_pool(*size, &format!("a: {text}"));
@@ -302,7 +302,7 @@ async fn assert_apply_stays_within_plan(
     driver.apply(&storage_pool(before, "a: 1")).await.unwrap();
     let wanted = storage_pool(size, &format!("a: {text}"));
     let agreement = saved_plan_for(&driver, &wanted).await;
-    interfere(&driver, &client, interference).await;
+    make_concurrent_change(&driver, &client, interference).await;
     let initial = deployed_installations(&client).await;
     let outcome = driver.clone().agreed(&agreement).apply(&wanted).await;
     let now = deployed_installations(&client).await;

@@ -9,11 +9,11 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{ApplyOptions, EventKind, Operation};
 
-use crate::support::cases::run_in_parallel;
-use crate::support::documents::example_cluster;
-use crate::support::events::run_with_events;
+use crate::support::case_runners::run_in_parallel;
+use crate::support::event_collection::run_with_events;
 use crate::support::fake_management_cluster::FakeManagementCluster;
-use crate::support::pools::storage_pool;
+use crate::support::pools_fixture::storage_pool;
+use crate::support::sample_documents::example_cluster;
 use crate::support::simulated_time::{maas_client, palette_driver, testbed_builder, watch_options};
 
 #[derive(Clone, Copy)]

@@ -1,4 +1,4 @@
 //! Snapshot tests of whole lifecycles on every back end.
 
 mod event_order;
-mod recorded_lives;
+mod recorded_lifecycles;

@@ -17,8 +17,8 @@ use testbed::{SimClock, Testbed};
 use wiremock::matchers::any;
 use wiremock::{Mock, MockServer, Request, Respond, ResponseTemplate};
 
-use crate::support::documents::edge_cluster;
 use crate::support::fake_kubernetes::FakeKubernetes;
+use crate::support::sample_documents::edge_cluster;
 use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
 
 const CREATED: &str = include_str!("../../../../tests/fixtures/cluster-api/created.json");
@@ -410,8 +410,10 @@ impl FakeManagementCluster {
         let clock = self.testbed.clock();
         clock.set_speed(600.0).unwrap();
         clock.resume();
-        let client =
-            crate::support::scaled_time::maas_client(&self.testbed, self.testbed.maas_api_key());
+        let client = crate::support::accelerated_clock::maas_client(
+            &self.testbed,
+            self.testbed.maas_api_key(),
+        );
         self.driver = driver_for_server(&self.server, client);
         self
     }

@@ -1,14 +1,14 @@
 //! Fixtures, fake API servers and helpers that the tests share.
 
-pub(crate) mod cases;
-pub(crate) mod documents;
-pub(crate) mod events;
+pub(crate) mod accelerated_clock;
+pub(crate) mod case_runners;
+pub(crate) mod event_collection;
 pub(crate) mod fake_kubernetes;
 pub(crate) mod fake_management_cluster;
-pub(crate) mod faults;
-pub(crate) mod palette;
-pub(crate) mod pools;
+pub(crate) mod fault_injection;
+pub(crate) mod palette_fixture;
+pub(crate) mod pools_fixture;
 pub(crate) mod real_management_cluster;
-pub(crate) mod requests;
-pub(crate) mod scaled_time;
+pub(crate) mod request_history;
+pub(crate) mod sample_documents;
 pub(crate) mod simulated_time;

@@ -8,10 +8,10 @@ use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::pools::ServiceOptions;
 use serde_json::{Value, json};
 
-use crate::support::documents::small_cluster_api_cluster;
-use crate::support::events::{format_events, run_with_events};
+use crate::support::event_collection::{format_events, run_with_events};
 use crate::support::real_management_cluster::RealManagementCluster;
-use crate::support::requests::shut_down_hook;
+use crate::support::request_history::shut_down_hook;
+use crate::support::sample_documents::small_cluster_api_cluster;
 
 /// Cluster API checks a drain only every 20 seconds.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(120);
@@ -171,7 +171,7 @@ impl Worker<'_> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 #[ignore = "needs the programs that `make cluster-api` builds"]
-async fn service_drains_pods_in_the_same_order_as_the_real_controllers() {
+async fn rolling_restart_drains_pods_in_the_same_order_as_the_real_controllers() {
     let management = RealManagementCluster::start().await;
     let driver = management.driver("lab");
     let mut wanted = small_cluster_api_cluster("drained", 1);

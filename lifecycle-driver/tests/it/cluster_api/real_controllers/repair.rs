@@ -7,8 +7,8 @@ use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::pools::RepairOptions;
 use serde_json::{Value, json};
 
-use crate::support::documents::small_cluster_api_cluster;
 use crate::support::real_management_cluster::RealManagementCluster;
+use crate::support::sample_documents::small_cluster_api_cluster;
 
 /// Maximum real time for one repair.
 const REPAIR_TIMEOUT: Duration = Duration::from_secs(180);

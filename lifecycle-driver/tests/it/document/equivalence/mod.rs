@@ -1,7 +1,7 @@
 //! Equivalent documents replace no machine, on any back end.
 
-mod documents;
-mod writer;
+mod document_generators;
+mod random_style_writer;
 
 use std::collections::BTreeMap;
 
@@ -14,11 +14,11 @@ use lifecycle_driver::document::{decode, read_tree};
 use lifecycle_driver::pools::PoolsFile;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use random_style_writer::{StyleRng, equivalent_value, format_yaml, vary_line_endings};
 use serde_json::{Value, json};
-use writer::{StyleRng, equivalent_value, format_yaml, vary_line_endings};
 
-use crate::support::documents::EXAMPLE;
-use crate::support::palette::start_palette;
+use crate::support::palette_fixture::start_palette;
+use crate::support::sample_documents::EXAMPLE;
 
 /// Serializes the document in a style that `seed` selects, and decodes it like a file.
 fn serialize_in_random_style(document: &Value, seed: u64) -> String {
@@ -84,7 +84,7 @@ proptest! {
     })]
 
     #[test]
-    fn equivalent_cluster_documents_replace_no_node(document in documents::cluster_documents(), seeds: (u64, u64)) {
+    fn equivalent_cluster_documents_replace_no_node(document in document_generators::cluster_documents(), seeds: (u64, u64)) {
         let (before, after) = (reparse_cluster(&document, seeds.0), reparse_cluster(&document, seeds.1));
         let replaced = rebuilds(&before, &after);
         prop_assert!(replaced.iter().all(|pool| !pool.replaced), "{replaced:?}");
@@ -100,7 +100,7 @@ proptest! {
     }
 
     #[test]
-    fn equivalent_pools_documents_replace_no_machine(document in documents::pools_documents(), seeds: (u64, u64)) {
+    fn equivalent_pools_documents_replace_no_machine(document in document_generators::pools_documents(), seeds: (u64, u64)) {
         let texts = |document: &PoolsDocument| -> BTreeMap<String, String> {
             let pools = document.pools.iter();
             pools.filter_map(|pool| Some((pool.name.clone(), pool.user_data.clone()?))).collect()

@@ -1,0 +1,144 @@
+//! Creates the MAAS and Palette clients from environment variables or a stored profile.
+
+use lifecycle_driver::Driver;
+use sdk_transport::{Error, ErrorKind};
+
+use crate::context::profiles::{DEFAULT, Profiles, Variables};
+
+/// The application name for the `User-Agent` header.
+const APPLICATION: &str = concat!("palette-maas/", env!("CARGO_PKG_VERSION"));
+
+/// Environment variables that name a file with additional CA certificates.
+const CA_VARIABLES: &[&str] = &["SSL_CERT_FILE"];
+
+/// The environment variables for endpoints and credentials.
+pub(crate) const VARIABLES: [&str; 5] = [
+    "MAAS_URL",
+    "MAAS_API_KEY",
+    "PALETTE_URL",
+    "PALETTE_API_KEY",
+    "PALETTE_PROJECT",
+];
+
+/// Alternative variable names that other tools use.
+const VARIABLE_ALIASES: [&str; 3] = ["MAAS_API_URL", "SPECTROCLOUD_HOST", "SPECTROCLOUD_APIKEY"];
+
+/// The endpoints and credentials of MAAS and Palette. `stored` is `None` if they come from the environment.
+pub(crate) struct ApiConfig {
+    stored: Option<Variables>,
+}
+
+impl ApiConfig {
+    /// Uses the given profile, or else the environment, or else the default profile.
+    pub(crate) fn from_profile_or_env(profile: Option<&str>) -> Result<Self, Error> {
+        let names = VARIABLES.iter().chain(&VARIABLE_ALIASES);
+        let is_in_environment = names.clone().any(|name| non_empty_env_var(name).is_some());
+        let stored = match profile {
+            Some(name) => Some(Profiles::read()?.get_or_error(name)?),
+            None if is_in_environment => None,
+            None => {
+                reject_empty_env_variables(names)?;
+                let stored = Profiles::read()?.get(DEFAULT)?;
+                Some(stored.ok_or_else(|| {
+                    Error::invalid_input("no servers are known").with_hint(
+                        "`palette-maas login` stores them, the variables MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY name them, and `palette-maas simulate` starts simulated ones",
+                    )
+                })?)
+            }
+        };
+        Ok(Self { stored })
+    }
+
+    pub(crate) fn from_variables(variables: Variables) -> Self {
+        Self {
+            stored: Some(variables),
+        }
+    }
+
+    /// Returns a variable even if it is empty, so that the client rejects it and does not fall back to an alias.
+    fn config_variable(&self, name: &str) -> Option<String> {
+        let value = match &self.stored {
+            Some(stored) if VARIABLES.contains(&name) => stored.get(name).cloned(),
+            _ => std::env::var(name).ok(),
+        };
+        // Some editors start a key file with a byte order mark.
+        value.map(|value| value.trim_start_matches('\u{feff}').to_owned())
+    }
+
+    /// Whether a MAAS URL is configured.
+    pub(crate) fn has_maas(&self) -> bool {
+        ["MAAS_URL", "MAAS_API_URL"].iter().any(|name| {
+            self.config_variable(name)
+                .is_some_and(|value| is_non_blank(&value))
+        })
+    }
+
+    /// Whether a Palette URL is configured.
+    pub(crate) fn has_palette(&self) -> bool {
+        ["PALETTE_URL", "SPECTROCLOUD_HOST"].iter().any(|name| {
+            self.config_variable(name)
+                .is_some_and(|value| is_non_blank(&value))
+        })
+    }
+
+    pub(crate) fn maas_client(&self) -> Result<maas_client::Client, Error> {
+        let client = maas_client::ClientBuilder::from_vars(|name| self.config_variable(name))?
+            .application(APPLICATION)
+            .ca_variables(CA_VARIABLES)
+            .build()?;
+        Ok(client.for_people())
+    }
+
+    pub(crate) fn palette_client(&self) -> Result<palette_client::Client, Error> {
+        palette_client::ClientBuilder::from_vars(|name| self.config_variable(name))?
+            .application(APPLICATION)
+            .ca_variables(CA_VARIABLES)
+            .build()
+    }
+
+    /// Creates a Palette driver, which uses the configured MAAS API key for new cloud accounts.
+    pub(crate) fn palette_driver(&self) -> Result<Driver, Error> {
+        let driver = Driver::new(self.maas_client()?, self.palette_client()?);
+        let key = self
+            .config_variable("MAAS_API_KEY")
+            .filter(|key| is_non_blank(key));
+        Ok(match key {
+            Some(key) => driver.account_api_key(key.trim().to_owned()),
+            None => driver,
+        })
+    }
+}
+
+/// Rejects variables that are set but empty. Falling back to the default profile could target the wrong servers.
+fn reject_empty_env_variables<'a>(names: impl Iterator<Item = &'a &'a str>) -> Result<(), Error> {
+    let empty = names.filter(|name| std::env::var_os(name).is_some());
+    let empty: Vec<&str> = empty.copied().collect();
+    let Some(name) = empty.first() else {
+        return Ok(());
+    };
+    let message = format!("the variable {name} is set and empty: no server is named");
+    let all = empty.join(" ");
+    Err(Error::invalid_input(message).with_hint(format!(
+        "`palette-maas simulate` leaves it so if it fails: start it again, give the variables their values, or `unset {all}` to use the stored servers"
+    )))
+}
+
+/// Whether the API itself reports that an object does not exist, as opposed to a 404 from a wrong URL.
+pub(crate) fn is_object_not_found_error(error: &Error, is_maas: bool) -> bool {
+    if is_maas {
+        return maas_client::is_gone(error);
+    }
+    // Palette's error codes are words, whereas routers repeat the HTTP status.
+    let code = error.server_code();
+    let is_from_palette = code.is_some_and(|code| code.parse::<u16>().is_err());
+    error.kind() == ErrorKind::NotFound && (error.status().is_none() || is_from_palette)
+}
+
+/// Returns an environment variable unless it is unset or blank.
+pub(crate) fn non_empty_env_var(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| is_non_blank(value))
+}
+
+fn is_non_blank(value: &str) -> bool {
+    !value.trim().is_empty()
+}

@@ -1,0 +1,231 @@
+//! Selects and creates the driver for a document: Palette, Cluster API, or machine pools directly on MAAS.
+
+use std::path::PathBuf;
+
+use clap::builder::NonEmptyStringValueParser;
+use clap::{Args, ValueEnum};
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::SecretSource;
+use lifecycle_driver::any::{AnyDocument, AnyDriver, Described, check_without_management};
+use lifecycle_driver::pools::PoolDriver;
+use lifecycle_driver::{Driver, ManagementCluster, Preflight};
+use sdk_transport::{Error, ErrorKind};
+use url::Url;
+
+use crate::context::kubeconfig;
+use crate::context::target_endpoints::format_url_without_credentials;
+use crate::input::inapplicable_options::{self, OptionScope};
+use crate::output::{can_prompt, prompt_secret};
+use crate::session::Session;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum BackendKind {
+    Palette,
+    /// A management cluster with Cluster API and its provider for MAAS
+    ClusterApi,
+}
+
+/// Options that select the back end of a cluster.
+#[derive(Args, Clone, Debug, Default)]
+pub(crate) struct BackendArgs {
+    /// Who carries the cluster out [default: what `managed_by` in the document says, or else Palette]
+    #[arg(long, value_name = "WHO")]
+    pub(crate) through: Option<BackendKind>,
+    /// With Cluster API: the kubeconfig of the management cluster [default: that of kubectl]
+    #[arg(long, value_name = "FILE")]
+    management: Option<PathBuf>,
+    /// With Cluster API: the context in it [default: the current one]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    context: Option<String>,
+    /// With Cluster API: the namespace of the cluster [default: that of the context]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    namespace: Option<String>,
+}
+
+impl BackendArgs {
+    /// Returns the back end for a document, or for a cluster that was given by name.
+    pub(crate) fn select_backend(&self, document: Option<&AnyDocument>) -> ManagedBy {
+        let described = document.map_or(ManagedBy::Palette, AnyDocument::managed_by);
+        let is_cluster =
+            document.is_none_or(|document| matches!(document.described, Described::Cluster(_)));
+        match self.through {
+            // The options apply only to clusters.
+            _ if !is_cluster => described,
+            Some(BackendKind::Palette) => ManagedBy::Palette,
+            Some(BackendKind::ClusterApi) => ManagedBy::ClusterApi,
+            None if self.first_cluster_api_flag().is_some() => ManagedBy::ClusterApi,
+            None => described,
+        }
+    }
+
+    /// Returns the first Cluster API option that was given.
+    fn first_cluster_api_flag(&self) -> Option<&'static str> {
+        let management = self.management.as_ref().map(|_| "--management");
+        let context = self.context.as_ref().map(|_| "--context");
+        let namespace = self.namespace.as_ref().map(|_| "--namespace");
+        management.or(context).or(namespace)
+    }
+
+    /// Describes the management cluster by its URL, or else by its context.
+    pub(crate) fn describe_management_cluster(&self) -> String {
+        let context = self.context.as_deref();
+        let server = kubeconfig::api_server_url(
+            &kubeconfig::read_kubeconfig_files(self.management.as_deref()),
+            context,
+        );
+        let url = server.and_then(|server| Url::parse(&server).ok());
+        match (url, context) {
+            (Some(url), _) => format!(
+                "the management cluster {}",
+                format_url_without_credentials(&url)
+            ),
+            (None, Some(context)) => format!("the management cluster of the context {context}"),
+            (None, None) => "the management cluster".to_owned(),
+        }
+    }
+
+    /// Returns the first option that was given, in the form that `reject_inapplicable_options` takes.
+    pub(crate) fn given_backend_flag(&self) -> (&'static str, bool, OptionScope) {
+        let through = self.through.map(|_| "--through");
+        let option = through.or_else(|| self.first_cluster_api_flag());
+        (
+            option.unwrap_or_default(),
+            option.is_some(),
+            OptionScope::Clusters,
+        )
+    }
+
+    /// Rejects Cluster API options together with `--through palette`.
+    pub(crate) fn reject_conflicting_flags(&self) -> Result<(), Error> {
+        match (self.through, self.first_cluster_api_flag()) {
+            (Some(BackendKind::Palette), Some(option)) => {
+                let message = format!("`{option}` is for Cluster API, not for Palette");
+                Err(Error::invalid_input(message).with_hint("leave one of the two out"))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+impl Session {
+    /// Creates the driver that the options or the document select.
+    pub(crate) fn create_driver(
+        &self,
+        backend: &BackendArgs,
+        document: Option<&AnyDocument>,
+    ) -> Result<AnyDriver, Error> {
+        backend.reject_conflicting_flags()?;
+        let servers = self.resolve_api_config()?;
+        Ok(match backend.select_backend(document) {
+            ManagedBy::Engine => {
+                AnyDriver::Pools(Box::new(PoolDriver::new(servers.maas_client()?)))
+            }
+            ManagedBy::Palette => AnyDriver::Clusters(Box::new(servers.palette_driver()?)),
+            ManagedBy::ClusterApi => {
+                let mut management = ManagementCluster::new();
+                management.kubeconfig.clone_from(&backend.management);
+                management.context.clone_from(&backend.context);
+                management.namespace.clone_from(&backend.namespace);
+                let driver = Driver::cluster_api(management, servers.maas_client()?)?;
+                AnyDriver::ClusterApi(Box::new(driver))
+            }
+        })
+    }
+
+    /// Creates the driver for an existing resource. For a gateway, it uses the Palette that the document names.
+    pub(crate) fn create_driver_for_existing_resource(
+        &self,
+        backend: &BackendArgs,
+        document: Option<&AnyDocument>,
+    ) -> Result<AnyDriver, Error> {
+        let driver = self.create_driver(backend, document)?;
+        Ok(match (driver, document.map(AnyDocument::gateway)) {
+            (AnyDriver::Clusters(driver), Some(Ok(gateway))) => {
+                AnyDriver::Clusters(Box::new(driver.for_gateway(gateway)?))
+            }
+            (driver, _) => driver,
+        })
+    }
+
+    /// Creates the driver for `check`, `plan` and `apply`. Prompts for a gateway's MAAS API key if its document says
+    /// so.
+    pub(crate) async fn create_driver_for_apply(
+        &self,
+        backend: &BackendArgs,
+        document: &AnyDocument,
+    ) -> Result<AnyDriver, Error> {
+        let driver = self.create_driver(backend, Some(document))?;
+        let gateway = document.gateway().ok();
+        let key = gateway.and_then(|gateway| Some(&gateway.maas.as_ref()?.api_key));
+        if key != Some(&SecretSource::Prompt) {
+            return Ok(driver);
+        }
+        let servers = self.resolve_api_config()?;
+        let driver = Driver::new(servers.maas_client()?, servers.palette_client()?);
+        let driver = match can_prompt() {
+            true => {
+                let question = format!("API key of MAAS for the gateway {}: ", document.name());
+                let key = prompt_secret(&question).await;
+                let key = key.map_err(|_| Error::invalid_input("the key was not typed"))?;
+                driver.account_api_key(key.trim())
+            }
+            // The preflight check reports the missing key.
+            false => driver,
+        };
+        Ok(AnyDriver::Clusters(Box::new(driver)))
+    }
+
+    /// Runs `call` with the driver of a document or a name, and returns the driver and the result. A name is tried as a
+    /// cluster first, and then as machine pools.
+    pub(crate) async fn resolve_driver_and_run<T>(
+        &self,
+        backend: &BackendArgs,
+        (name, document): (&str, Option<&AnyDocument>),
+        call: impl AsyncFn(&AnyDriver) -> Result<T, Error>,
+    ) -> Result<(AnyDriver, T), Error> {
+        inapplicable_options::reject_inapplicable_options(
+            &[backend.given_backend_flag()],
+            [document],
+        )?;
+        if document.is_some() {
+            let driver = self.create_driver_for_existing_resource(backend, document)?;
+            let result = call(&driver).await?;
+            return Ok((driver, result));
+        }
+        let (_, is_explicit, _) = backend.given_backend_flag();
+        let servers = self.resolve_api_config()?;
+        let error = if is_explicit || servers.has_palette() {
+            let driver = self.create_driver(backend, None)?;
+            match call(&driver).await {
+                Err(error) if error.kind() == ErrorKind::NotFound && !is_explicit => Some(error),
+                result => return Ok((driver, result?)),
+            }
+        } else {
+            None
+        };
+        let pools = PoolDriver::new(servers.maas_client()?);
+        if let Err(unknown) = pools.check_name(name).await {
+            return Err(error.unwrap_or(unknown));
+        }
+        let driver = AnyDriver::Pools(Box::new(pools));
+        let result = call(&driver).await?;
+        Ok((driver, result))
+    }
+
+    /// Runs the preflight checks. If no management cluster is available and none was specified, only MAAS is checked.
+    pub(crate) async fn run_document_preflight(
+        &self,
+        backend: &BackendArgs,
+        document: &AnyDocument,
+    ) -> Result<Preflight, Error> {
+        let is_named = backend.management.is_some() || backend.context.is_some();
+        let is_cluster_api = backend.select_backend(Some(document)) == ManagedBy::ClusterApi;
+        match self.create_driver_for_apply(backend, document).await {
+            Err(error) if is_cluster_api && !is_named => {
+                let maas = self.resolve_api_config()?.maas_client()?;
+                check_without_management(&maas, document, &error).await
+            }
+            driver => driver?.check(document).await,
+        }
+    }
+}

@@ -1,0 +1,311 @@
+//! Prints the response of an API command in the selected format.
+
+use std::collections::BTreeSet;
+
+use sdk_transport::Error;
+use sdk_transport::definition::{Definition, Type};
+use sdk_transport::text::one_line;
+use serde_json::Value;
+
+use crate::api::RowFilter;
+use crate::api::machine_display_names::MachineNames;
+use crate::output::format::Format;
+use crate::output::secret_masking::mask_secrets;
+use crate::output::table::{TableWriter, format_json_as_cell, object_name};
+use crate::output::{Output, columns};
+use crate::session::ExitReason;
+
+/// Collects the pages of a response and prints them.
+pub(crate) struct ResponsePrinter<'a> {
+    output: &'a Output,
+    kind: Type,
+    row: Type,
+    table_writer: TableWriter,
+    /// Whether the call runs until it is stopped, so that each page is printed when it arrives.
+    is_streaming: bool,
+    /// The fields to keep in each row, or `None` for all. Dropping the others saves much memory in a large region.
+    retained_fields: Option<BTreeSet<String>>,
+    /// A client-side filter for the rows.
+    pub(crate) row_filter: Option<RowFilter>,
+    rows: Vec<Value>,
+    /// The names to show for the machines in a batch result.
+    pub(crate) machine_names: MachineNames,
+}
+
+impl<'a> ResponsePrinter<'a> {
+    /// Creates a printer for the response of `call`. Invalid columns are rejected here, before the request is sent.
+    pub(crate) fn new(
+        output: &'a Output,
+        call: &Definition,
+        extra_column: Option<&str>,
+    ) -> Result<Self, Error> {
+        let kind = call.answer;
+        let row = match kind.required().0 {
+            Type::List(row) | Type::Elements(row) | Type::Pages(row) => **row,
+            other => match paginated_items_field(other) {
+                Some((_, row)) if !output.format.is_some_and(Format::includes_all_fields) => *row,
+                _ => *other,
+            },
+        };
+        let is_streaming = is_streaming_call(call);
+        let mut default_columns = columns::default_columns(&row)?;
+        if let Some(extra_column) = extra_column {
+            default_columns.extend(columns::parse_column_specs(extra_column)?);
+        }
+        let table_writer = TableWriter::new(&output.output_args, &default_columns, &row)?;
+        let needs_all_fields =
+            is_streaming || output.format.is_some_and(Format::includes_all_fields);
+        let retained_fields = table_writer
+            .fields_needed_to_render()
+            .filter(|_| !needs_all_fields);
+        Ok(Self {
+            retained_fields: retained_fields.map(|fields| {
+                fields
+                    .into_iter()
+                    .chain(OUTCOME_FIELDS.map(str::to_owned))
+                    .collect()
+            }),
+            output,
+            kind,
+            row,
+            table_writer,
+            is_streaming,
+            row_filter: None,
+            rows: Vec::new(),
+            machine_names: MachineNames::default(),
+        })
+    }
+
+    /// Suggests `machine diagnose` for a failed, broken or missing machine.
+    fn suggest_diagnose_for_failed_machine(&self, value: &Value) {
+        let is_machine = matches!(self.row, Type::Record(record) if record().name == "Machine");
+        let is_shown = matches!(
+            self.output.format,
+            None | Some(Format::Table | Format::Wide)
+        );
+        let status = value["status_name"].as_str().unwrap_or_default();
+        let has_failed = status.starts_with("Failed") || ["Broken", "Missing"].contains(&status);
+        if is_machine && is_shown && has_failed {
+            let name = row_display_name(value);
+            log!("`palette-maas maas machine diagnose {name}` says why it is {status}");
+        }
+    }
+
+    /// Prints a complete response. By default, an object is shown with its list columns or as abbreviated YAML.
+    pub(crate) fn print_value(mut self, mut value: Value) -> Result<(), ExitReason> {
+        if let (Type::List(_), Value::Array(rows)) = (self.kind.required().0, &mut value) {
+            std::mem::take(rows)
+                .into_iter()
+                .for_each(|row| self.add_row(row));
+            return self.finish();
+        }
+        // Tables show the items of a page without its continuation token.
+        if let Some((name, _)) = paginated_items_field(&self.kind)
+            && !self.output.format.is_some_and(Format::includes_all_fields)
+            && let Value::Array(rows) = value[name].take()
+        {
+            rows.into_iter().for_each(|row| self.add_row(row));
+            return self.finish();
+        }
+        if let Type::Bytes = self.kind.required().0 {
+            return self.output.write(&decode_base64(&value)?);
+        }
+        // A response that is itself a secret was requested explicitly, so only nested secrets are masked.
+        if !self.output.output_args.show_secrets && !matches!(self.kind.required().0, Type::Secret)
+        {
+            mask_secrets(&self.kind, &mut value);
+        }
+        match (self.output.format, &value) {
+            (_, Value::Null) => Ok(()),
+            (Some(Format::Json), value) => self.output.print_serialized(Format::Json, value),
+            (Some(Format::Yaml), value) => self.output.print_serialized(Format::Yaml, value),
+            (_, Value::String(text)) => self.output.print_text(text),
+            (Some(Format::Name), value) => {
+                self.output.print_text(&one_line(&row_display_name(value)))
+            }
+            (Some(Format::Wide | Format::Csv | Format::CustomColumns), Value::Object(_)) => self
+                .output
+                .print_text(&self.table_writer.render(&[value.clone()])),
+            (Some(Format::Html), value) => self.output.print_serialized(Format::Html, value),
+            (_, Value::Object(_)) if columns::has_default_columns(&self.row) => {
+                self.output
+                    .print_text(&self.table_writer.render_single_object(&value))?;
+                self.suggest_diagnose_for_failed_machine(&value);
+                Ok(())
+            }
+            (_, _) => self
+                .output
+                .print_serialized(Format::Yaml, &abbreviate_response(&self.kind, value)),
+        }
+    }
+
+    /// Adds one page of a list. A streaming call prints the page immediately.
+    pub(crate) fn add_page(&mut self, items: Vec<Box<str>>) -> Result<(), ExitReason> {
+        for item in items {
+            let row = serde_json::from_str(&item);
+            self.add_row(row.map_err(|error| Error::decode(error.to_string()))?);
+        }
+        if self.is_streaming && !self.rows.is_empty() {
+            let rows = std::mem::take(&mut self.rows);
+            return self.print_streamed_rows(&rows);
+        }
+        Ok(())
+    }
+
+    fn add_row(&mut self, mut row: Value) {
+        if let Some(RowFilter { key, column, rows }) = &self.row_filter {
+            match rows.get(&format_json_as_cell(&row[key])) {
+                Some(Value::Null) => {}
+                Some(value) => row[column] = value.clone(),
+                None => return,
+            }
+        }
+        if let (Some(retained_fields), Value::Object(fields)) = (&self.retained_fields, &mut row) {
+            let fields = std::mem::take(fields).into_iter();
+            row = fields
+                .filter(|(name, _)| retained_fields.contains(name))
+                .collect();
+        }
+        if !self.output.output_args.show_secrets {
+            mask_secrets(&self.row, &mut row);
+        }
+        let is_outcome = matches!(self.row, Type::Record(record) if record().name == "Outcome");
+        if is_outcome && !self.output.format.is_some_and(Format::includes_all_fields) {
+            let name = row["system_id"]
+                .as_str()
+                .map(|id| self.machine_names.display_name(id).to_owned());
+            row["hostname"] = name.into();
+        }
+        self.rows.push(row);
+    }
+
+    pub(crate) fn is_streaming(&self) -> bool {
+        self.is_streaming
+    }
+
+    pub(crate) fn buffered_rows(&self) -> &[Value] {
+        &self.rows
+    }
+
+    pub(crate) fn finish(mut self) -> Result<(), ExitReason> {
+        if self.is_streaming {
+            return Ok(());
+        }
+        let mut rows = std::mem::take(&mut self.rows);
+        self.table_writer.sort(&mut rows);
+        match self.output.format {
+            Some(format @ (Format::Json | Format::Yaml | Format::Html)) => {
+                self.output.print_serialized(format, &rows)
+            }
+            Some(Format::Name) => self.output.print_lines(rows.iter().map(row_display_name)),
+            Some(Format::Csv) => self.output.print_text(&self.table_writer.render(&rows)),
+            _ if rows.is_empty() => {
+                log!("There are none.");
+                Ok(())
+            }
+            _ if rows.iter().all(|row| !row.is_object()) => self
+                .output
+                .print_lines(rows.iter().map(format_json_as_cell)),
+            _ => self.output.print_text(&self.table_writer.render(&rows)),
+        }
+    }
+
+    fn print_streamed_rows(&mut self, rows: &[Value]) -> Result<(), ExitReason> {
+        match self.output.format {
+            Some(Format::Json) => rows
+                .iter()
+                .try_for_each(|row| self.output.print_text(&row.to_string())),
+            Some(Format::Yaml) => rows.iter().try_for_each(|row| {
+                self.output.print_text("---")?;
+                self.output.print_serialized(Format::Yaml, row)
+            }),
+            Some(Format::Html) => self.output.print_serialized(Format::Html, &rows),
+            Some(Format::Name) => self.output.print_lines(rows.iter().map(row_display_name)),
+            _ => self.output.print_text(&self.table_writer.render(rows)),
+        }
+    }
+}
+
+/// Whether a call runs until it is stopped.
+pub(crate) fn is_streaming_call(call: &Definition) -> bool {
+    ["watch", "follow_events"].contains(&call.function)
+}
+
+/// The fields that are needed to report partial failures, even if no column shows them.
+const OUTCOME_FIELDS: [&str; 5] = ["system_id", "hostname", "code", "message", "unchanged"];
+
+/// Returns the name and element type of the list field, if `kind` is a page.
+fn paginated_items_field(kind: &Type) -> Option<(&'static str, &'static Type)> {
+    let Type::Record(record) = kind.required().0 else {
+        return None;
+    };
+    let record = record();
+    let list = record.fields.iter().find_map(|field| match field.kind {
+        Type::List(row) => Some((field.name, row)),
+        _ => None,
+    });
+    list.filter(|_| record.name.ends_with("Page"))
+}
+
+/// Removes null fields, and replaces objects that have their own list command with their names.
+fn abbreviate_response(kind: &Type, value: Value) -> Value {
+    match (kind.required().0, value) {
+        (Type::Record(_), value) if columns::has_name_column(kind) && value.is_object() => {
+            row_display_name(&value).into()
+        }
+        (Type::Record(record), Value::Object(mut fields)) => {
+            for field in record().fields {
+                if let Some(value) = fields.get_mut(field.name) {
+                    *value = abbreviate_response(&field.kind, value.take());
+                }
+            }
+            fields.retain(|_, value| !value.is_null());
+            Value::Object(fields)
+        }
+        (Type::List(kind) | Type::Elements(kind) | Type::Pages(kind), Value::Array(items)) => items
+            .into_iter()
+            .map(|item| abbreviate_response(kind, item))
+            .collect(),
+        (_, value) => value,
+    }
+}
+
+fn row_display_name(row: &Value) -> String {
+    object_name(row).unwrap_or_else(|| format_json_as_cell(row))
+}
+
+fn decode_base64(value: &Value) -> Result<Vec<u8>, Error> {
+    use base64::Engine;
+    let text = value.as_str().unwrap_or_default();
+    base64::engine::general_purpose::STANDARD
+        .decode(text)
+        .map_err(|error| Error::decode(error.to_string()))
+}
+
+#[cfg(test)]
+mod tests {
+    use sdk_transport::definition::find;
+    use serde_json::json;
+
+    use super::*;
+    use crate::output::format::{FormatChoice, OutputArgs};
+
+    /// The machine list of a large region is 100 MiB.
+    #[test]
+    fn name_format_buffers_only_the_name_of_each_row() {
+        let chosen = FormatChoice {
+            format: Format::Name,
+            columns: None,
+            omits_headers: false,
+        };
+        let output = Output::new(OutputArgs {
+            output: Some(chosen),
+            ..OutputArgs::default()
+        });
+        let (_, entry) = find::<maas_client::Client>("Machines.list").unwrap();
+        let mut printer = ResponsePrinter::new(&output, &entry.definition, None).unwrap();
+        let machine = json!({"hostname": "node09", "interface_set": [{"name": "eth0"}], "zone": {"name": "a"}});
+        printer.add_page(vec![machine.to_string().into()]).unwrap();
+        assert_eq!(printer.buffered_rows(), [json!({"hostname": "node09"})]);
+    }
+}

@@ -1,0 +1,149 @@
+//! Prints the results of a command for one or more documents. Several results are printed as a list.
+
+use std::fmt::{Display, Formatter, Result as FormatResult};
+
+use lifecycle_driver::PLAN_CHANGED;
+use lifecycle_driver::any::AnyDocument;
+use sdk_transport::Error;
+use sdk_transport::text::{OneLine, into_one_line};
+use serde::{Serialize, Serializer};
+use serde_json::json;
+
+use crate::input::documents::kind_name;
+use crate::output::escape_control_chars;
+use crate::output::format::Format;
+use crate::session::{ExitReason, Session};
+
+/// The result of a command for one document.
+pub(crate) struct DocumentResult<T> {
+    pub(crate) name: String,
+    /// Identifies the document when several multi-line results are printed.
+    pub(crate) heading: String,
+    pub(crate) result: Result<T, Error>,
+}
+
+impl<T> DocumentResult<T> {
+    pub(crate) fn new(document: &AnyDocument, result: Result<T, Error>) -> Self {
+        Self {
+            name: document.name().to_owned(),
+            heading: document_heading(document),
+            result,
+        }
+    }
+}
+
+/// Logs the results that failed because their plan changed after approval, and returns whether there were any.
+pub(crate) fn log_plans_changed_since_approval<T: Display>(results: &[DocumentResult<T>]) -> bool {
+    let mut is_changed = false;
+    for outcome in results {
+        if matches!(&outcome.result, Err(error) if error.code() == PLAN_CHANGED) {
+            log_lines!("{outcome}");
+            is_changed = true;
+        }
+    }
+    if is_changed {
+        log_lines!("\nThis is how it is now.");
+    }
+    is_changed
+}
+
+/// Formats the file, kind and name of a document.
+pub(crate) fn document_heading(document: &AnyDocument) -> String {
+    into_one_line(format!(
+        "{}: {} {}",
+        document.file,
+        kind_name(document),
+        document.name()
+    ))
+}
+
+impl<T: Serialize> Serialize for DocumentResult<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut value = match &self.result {
+            Ok(outcome) => serde_json::to_value(outcome).map_err(serde::ser::Error::custom)?,
+            Err(error) => {
+                let (code, message, hint) = (error.code(), error.message(), error.hint());
+                json!({"error": {"code": code, "message": message, "hint": hint}})
+            }
+        };
+        // Some result types have no name field.
+        if value.get("name").is_none() {
+            value["name"] = json!(self.name);
+        }
+        value.serialize(serializer)
+    }
+}
+
+impl<T: Display> Display for DocumentResult<T> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> FormatResult {
+        match &self.result {
+            Ok(outcome) => outcome.fmt(f),
+            Err(error) => write!(f, "✗ {}: {error}", OneLine(&self.name)),
+        }
+    }
+}
+
+/// Prints the results and exits with `code`, or with 1 if any result is an error, even if standard output is closed.
+///
+/// # Errors
+/// The error of the only result, or [`ExitReason::Exit`] with a nonzero exit code.
+pub(crate) fn print_results<T: Serialize + Display>(
+    session: &Session,
+    mut results: Vec<DocumentResult<T>>,
+    code: u8,
+) -> Result<(), ExitReason> {
+    if results.len() == 1 {
+        let DocumentResult { name, result, .. } = results.remove(0);
+        return apply_exit_code_after_printing(session.output.print_value(&name, &result?), code);
+    }
+    let has_failed = results.iter().any(|outcome| outcome.result.is_err());
+    let written = print_result_list(session, &results);
+    apply_exit_code_after_printing(written, if has_failed { 1 } else { code })
+}
+
+/// Applies a nonzero exit code after printing, unless the write failed with an error.
+pub(crate) fn apply_exit_code_after_printing(
+    written: Result<(), ExitReason>,
+    code: u8,
+) -> Result<(), ExitReason> {
+    match written {
+        Ok(()) | Err(ExitReason::Exit(_)) if code != 0 => Err(ExitReason::Exit(code)),
+        written => written,
+    }
+}
+
+fn print_result_list<T: Serialize + Display>(
+    session: &Session,
+    results: &[DocumentResult<T>],
+) -> Result<(), ExitReason> {
+    let output = &session.output;
+    match output.format {
+        None | Some(Format::Table | Format::Wide) => {
+            let texts = results
+                .iter()
+                .map(|entry| escape_control_chars(output.format_as_text(entry).trim_end()));
+            let mut texts: Vec<String> = texts.collect();
+            let is_multiline = texts.iter().any(|text| text.contains('\n'));
+            if is_multiline {
+                for (text, outcome) in texts.iter_mut().zip(results) {
+                    *text = format!("{}\n{text}", outcome.heading);
+                }
+            }
+            let gap = if is_multiline { "\n\n" } else { "\n" };
+            output.print_text(&texts.join(gap))
+        }
+        Some(Format::Name) => {
+            let done = results.iter().filter(|outcome| outcome.result.is_ok());
+            output.print_lines(done.map(|outcome| outcome.name.clone()))
+        }
+        Some(format) => output.print_serialized(format, &results),
+    }
+}
+
+/// Whether the output format is a table and not data for a script.
+pub(crate) fn is_human_readable_format(session: &Session) -> bool {
+    matches!(
+        session.output.format,
+        None | Some(Format::Table | Format::Wide)
+    )
+}

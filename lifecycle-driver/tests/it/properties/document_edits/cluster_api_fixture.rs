@@ -1,0 +1,97 @@
+//! Edits of a Cluster API cluster. The fake controllers act instantly; timing is tested with the real controllers.
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Look};
+use sdk_transport::Error;
+use serde_json::{Value, json};
+
+use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
+use super::test_case::{Baseline, Edit, apply_patch};
+use super::verify_against_preview::{BackEnd, verify_edit};
+use crate::support::fake_management_cluster::FakeManagementCluster;
+
+/// A cluster that is up to date with its document.
+pub(crate) struct EditFixture {
+    management: FakeManagementCluster,
+    document: Value,
+    before: Baseline,
+}
+
+impl EditFixture {
+    async fn start(before: &Baseline) -> Self {
+        let mut document = full_document();
+        apply_patch(
+            &mut document,
+            &json!({"/managed_by": "cluster_api", "/control_plane/machines/availability_zones": []}),
+        );
+        apply_patch(&mut document, &before.created);
+        let management = FakeManagementCluster::start_with_cluster(&parse_cluster(&document)).await;
+        if let Some(changes) = &before.changed {
+            apply_patch(&mut document, changes);
+            let approved = ApplyOptions::new().approve_repave(true);
+            let changed = management
+                .driver
+                .apply(&parse_cluster(&document), &approved)
+                .await;
+            changed.unwrap();
+            management.objects.lock().unwrap().written.clear();
+        }
+        Self {
+            management,
+            document,
+            before: before.clone(),
+        }
+    }
+
+    /// Reuses the previous fixture if it has this baseline and received no writes. Otherwise starts a new one.
+    pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
+        match previous.take() {
+            Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
+            _ => Self::start(before).await,
+        }
+    }
+
+    /// Applies an edit. The error describes how the result differs from the preview.
+    pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
+        let look = self.status().await;
+        let worker = look.pool("workers").last().map(|node| node.name.clone());
+        let changes = edit.change.to_string();
+        let changes = changes.replace(WORKER_PLACEHOLDER, &worker.unwrap_or_default());
+        let mut document = self.document.clone();
+        apply_patch(
+            &mut document,
+            &changes.replace(NEWER_PROFILE, "none").parse().unwrap(),
+        );
+        verify_edit(self, edit, &parse_cluster(&document)).await
+    }
+}
+
+impl BackEnd for EditFixture {
+    const MANAGED_BY: ManagedBy = ManagedBy::ClusterApi;
+    const CLUSTER: &'static str = "edge-lab";
+
+    async fn preview(&self, document: &ClusterDocument) -> Result<ClusterPreview, Error> {
+        self.management.driver.preview(document).await
+    }
+
+    async fn apply(
+        &self,
+        document: &ClusterDocument,
+        options: &ApplyOptions,
+    ) -> Result<AppliedCluster, Error> {
+        self.management.driver.apply(document, options).await
+    }
+
+    async fn describe(&self, name: &str) -> Result<ClusterDocument, Error> {
+        self.management.driver.describe(name).await
+    }
+
+    async fn status(&self) -> Look {
+        self.management.driver.status(Self::CLUSTER).await.unwrap()
+    }
+
+    fn write_count(&self) -> usize {
+        self.management.objects.lock().unwrap().written.len()
+    }
+}

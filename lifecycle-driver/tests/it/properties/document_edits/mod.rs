@@ -1,0 +1,123 @@
+//! Edits of every document field on running resources: `apply` must do what `preview` says, on every back end.
+//!
+//! A test fails if a field in the field tables has no edit here. By default, one edit per field and a few pairs are
+//! run. `PROVE=1` runs all edits and 200 pairs. `EDIT=/ssh_keys` runs the edits whose name contains that text.
+
+mod cluster_api_fixture;
+mod cluster_test_cases;
+mod machine_pools_fixture;
+mod machine_pools_test_cases;
+mod palette_fixture;
+mod test_case;
+mod verify_against_preview;
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
+use test_case::Edit;
+
+use crate::support::case_runners::{assert_all_passed, run_in_parallel};
+use crate::support::sample_documents::{EXAMPLE, schema_field_paths};
+
+#[test]
+fn every_field_of_a_document_is_covered_by_an_edit_test_case() {
+    let cluster = CLUSTER_FIELDS.iter().map(|field| field.path);
+    let pools = POOLS_FIELDS.iter().map(|(field, _)| *field);
+    assert_every_field_is_edited(cluster, &cluster_test_cases::all_edits());
+    assert_every_field_is_edited(pools, &machine_pools_test_cases::all_edits());
+}
+
+#[test]
+fn every_field_of_a_document_appears_in_its_example_file() {
+    let cluster = CLUSTER_FIELDS.iter().map(|field| (field.path, EXAMPLE));
+    let example = include_str!("../../../../../examples/pools.yaml");
+    let pools = POOLS_FIELDS.iter().map(|(field, _)| (*field, example));
+    let schema = include_str!("../../../../../lifecycle-core/schemas/gateway-document.json");
+    let gateway = schema_field_paths(schema);
+    let example = include_str!("../../../../../examples/gateway.yaml");
+    let gateway = gateway.iter().map(|field| (field.as_str(), example));
+    let is_explained = |(field, example): &(&str, &str)| {
+        let name = field.rsplit('/').next().unwrap();
+        let mut words = example.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+        words.any(|word| word == name)
+    };
+    let mut fields: Vec<(&str, &str)> = cluster.chain(pools).collect();
+    fields.extend(gateway);
+    let missing = fields.into_iter().filter(|it| !is_explained(it));
+    let missing: Vec<&str> = missing.map(|(field, _)| field).collect();
+    assert!(missing.is_empty(), "examples/ lacks {missing:?}");
+}
+
+fn assert_every_field_is_edited(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
+    let edited: BTreeSet<&str> = edits.iter().map(|edit| edit.field).collect();
+    let names: BTreeSet<String> = edits.iter().map(Edit::name).collect();
+    assert_eq!(names.len(), edits.len(), "two edits have one name");
+    // The schema version has only one valid value.
+    let fields = fields.filter(|field| *field != "/schema_version");
+    let missing: Vec<&str> = fields.filter(|field| !edited.contains(field)).collect();
+    assert!(missing.is_empty(), "add edits of {missing:?}");
+}
+
+/// Regression cases, which always run in addition to the first edit of each field.
+const REGRESSION_EDITS: [&str; 7] = [
+    "/workers/*/labels with one without a value",
+    "/pools/*/keep_disks without such a disk, with another image",
+    "/workers/*/min_size larger",
+    "/control_plane/size 3 to 1",
+    "/update_order with a newer profile, a key and other machines",
+    "/workers/*/skip_update taken back after a newer profile",
+    "/workers/*/remove_first with a smaller size",
+];
+
+/// The edits that `EDIT` selects, all edits with `PROVE`, or otherwise the default selection.
+fn select_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
+    if let Ok(wanted) = std::env::var("EDIT") {
+        edits.retain(|edit| edit.name().contains(&wanted));
+    } else if std::env::var_os("PROVE").is_none() {
+        let mut fields = BTreeSet::new();
+        edits.retain(|edit| {
+            fields.insert(edit.field) || edit.is_pair() || REGRESSION_EDITS.contains(&&*edit.name())
+        });
+    }
+    edits
+}
+
+macro_rules! verify_edits {
+    ($back_end:ident, $edits:expr) => {
+        run_in_parallel(
+            &select_edits($edits),
+            async |previous: &mut Option<$back_end::EditFixture>, edit| {
+                let mut fixture =
+                    $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
+                let outcome = fixture.verify(edit).await;
+                *previous = Some(fixture);
+                (edit.name(), outcome)
+            },
+        )
+    };
+}
+
+#[test]
+fn palette_apply_matches_preview() {
+    let is_thorough = std::env::var_os("PROVE").is_some();
+    let mut edits = cluster_test_cases::all_edits();
+    edits.extend(cluster_test_cases::edit_pairs(if is_thorough {
+        200
+    } else {
+        4
+    }));
+    let outcomes = verify_edits!(palette_fixture, edits);
+    assert_all_passed(outcomes);
+}
+
+#[test]
+fn cluster_api_apply_matches_preview() {
+    let outcomes = verify_edits!(cluster_api_fixture, cluster_test_cases::all_edits());
+    assert_all_passed(outcomes);
+}
+
+#[test]
+fn machine_pools_apply_matches_preview() {
+    let outcomes = verify_edits!(machine_pools_fixture, machine_pools_test_cases::all_edits());
+    assert_all_passed(outcomes);
+}

@@ -1,0 +1,110 @@
+//! Edits of a Palette cluster.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Driver, Look};
+use palette_client::{VariableOptions, VariablesOptions};
+use sdk_transport::Error;
+use serde_json::Value;
+use testbed::Testbed;
+
+use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
+use super::test_case::{Baseline, Edit, apply_patch};
+use super::verify_against_preview::{BackEnd, verify_edit};
+use crate::support::request_history::write_summaries;
+use crate::support::simulated_time::{
+    palette_client, palette_driver, testbed_builder, watch_options,
+};
+
+/// A cluster that is up to date with its document.
+pub(crate) struct EditFixture {
+    testbed: Testbed,
+    driver: Driver,
+    document: Value,
+    before: Baseline,
+}
+
+impl EditFixture {
+    async fn start(before: &Baseline) -> Self {
+        let testbed = testbed_builder().start().await.unwrap();
+        // Poll rarely: intermediate states are tested elsewhere.
+        let driver =
+            palette_driver(&testbed).watch(watch_options().interval(Duration::from_secs(300)));
+        let region = VariableOptions::new().name("region");
+        for (_, uid) in testbed.palette().profile_versions() {
+            let profile = palette_client(&testbed).tenant().cluster_profile(uid);
+            let variables = VariablesOptions::new().variables([region.clone()]);
+            profile.update_variables(&variables).await.unwrap();
+        }
+        let mut document = full_document();
+        let seldom = watch_options().interval(Duration::from_secs(600));
+        let seldom = driver.clone().watch(seldom);
+        let approved = ApplyOptions::new().approve_repave(true);
+        for changes in [Some(&before.created), before.changed.as_ref()] {
+            let Some(changes) = changes else { continue };
+            apply_patch(&mut document, changes);
+            let applied = seldom.apply(&parse_cluster(&document), &approved).await;
+            applied.unwrap();
+        }
+        testbed.history().clear();
+        Self {
+            testbed,
+            driver,
+            document,
+            before: before.clone(),
+        }
+    }
+
+    /// Reuses the previous fixture if it has this baseline and received no writes. Otherwise starts a new one.
+    pub(crate) async fn reuse_or_start(before: &Baseline, previous: &mut Option<Self>) -> Self {
+        match previous.take() {
+            Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
+            _ => Self::start(before).await,
+        }
+    }
+
+    /// Applies an edit. The error describes how the result differs from the preview.
+    pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
+        let look = self.status().await;
+        let workers: BTreeSet<&str> = look.pool("workers").map(|node| &*node.name).collect();
+        let worker = workers.last().copied().unwrap_or_default();
+        let newer = &self.testbed.palette().profile_versions()[1].1;
+        let changes = edit.change.to_string().replace(WORKER_PLACEHOLDER, worker);
+        let changes = changes.replace(NEWER_PROFILE, newer);
+        let mut document = self.document.clone();
+        apply_patch(&mut document, &changes.parse().unwrap());
+        verify_edit(self, edit, &parse_cluster(&document)).await
+    }
+}
+
+impl BackEnd for EditFixture {
+    const MANAGED_BY: ManagedBy = ManagedBy::Palette;
+    const CLUSTER: &'static str = "edge-lab";
+
+    async fn preview(&self, document: &ClusterDocument) -> Result<ClusterPreview, Error> {
+        self.driver.preview(document).await
+    }
+
+    async fn apply(
+        &self,
+        document: &ClusterDocument,
+        options: &ApplyOptions,
+    ) -> Result<AppliedCluster, Error> {
+        self.driver.apply(document, options).await
+    }
+
+    async fn describe(&self, name: &str) -> Result<ClusterDocument, Error> {
+        self.driver.describe(name).await
+    }
+
+    async fn status(&self) -> Look {
+        self.driver.status(Self::CLUSTER).await.unwrap()
+    }
+
+    fn write_count(&self) -> usize {
+        write_summaries(&self.testbed).len()
+    }
+}

@@ -1,0 +1,227 @@
+//! Checks that an edit of a running cluster does what its preview says, on any back end.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::{ClusterDocument, Field, Replaces};
+use lifecycle_driver::{
+    APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Change, ClusterPreview, Look,
+};
+use sdk_transport::Error;
+use serde_json::json;
+
+use super::test_case::{Edit, Expected, check_equal};
+
+/// Edits that change nothing in Cluster API: the control plane has no zones there, and the custom limits equal those of
+/// Expand First.
+const NO_OPS_IN_CLUSTER_API: [&str; 2] = [
+    "/control_plane/machines/availability_zones emptied",
+    "/workers/*/rolling_update custom",
+];
+
+/// Edits that `describe` does not reflect. Palette does not store the first two, profiles are described by name, and
+/// equal bounds are described as a size.
+const NOT_IN_DESCRIBE: [&str; 4] = [
+    "/update_order",
+    "/workers/*/remove_first",
+    "/cluster_profile/uid",
+    "/workers/*/min_size larger",
+];
+
+/// A running cluster and the driver that manages it.
+pub(crate) trait BackEnd {
+    const MANAGED_BY: ManagedBy;
+    /// The name of the running cluster.
+    const CLUSTER: &'static str;
+
+    async fn preview(&self, document: &ClusterDocument) -> Result<ClusterPreview, Error>;
+    async fn apply(
+        &self,
+        document: &ClusterDocument,
+        options: &ApplyOptions,
+    ) -> Result<AppliedCluster, Error>;
+    async fn describe(&self, name: &str) -> Result<ClusterDocument, Error>;
+    async fn status(&self) -> Look;
+    /// Number of write requests so far.
+    fn write_count(&self) -> usize;
+}
+
+/// Applies an edit. The error describes how the result differs from the preview.
+pub(crate) async fn verify_edit<B: BackEnd>(
+    back_end: &B,
+    edit: &Edit,
+    wanted: &ClusterDocument,
+) -> Result<(), String> {
+    let before = back_end.status().await;
+    let preview = back_end.preview(wanted).await;
+    let preview = preview.map_err(|error| format!("no preview: {error}"))?;
+    check_preview_against_table::<B>(edit, &preview)?;
+    if !preview.feasible {
+        let options = ApplyOptions::new().approve_repave(true);
+        let Err(refusal) = back_end.apply(wanted, &options).await else {
+            return Err(format!(
+                "is carried out although the preview says: {preview}"
+            ));
+        };
+        let blocker = &preview.blockers[0];
+        if !refusal.to_string().contains(&blocker.message) {
+            return Err(format!("refused with {refusal}, announced with {blocker}"));
+        }
+        return check_equal("requests before the refusal", &back_end.write_count(), &0);
+    }
+    check_equal(
+        "needs an approval",
+        &preview.needs_approval,
+        &!preview.replaces.is_empty(),
+    )?;
+    if preview.needs_approval {
+        let refusal = back_end.apply(wanted, &ApplyOptions::new()).await;
+        let code = refusal.map_or_else(|error| error.code().to_owned(), |it| it.to_string());
+        check_equal("without approval", &*code, APPROVAL_NEEDED)?;
+        check_equal("requests without approval", &back_end.write_count(), &0)?;
+    }
+    // Approve only if the preview requires it. Otherwise an unannounced replacement would go unnoticed.
+    let options = ApplyOptions::new().approve_repave(preview.needs_approval);
+    let applied = back_end.apply(wanted, &options).await;
+    let applied = applied.map_err(|error| format!("fails: {error}"))?;
+    check_equal("changes", &applied.changes, &preview.changes)?;
+    if wanted.name == B::CLUSTER {
+        check_replaced_nodes(&preview, &before, &applied)?;
+    }
+    match preview.changes.is_empty() && !preview.is_new {
+        true => check_equal("requests for nothing", &back_end.write_count(), &0),
+        false => check_converged(back_end, edit, wanted).await,
+    }
+}
+
+/// Checks that neither the document nor the output of `describe` has anything left to apply.
+async fn check_converged<B: BackEnd>(
+    back_end: &B,
+    edit: &Edit,
+    wanted: &ClusterDocument,
+) -> Result<(), String> {
+    let sent = back_end.write_count();
+    let preview = back_end.preview(wanted).await;
+    let preview = preview.map_err(|error| format!("afterwards, no preview: {error}"))?;
+    let is_left = preview.needs_approval || !preview.replaces.is_empty();
+    if is_left || !preview.feasible || !preview.changes.is_empty() {
+        return Err(format!("afterwards, something is left: {preview}"));
+    }
+    let described = back_end.describe(&wanted.name).await;
+    let described = described.map_err(|error| format!("cannot be described: {error}"))?;
+    if B::MANAGED_BY == ManagedBy::Palette {
+        check_describe_has_field(edit, wanted, &described)?;
+    }
+    let applied = back_end.apply(&described, &ApplyOptions::new()).await;
+    let applied = applied.map_err(|error| format!("as described: {error}"))?;
+    check_equal("changes as described", &*applied.changes, &[])?;
+    check_equal("requests afterwards", &back_end.write_count(), &sent)
+}
+
+/// Checks that `describe` includes the edited field. Applying its output would not reveal a missing field, because
+/// Palette keeps some fields that a document omits.
+fn check_describe_has_field(
+    edit: &Edit,
+    wanted: &ClusterDocument,
+    described: &ClusterDocument,
+) -> Result<(), String> {
+    let place = edit.field.replace('*', "0");
+    let has = |document| {
+        json!(document)
+            .pointer(&place)
+            .is_some_and(|it| ![json!(null), json!({}), json!([])].contains(it))
+    };
+    let is_held = matches!(
+        Field::of_cluster(&place).unwrap().edit,
+        lifecycle_driver::Edit::CarriedOut
+    ) && !NOT_IN_DESCRIBE.iter().any(|it| edit.name().starts_with(it));
+    match is_held && has(wanted) && !has(described) {
+        true => Err(format!("the description lacks {place}: see `outline`")),
+        false => Ok(()),
+    }
+}
+
+/// Checks the preview against the field table.
+fn check_preview_against_table<B: BackEnd>(
+    edit: &Edit,
+    preview: &ClusterPreview,
+) -> Result<(), String> {
+    let place = edit.field.replace('*', "0");
+    let field = Field::of_cluster(&place).unwrap();
+    let is_passed_on =
+        matches!(field.edit, lifecycle_driver::Edit::CarriedOut) && !edit.is_palette_specific();
+    let expected = match (edit.expected, field.edit) {
+        // Other back ends ignore the fields that only Palette has.
+        (Expected::Refused | Expected::NoChange, _)
+            if B::MANAGED_BY != ManagedBy::Palette && edit.is_palette_specific() =>
+        {
+            return Ok(());
+        }
+        (Expected::Refused, _) => "a refusal",
+        (Expected::NoChange, _) => "nothing",
+        // The table's update rules describe only Palette.
+        _ if B::MANAGED_BY != ManagedBy::Palette => match field.replaces(B::MANAGED_BY) {
+            Replaces::Nothing
+                if is_passed_on && !NO_OPS_IN_CLUSTER_API.contains(&&*edit.name()) =>
+            {
+                "something"
+            }
+            Replaces::Nothing => return Ok(()),
+            // Adding or removing a pool replaces no node, and `skip_update` replaces nodes only after a skipped update.
+            _ if ["/workers/*/name", "/workers/*/skip_update"].contains(&edit.field) => {
+                return Ok(());
+            }
+            _ => "replaced nodes",
+        },
+        (_, lifecycle_driver::Edit::Refused(_)) => "a refusal",
+        (_, lifecycle_driver::Edit::OnlyRead(_)) => "nothing",
+        (_, lifecycle_driver::Edit::CarriedOut) => "a change",
+    };
+    let is_right = match expected {
+        "a refusal" => !preview.feasible,
+        "nothing" => preview.feasible && preview.changes.is_empty(),
+        "a change" => preview.feasible && !preview.changes.is_empty(),
+        "something" => {
+            let is_reported = preview.warnings.iter().any(|it| it.path == place);
+            is_reported || !preview.feasible || !preview.changes.is_empty()
+        }
+        _ => preview.feasible && !preview.replaces.is_empty(),
+    };
+    match is_right {
+        true => Ok(()),
+        false => Err(format!("the preview should announce {expected}: {preview}")),
+    }
+}
+
+/// Checks that the previewed nodes are gone, and that other nodes were removed only by scaling down.
+fn check_replaced_nodes(
+    preview: &ClusterPreview,
+    before: &Look,
+    applied: &AppliedCluster,
+) -> Result<(), String> {
+    let after: BTreeSet<&str> = applied.look.nodes.iter().map(|node| &*node.uid).collect();
+    let announced: BTreeSet<&str> = preview.replaces.iter().map(|name| &**name).collect();
+    let mut gone = BTreeMap::<&str, usize>::new();
+    for node in &before.nodes {
+        match (announced.contains(&*node.name), after.contains(&*node.uid)) {
+            (true, true) => return Err(format!("{} was announced and stayed", node.name)),
+            (false, false) => *gone.entry(&node.pool).or_default() += 1,
+            _ => {}
+        }
+    }
+    for (pool, gone) in gone {
+        let now = applied.look.pool(pool).count();
+        let smaller = before.pool(pool).count().saturating_sub(now);
+        check_equal(
+            &format!("nodes of {pool} that went unannounced"),
+            &gone,
+            &smaller,
+        )?;
+    }
+    let has_unknown = announced
+        .iter()
+        .any(|name| before.nodes.iter().all(|it| it.name != *name));
+    check_equal("announced nodes that did not exist", &has_unknown, &false)?;
+    let is_replacing = applied.changes.iter().any(Change::replaces_nodes);
+    check_equal("nodes are replaced", &is_replacing, &!announced.is_empty())
+}

@@ -1,0 +1,69 @@
+//! Fixture for Palette tests: a testbed, a driver and a client.
+
+use std::time::Duration;
+
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Positions;
+use lifecycle_driver::{Driver, WatchOptions};
+use testbed::{Testbed, TestbedBuilder};
+
+use crate::support::accelerated_clock::{maas_client, scaled_clock};
+use crate::support::simulated_time;
+
+pub(crate) struct PaletteFixture {
+    pub(crate) testbed: Testbed,
+    pub(crate) driver: Driver,
+}
+
+/// Runs the clock fast enough that a deployment takes a fraction of a second.
+pub(crate) async fn start_palette() -> PaletteFixture {
+    start_palette_with(Testbed::builder()).await
+}
+
+pub(crate) async fn start_palette_with(builder: TestbedBuilder) -> PaletteFixture {
+    let testbed = builder.speed(1500.0).seed(5).start().await.unwrap();
+    let key = testbed.maas_api_key().to_owned();
+    let palette = testbed.palette_api_key();
+    let driver = driver_with_keys(&testbed, &key, &palette);
+    PaletteFixture { testbed, driver }
+}
+
+pub(crate) fn driver_with_keys(testbed: &Testbed, maas_key: &str, palette_key: &str) -> Driver {
+    driver_without_account_credentials(testbed, maas_key, palette_key)
+        .account_credentials(testbed.maas_url(), testbed.maas_api_key())
+}
+
+/// A driver without the MAAS credentials for a cloud account.
+pub(crate) fn driver_without_account_credentials(
+    testbed: &Testbed,
+    maas_key: &str,
+    palette_key: &str,
+) -> Driver {
+    let maas = maas_client(testbed, maas_key);
+    let palette = palette_client::Client::builder(testbed.palette_url())
+        .api_key(palette_key)
+        .project(testbed.palette().project_name())
+        .no_rate_limits()
+        .clock(scaled_clock(testbed))
+        .build()
+        .unwrap();
+    Driver::new(maas, palette).watch(WatchOptions::new().interval(Duration::from_secs(20)))
+}
+
+/// Creates a cluster as test setup. The clock jumps from one poll to the next, which is faster than waiting.
+pub(crate) async fn create_cluster(fixture: &PaletteFixture, document: &ClusterDocument) {
+    let seldom = simulated_time::watch_options().interval(Duration::from_secs(900));
+    let driver = simulated_time::palette_driver(&fixture.testbed).watch(seldom);
+    let created = driver.create(document, &Positions::default());
+    created.await.unwrap();
+}
+
+pub(crate) fn project_client(fixture: &PaletteFixture) -> palette_client::Client {
+    palette_client::Client::builder(fixture.testbed.palette_url())
+        .api_key(fixture.testbed.palette_api_key())
+        .project(fixture.testbed.palette().project_name())
+        .no_rate_limits()
+        .clock(scaled_clock(&fixture.testbed))
+        .build()
+        .unwrap()
+}
