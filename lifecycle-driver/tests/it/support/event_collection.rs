@@ -20,7 +20,10 @@ pub(crate) fn format_events(events: &[EventKind]) -> String {
 }
 
 /// Reads events until one contains `needle`, and returns all events that were read.
-pub(crate) async fn read_events_until(operation: &mut Operation<()>, needle: &str) -> Vec<String> {
+pub(crate) async fn read_events_until<T>(
+    operation: &mut Operation<T>,
+    needle: &str,
+) -> Vec<String> {
     let mut log = Vec::new();
     while let Some(event) = operation.next().await {
         log.push(event.to_string());
