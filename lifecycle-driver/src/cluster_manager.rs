@@ -45,7 +45,7 @@ impl ManagedWorkers {
     pub(crate) const DEFAULT_DRAIN_DEADLINE_S: u32 = 900;
 
     /// Returns the worker on a machine, unless it is stranded.
-    pub(crate) fn worker(&self, system_id: &str) -> Option<&ManagedWorker> {
+    pub(crate) fn find_worker(&self, system_id: &str) -> Option<&ManagedWorker> {
         let mut workers = self.workers.iter();
         workers.find(|it| it.system_id == system_id && !it.is_stranded)
     }

@@ -167,7 +167,7 @@ pub(crate) async fn leftover_dns_names(
         }
     };
     let is_leftover = |name: &&DnsResource| match hosts {
-        [] => name.ip_addresses.is_empty() && is_api_server_name(&name.fqdn, cluster),
+        [] => name.ip_addresses.is_empty() && is_api_server_dns_name(&name.fqdn, cluster),
         hosts => hosts.contains(&name.fqdn),
     };
     let names = names.iter().filter(is_leftover);
@@ -180,7 +180,7 @@ pub(crate) async fn leftover_dns_names(
 }
 
 /// Returns whether the name matches the provider's pattern for this cluster, such as `edge-lab-3f9a0c.maas`.
-fn is_api_server_name(fqdn: &str, cluster: &str) -> bool {
+fn is_api_server_dns_name(fqdn: &str, cluster: &str) -> bool {
     let name = fqdn.split('.').next().unwrap_or_default();
     let suffix = name
         .strip_prefix(cluster)
@@ -195,7 +195,7 @@ fn is_releasing(machine: &MachineSeen) -> bool {
 }
 
 /// Returns the machines that are neither released nor being released.
-pub(crate) fn leftover_machines(
+pub(crate) fn find_unreleased_machines(
     look: &Look,
     resource_of: impl Fn(&MachineSeen) -> Resource,
 ) -> Vec<Leftover> {
@@ -246,7 +246,7 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
         }
     }
 
-    pub(crate) fn already_requested(mut self) -> Self {
+    pub(crate) fn skip_delete_request(mut self) -> Self {
         self.is_requested = true;
         self
     }

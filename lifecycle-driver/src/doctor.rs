@@ -48,16 +48,16 @@ impl Calls {
     ) -> Option<T> {
         let started = Instant::now();
         let outcome = call.await;
-        self.record(name, started, outcome, BTreeSet::new())
+        self.record_call_result(name, started, outcome, BTreeSet::new())
     }
 
     /// Makes a call by name, such as `Clusters.list`, and looks for unknown fields. Reads only the first page of a
     /// list.
-    async fn read<A: Api>(&mut self, client: &A, call: &str, keys: Value) -> Option<Value> {
+    async fn probe<A: Api>(&mut self, client: &A, call: &str, keys: Value) -> Option<Value> {
         let started = Instant::now();
         let outcome = match find::<A>(call) {
             Ok((_, entry)) => {
-                let response = invoke_as_json(client, call, keys).await;
+                let response = call_api_as_json(client, call, keys).await;
                 response.map(|it| (it, entry.definition.answer))
             }
             Err(error) => Err(error),
@@ -67,10 +67,10 @@ impl Calls {
             collect_unknown_fields(&kind, &response, &mut unknown);
             response
         });
-        self.record(&display_name::<A>(call), started, outcome, unknown)
+        self.record_call_result(&format_call_name::<A>(call), started, outcome, unknown)
     }
 
-    fn record<T>(
+    fn record_call_result<T>(
         &mut self,
         name: &str,
         started: Instant,
@@ -112,7 +112,7 @@ impl Calls {
 }
 
 /// Converts `ClusterHandle.get` to the form that users write, `cluster.get`.
-fn display_name<A: Api>(call: &str) -> String {
+fn format_call_name<A: Api>(call: &str) -> String {
     let (class, function) = call.split_once('.').unwrap_or(("", call));
     let mut blocks = A::BLOCKS.iter().filter(|block| block.class == class);
     match blocks.find_map(|block| block.accessor) {
@@ -121,7 +121,7 @@ fn display_name<A: Api>(call: &str) -> String {
     }
 }
 
-async fn invoke_as_json<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Error> {
+async fn call_api_as_json<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Error> {
     let keys = match keys {
         Value::Object(keys) => keys,
         _ => Map::new(),
@@ -171,12 +171,12 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     let none = || json!({});
     let version = calls.make("version", maas.version()).await;
     let version = version.and_then(|version| version.major_minor());
-    calls.read(maas, "Client.whoami", none()).await;
+    calls.probe(maas, "Client.whoami", none()).await;
     if calls.is_cut_off() {
         return version;
     }
     let events = calls
-        .read(maas, "Events.query", json!({ "limit": 10 }))
+        .probe(maas, "Events.query", json!({ "limit": 10 }))
         .await;
     for list in [
         "Zones",
@@ -189,7 +189,7 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
         "BootResources",
         "Scripts",
     ] {
-        calls.read(maas, &format!("{list}.list"), none()).await;
+        calls.probe(maas, &format!("{list}.list"), none()).await;
     }
     let events = events.as_ref().and_then(|page| page["events"].as_array());
     let mut nodes = events.into_iter().flatten().map(|event| &event["node"]);
@@ -199,10 +199,10 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     let key = || json!({ "system_id": node });
     // The event may concern a controller, so use a filter instead of `get`.
     let machine = json!({ "system_id": [node] });
-    calls.read(maas, "Machines.list", machine).await;
-    calls.read(maas, "Interfaces.list", key()).await;
-    calls.read(maas, "BlockDevices.list", key()).await;
-    calls.read(maas, "ScriptResults.list", key()).await;
+    calls.probe(maas, "Machines.list", machine).await;
+    calls.probe(maas, "Interfaces.list", key()).await;
+    calls.probe(maas, "BlockDevices.list", key()).await;
+    calls.probe(maas, "ScriptResults.list", key()).await;
     version
 }
 
@@ -214,42 +214,46 @@ pub async fn read_palette(
     calls: &mut Calls,
 ) -> Option<String> {
     let none = || json!({});
-    calls.read(palette, "Client.whoami", none()).await;
+    calls.probe(palette, "Client.whoami", none()).await;
     if calls.is_cut_off() {
         return None;
     }
-    calls.read(palette, "Client.my_roles", none()).await;
-    calls.read(&palette.tenant(), "Projects.list", none()).await;
+    calls.probe(palette, "Client.my_roles", none()).await;
+    calls
+        .probe(&palette.tenant(), "Projects.list", none())
+        .await;
     for list in ["Gateways", "CloudAccounts", "BackupLocations"] {
-        calls.read(palette, &format!("{list}.list"), none()).await;
+        calls.probe(palette, &format!("{list}.list"), none()).await;
     }
-    let profiles = calls.read(palette, "ClusterProfiles.list", none()).await;
+    let profiles = calls.probe(palette, "ClusterProfiles.list", none()).await;
     if let Some(profile) = profiles.as_ref().and_then(|profiles| profiles.get(0)) {
         let key = || json!({ "uid": profile["metadata"]["uid"] });
-        calls.read(palette, "ClusterProfileHandle.get", key()).await;
         calls
-            .read(palette, "ClusterProfileHandle.variables", key())
+            .probe(palette, "ClusterProfileHandle.get", key())
+            .await;
+        calls
+            .probe(palette, "ClusterProfileHandle.variables", key())
             .await;
     }
     let clusters = calls
-        .read(palette, "Clusters.list", json!({ "cloud": "maas" }))
+        .probe(palette, "Clusters.list", json!({ "cloud": "maas" }))
         .await;
     let found = match name {
         Some(name) => {
             calls
-                .read(palette, "Clusters.find", json!({ "name": name }))
+                .probe(palette, "Clusters.find", json!({ "name": name }))
                 .await
         }
         None => clusters.and_then(|clusters| clusters.get(0).cloned()),
     };
     let cluster = found?["metadata"].take();
-    read_cluster(palette, &cluster["uid"], calls).await;
+    probe_cluster_endpoints(palette, &cluster["uid"], calls).await;
     cluster["name"].as_str().map(str::to_owned)
 }
 
-async fn read_cluster(palette: &palette_client::Client, uid: &Value, calls: &mut Calls) {
+async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, calls: &mut Calls) {
     let key = || json!({ "uid": uid });
-    let cluster = calls.read(palette, "ClusterHandle.get", key()).await;
+    let cluster = calls.probe(palette, "ClusterHandle.get", key()).await;
     for part in [
         "overview",
         "variables",
@@ -258,7 +262,7 @@ async fn read_cluster(palette: &palette_client::Client, uid: &Value, calls: &mut
         "events",
     ] {
         calls
-            .read(palette, &format!("ClusterHandle.{part}"), key())
+            .probe(palette, &format!("ClusterHandle.{part}"), key())
             .await;
     }
     let repave = async {
@@ -279,7 +283,7 @@ async fn read_cluster(palette: &palette_client::Client, uid: &Value, calls: &mut
         return;
     };
     let pools = calls
-        .read(
+        .probe(
             palette,
             "CloudConfigHandle.node_pools",
             json!({ "uid": config }),
@@ -292,6 +296,6 @@ async fn read_cluster(palette: &palette_client::Client, uid: &Value, calls: &mut
         .flatten()
     {
         let key = json!({ "cloud_config_uid": config, "pool": pool["name"] });
-        calls.read(palette, "NodePoolHandle.machines", key).await;
+        calls.probe(palette, "NodePoolHandle.machines", key).await;
     }
 }

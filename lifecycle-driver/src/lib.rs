@@ -48,13 +48,13 @@ pub use document::{ClusterFile, DocumentRef};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster, gateway};
-pub use plan::agreement::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
-pub use plan::comparison::{Comparison, Figures};
 pub use plan::diff::{Change, EDITS, Edit};
-pub use plan::limits::TOO_MANY_LOST;
+pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
 };
+pub use plan::safety_limits::TOO_MANY_LOST;
+pub use plan::saved_plan::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
 pub use pools::{PoolDriver, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::Problem;
@@ -63,7 +63,7 @@ pub use reconcile::event::NodeEventState;
 pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
-pub use status::resources::{Created, Holder, Resource, ResourceKind};
+pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
 pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
 // Former names, which existing code may still use.

@@ -53,7 +53,9 @@ impl Manifests {
         let warnings = generated.warnings.iter().cloned().map(Problem::from);
         Ok(Self {
             yaml: generated.to_yaml(),
-            warnings: warnings.map(|warning| warning.located(positions)).collect(),
+            warnings: warnings
+                .map(|warning| warning.with_position(positions))
+                .collect(),
             objects: generated.objects,
         })
     }
@@ -67,7 +69,7 @@ impl Manifests {
 pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocument, Error> {
     let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let mut document = document.clone();
-    let mut files = ReferencedFiles::in_folder(folder);
+    let mut files = ReferencedFiles::relative_to(folder);
     for (index, addon) in document.addons.iter_mut().enumerate() {
         let mut source = format!("addons[{index}]");
         if !addon.trim_end().contains('\n') {
@@ -135,7 +137,9 @@ pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Probl
 /// Puts one finding on each line of the message, and all of them under `problems` in the details.
 fn to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
     let problems = refused.findings.into_iter().map(Problem::from);
-    let problems: Vec<Problem> = problems.map(|problem| problem.located(positions)).collect();
+    let problems: Vec<Problem> = problems
+        .map(|problem| problem.with_position(positions))
+        .collect();
     let lines = problems.iter().map(|problem| match problem.position {
         Some(_) => format!("{file}:{problem}"),
         None => format!("{file}: {problem}"),

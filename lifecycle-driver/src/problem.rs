@@ -59,12 +59,12 @@ impl Problem {
             args: Args::new(),
             typed_texts: Vec::new(),
         };
-        problem.message = problem.store(message![prefix.unwrap_or_default(), message]);
+        problem.message = problem.store_suggestions(message![prefix.unwrap_or_default(), message]);
         problem.hint(error.hint_message().cloned().unwrap_or_default())
     }
 
     /// Stores the suggestions of a message or hint, and returns its default text.
-    fn store(&mut self, message: Message) -> String {
+    fn store_suggestions(&mut self, message: Message) -> String {
         let text = message.as_str().to_owned();
         if message.suggestions().next().is_some() {
             self.typed_texts.push(message);
@@ -73,7 +73,7 @@ impl Problem {
     }
 
     /// Returns `message` or `hint` with its suggestions, unless the field was changed after they were stored.
-    pub(crate) fn typed(&self, text: &str) -> Message {
+    pub(crate) fn to_message(&self, text: &str) -> Message {
         let stored = self
             .typed_texts
             .iter()
@@ -98,7 +98,7 @@ impl Problem {
     }
 
     pub(crate) fn hint(mut self, hint: impl Into<Message>) -> Self {
-        self.hint = self.store(hint.into());
+        self.hint = self.store_suggestions(hint.into());
         self
     }
 
@@ -107,7 +107,7 @@ impl Problem {
         self
     }
 
-    pub(crate) fn located(mut self, positions: &Positions) -> Self {
+    pub(crate) fn with_position(mut self, positions: &Positions) -> Self {
         if !self.path.is_empty() && self.position.is_none() {
             self.position = positions.locate(&self.path);
         }
@@ -153,16 +153,16 @@ impl fmt::Display for Problem {
             None if !self.path.is_empty() => write_escaped!(f, "{}: ", self.path)?,
             None => {}
         }
-        write_escaped!(f, "{}: {}", self.code, self.typed(&self.message))?;
+        write_escaped!(f, "{}: {}", self.code, self.to_message(&self.message))?;
         if !self.hint.is_empty() {
-            write_escaped!(f, " ({})", self.typed(&self.hint))?;
+            write_escaped!(f, " ({})", self.to_message(&self.hint))?;
         }
         Ok(())
     }
 }
 
 /// Converts the engine's refusal of a request to an error with the same code, hint and arguments.
-pub(crate) fn refusal_to_error(refusal: Refusal) -> Error {
+pub(crate) fn rejection_to_error(refusal: Refusal) -> Error {
     let details =
         serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
     let mut error = Error::refused(refusal.code.as_str(), refusal.message)
@@ -201,7 +201,7 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     let Some(first) = errors.first() else {
         return Error::refused(Code::Invalid.as_str(), "nothing can be done");
     };
-    let message = first.typed(&first.message);
+    let message = first.to_message(&first.message);
     let error = match ErrorKind::ALL.iter().find(|kind| kind.code() == first.code) {
         Some(kind) => Error::new(*kind, message),
         None => Error::refused(first.code.clone(), message),
@@ -217,11 +217,11 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     } else if first.hint.is_empty() {
         error
     } else {
-        error.with_hint(first.typed(&first.hint))
+        error.with_hint(first.to_message(&first.hint))
     }
 }
 
-pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
+pub(crate) fn plan_blocking_problems(plan: &Plan) -> Vec<Problem> {
     if plan.feasible {
         return Vec::new();
     }
@@ -237,7 +237,7 @@ pub(crate) fn plan_blockers(plan: &Plan) -> Vec<Problem> {
 }
 
 /// Converts an error of one of the given kinds to `None`.
-pub(crate) fn tolerate<T>(
+pub(crate) fn ignore_error_kinds<T>(
     kinds: &[ErrorKind],
     result: Result<T, Error>,
 ) -> Result<Option<T>, Error> {
@@ -247,11 +247,11 @@ pub(crate) fn tolerate<T>(
     }
 }
 
-pub(crate) fn if_found<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
-    tolerate(&[ErrorKind::NotFound], result)
+pub(crate) fn none_if_not_found<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
+    ignore_error_kinds(&[ErrorKind::NotFound], result)
 }
 
-pub(crate) fn nearest_name<'a>(
+pub(crate) fn most_similar_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
@@ -268,7 +268,7 @@ pub(crate) fn suggest_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str> + Clone,
 ) -> String {
-    if let Some(name) = nearest_name(wrong, known.clone()) {
+    if let Some(name) = most_similar_name(wrong, known.clone()) {
         return format!("did you mean `{name}`?");
     }
     let names: BTreeSet<&str> = known.into_iter().collect();

@@ -26,7 +26,7 @@ pub enum Readers {
 /// # Errors
 /// File system errors. The old file is then unchanged, unless it was written in place.
 pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
-    match descriptor_number(file).as_deref() {
+    match file_descriptor_from_path(file).as_deref() {
         Some("1") => {
             return io::stdout()
                 .write_all(bytes)
@@ -57,7 +57,7 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
                     ErrorKind::PermissionDenied | ErrorKind::ResourceBusy
                 ) =>
         {
-            overwrite(file, bytes, readers)
+            overwrite_in_place(file, bytes, readers)
         }
         Err(error) => Err(error),
     }
@@ -79,13 +79,13 @@ pub fn create(file: &Path, bytes: &[u8]) -> io::Result<()> {
 /// Returns whether the path leads to a regular file that [`replace`] would replace, and not to a pipe or descriptor.
 #[must_use]
 pub fn is_regular(file: &Path) -> bool {
-    file.is_file() && descriptor_number(file).is_none()
+    file.is_file() && file_descriptor_from_path(file).is_none()
 }
 
 /// Returns the number of the open descriptor that a path such as `/dev/stdout` or `/dev/fd/3` refers to.
 ///
 /// Such a path can lead to a regular file. Replacing that file would detach it from the descriptor.
-fn descriptor_number(file: &Path) -> Option<String> {
+fn file_descriptor_from_path(file: &Path) -> Option<String> {
     let links = std::iter::successors(Some(file.to_owned()), |link| {
         Some(link.parent()?.join(fs::read_link(link).ok()?))
     });
@@ -123,10 +123,10 @@ fn write_sibling_temp_file(
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
     }
     let new = builder.tempfile_in(folder.unwrap_or(Path::new(".")));
-    let mut new = new.map_err(without_path)?;
+    let mut new = new.map_err(strip_path_from_error)?;
     if let Some(existing) = existing {
         #[cfg(unix)]
-        keep_owner(new.as_file(), existing);
+        preserve_file_owner(new.as_file(), existing);
         if readers == Readers::Usual {
             new.as_file().set_permissions(existing.permissions())?;
         }
@@ -137,7 +137,7 @@ fn write_sibling_temp_file(
 }
 
 /// Strips the temporary file's path from an error, because it means nothing to the user.
-fn without_path(error: io::Error) -> io::Error {
+fn strip_path_from_error(error: io::Error) -> io::Error {
     let cause = error.get_ref().and_then(|error| error.source());
     match cause.map(ToString::to_string) {
         Some(cause) => io::Error::new(error.kind(), cause),
@@ -147,12 +147,12 @@ fn without_path(error: io::Error) -> io::Error {
 
 /// Keeps the owner when root replaces a user's file. For other users, the call may fail and is not needed.
 #[cfg(unix)]
-fn keep_owner(new: &File, existing: &Metadata) {
+fn preserve_file_owner(new: &File, existing: &Metadata) {
     use std::os::unix::fs::{MetadataExt, fchown};
     let _ = fchown(new, Some(existing.uid()), Some(existing.gid()));
 }
 
-fn overwrite(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
+fn overwrite_in_place(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     #[cfg(unix)]
     if readers == Readers::Owner {
         fs::set_permissions(file, std::os::unix::fs::PermissionsExt::from_mode(0o600))?;
@@ -178,16 +178,16 @@ pub fn lock(file: &Path) -> io::Result<Lock> {
     let file = resolve_symlinks(file)?;
     let mut name = file.clone().into_os_string();
     name.push(".lock");
-    let opened = match open_lock(Path::new(&name)) {
+    let opened = match open_lock_file(Path::new(&name)) {
         // In a read-only folder the file is written in place, so lock the file itself.
-        Err(error) if error.kind() == ErrorKind::PermissionDenied => open_lock(&file),
+        Err(error) if error.kind() == ErrorKind::PermissionDenied => open_lock_file(&file),
         opened => opened,
     };
     Ok(Lock { _file: opened? })
 }
 
 #[cfg(unix)]
-fn open_lock(name: &Path) -> io::Result<File> {
+fn open_lock_file(name: &Path) -> io::Result<File> {
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(false);
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
@@ -201,7 +201,7 @@ fn open_lock(name: &Path) -> io::Result<File> {
 
 /// On Windows, opening a file without sharing locks it.
 #[cfg(windows)]
-fn open_lock(name: &Path) -> io::Result<File> {
+fn open_lock_file(name: &Path) -> io::Result<File> {
     const IN_USE: i32 = 32;
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(false);

@@ -183,7 +183,7 @@ fn each_feature_that_brings_a_crate_shows_its_module() {
 /// The only parts of the driver that may import a back end other than their own.
 const ABOVE_BACK_ENDS: &[&str] = &[
     "any",
-    "cluster_api/interop.rs",
+    "cluster_api/worker_machines.rs",
     "ffi",
     "lib.rs",
     "manifests.rs",

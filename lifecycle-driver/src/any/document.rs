@@ -104,7 +104,7 @@ const GATEWAY_FIELDS: [&str; 5] = [
 ];
 
 impl DocumentKind {
-    pub(crate) fn detect(has: impl Fn(&str) -> bool) -> Self {
+    pub(crate) fn detect_from_keys(has: impl Fn(&str) -> bool) -> Self {
         if has("pools") {
             Self::Pools
         } else if !has("control_plane") && GATEWAY_FIELDS.into_iter().any(has) {
@@ -143,7 +143,7 @@ impl AnyDocument {
             _ => Vec::new(),
         };
         let has = |name: &str| entries.iter().any(|entry| entry.key == name);
-        Self::parse_as(DocumentKind::detect(has), text, file)
+        Self::parse_as(DocumentKind::detect_from_keys(has), text, file)
     }
 
     /// Parses each document of a YAML stream, separated by `---`. Positions in errors refer to the whole text.

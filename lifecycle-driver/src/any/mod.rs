@@ -18,8 +18,8 @@ use sdk_transport::{Error, Suggestion, message};
 
 use crate::cluster_api::{ClusterApiDriver, check_maas_only};
 use crate::manifests::with_addons;
-use crate::plan::limits::OperationLimits;
 use crate::plan::render;
+use crate::plan::safety_limits::OperationLimits;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::{
     Agreement, ApplyOptions, ClusterFile, DeletionPreview, Driver, Look, Operation, Preflight,
@@ -90,7 +90,7 @@ impl AnyDriver {
                 driver.preflight_gateway(gateway, &document.positions).await
             }
             (Self::Clusters(driver), _) => driver.check(&document.cluster()?).await,
-            (Self::ClusterApi(driver), _) => driver.check(&cluster_with_addons(document)?).await,
+            (Self::ClusterApi(driver), _) => driver.check(&inline_addon_files(document)?).await,
             (Self::Pools(driver), _) => driver.check(&document.pools()?).await,
         })
     }
@@ -107,10 +107,9 @@ impl AnyDriver {
                 preview.await?.into()
             }
             (Self::Clusters(driver), _) => driver.preview(&document.cluster()?).await?.into(),
-            (Self::ClusterApi(driver), _) => driver
-                .preview(&cluster_with_addons(document)?)
-                .await?
-                .into(),
+            (Self::ClusterApi(driver), _) => {
+                driver.preview(&inline_addon_files(document)?).await?.into()
+            }
             (Self::Pools(driver), _) => driver.preview(&document.pools()?).await?.into(),
         })
     }
@@ -161,7 +160,7 @@ impl AnyDriver {
                 return Ok(operation.map(|outcome| Ok(outcome.into())));
             }
             (Self::Clusters(driver), _) => driver.apply(&document.cluster()?, options),
-            (Self::ClusterApi(driver), _) => driver.apply(&cluster_with_addons(document)?, options),
+            (Self::ClusterApi(driver), _) => driver.apply(&inline_addon_files(document)?, options),
             (Self::Pools(driver), _) => {
                 return Ok(driver
                     .apply(&document.pools()?)
@@ -337,11 +336,11 @@ pub async fn check_without_management(
     document: &AnyDocument,
     why: &Error,
 ) -> Result<Preflight, Error> {
-    let cluster = cluster_with_addons(document)?;
+    let cluster = inline_addon_files(document)?;
     Ok(check_maas_only(maas, (&cluster).into(), why).await)
 }
 
-fn cluster_with_addons(document: &AnyDocument) -> Result<ClusterFile, Error> {
+fn inline_addon_files(document: &AnyDocument) -> Result<ClusterFile, Error> {
     let mut cluster = document.cluster()?;
     cluster.document = with_addons(&cluster, &document.file)?;
     Ok(cluster)

@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use super::object::{CLUSTER, Kind, MACHINE, Object, REQUIRED_APIS};
 use crate::kubernetes::ApiServer;
-use crate::plan::limits::{OperationLimits, Permit};
-use crate::problem::{if_found, tolerate};
+use crate::plan::safety_limits::{OperationLimits, Permit};
+use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::{Reporter, retry_up_to};
 use crate::{Place, WatchOptions};
 
@@ -44,10 +44,10 @@ impl Context {
     }
 
     /// Identifies the management cluster by the UID of `kube-system`, or by its address if that is unreadable.
-    pub(super) async fn location(&self) -> Result<Place, Error> {
+    pub(super) async fn identify_cluster(&self) -> Result<Place, Error> {
         let path = "/api/v1/namespaces/kube-system";
         let found = self.api.get::<Object>("kubernetes.get", path).await;
-        let found = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+        let found = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
         let uid = found.as_ref().map_or(self.api.address(), Object::uid);
         Ok(Place {
             management_cluster: Some(format!("{uid}/{}", self.namespace)),
@@ -60,11 +60,11 @@ impl Context {
         kind: &Kind,
         name: &str,
     ) -> Result<(Option<Object>, Option<Millis>), Error> {
-        let path = format!("{}/{name}", kind.path(&self.namespace));
+        let path = format!("{}/{name}", kind.api_path(&self.namespace));
         let call = self
             .api
             .build_call("kubernetes.get", Method::GET, &path, None);
-        let Some(response) = if_found(self.api.execute(&call?).await)? else {
+        let Some(response) = none_if_not_found(self.api.execute(&call?).await)? else {
             return Ok((None, None));
         };
         let date = response.headers().get(header::DATE);
@@ -79,14 +79,14 @@ impl Context {
         Ok(self.get_with_server_time(kind, name).await?.0)
     }
 
-    pub(super) async fn list_for_cluster(
+    pub(super) async fn list_cluster_objects(
         &self,
         kind: &Kind,
         cluster: &str,
     ) -> Result<Vec<Object>, Error> {
         let label = CLUSTER_NAME_LABEL.replace('/', "%2F");
         let filter = format!("&labelSelector={label}%3D{cluster}");
-        let path = kind.path(&self.namespace);
+        let path = kind.api_path(&self.namespace);
         let mut found: Vec<Object> = self.api.list("kubernetes.list", &path, &filter).await?;
         for object in &mut found {
             // List items have no `kind`.
@@ -95,14 +95,14 @@ impl Context {
         Ok(found)
     }
 
-    pub(super) async fn list_kinds(
+    pub(super) async fn list_by_kinds(
         &self,
         kinds: &[&Kind],
         cluster: &str,
     ) -> Result<Vec<Object>, Error> {
         let lists = kinds
             .iter()
-            .map(|kind| self.list_for_cluster(kind, cluster));
+            .map(|kind| self.list_cluster_objects(kind, cluster));
         Ok(try_join_all(lists).await?.concat())
     }
 
@@ -112,13 +112,13 @@ impl Context {
         object: &Object,
         permit: Option<Permit>,
     ) -> Result<Object, Error> {
-        let path = Kind::for_object(object)?.path(&self.namespace);
+        let path = Kind::for_object(object)?.api_path(&self.namespace);
         let dry_run = if permit.is_none() { "&dryRun=All" } else { "" };
         let query = format!("fieldManager={FIELD_MANAGER}&fieldValidation=Strict{dry_run}");
         let path = format!("{path}/{}?{query}", object.name());
         let call = self.api.build_apply_call(APPLY, &path, &object.0);
-        let response = self.api.json(&call?).await;
-        response.map_err(|error| with_object_context(&error, object))
+        let response = self.api.fetch_json(&call?).await;
+        response.map_err(|error| add_object_name_to_error(&error, object))
     }
 
     /// Applies an object, and retries while its webhook is unavailable. Without a permit, this is a dry run.
@@ -143,14 +143,14 @@ impl Context {
     }
 
     /// Makes Cluster API delete this Machine first when its pool scales down.
-    pub(super) async fn mark_for_deletion(&self, machine: &str) -> Result<(), Error> {
+    pub(super) async fn mark_machine_for_deletion(&self, machine: &str) -> Result<(), Error> {
         let chosen = json!({"cluster.x-k8s.io/delete-machine": "yes"});
         let result = self.set_annotations("kubernetes.remove_first", &MACHINE, machine, chosen);
-        if_found(result.await).map(drop)
+        none_if_not_found(result.await).map(drop)
     }
 
     /// Records the approved replacement on the Cluster. `None` removes the annotation.
-    pub(super) async fn set_approval(
+    pub(super) async fn set_approval_annotation(
         &self,
         cluster: &str,
         approval: Option<&str>,
@@ -168,7 +168,7 @@ impl Context {
         name: &str,
         annotations: Value,
     ) -> Result<(), Error> {
-        let path = kind.path(&self.namespace);
+        let path = kind.api_path(&self.namespace);
         let path = format!("{path}/{name}?fieldManager={FIELD_MANAGER}");
         let change = json!({"metadata": {"annotations": annotations}});
         self.api.patch(operation, &path, &change).await
@@ -176,19 +176,19 @@ impl Context {
 
     /// Deletes the object with this UID, not a later one with the same name. Succeeds if it is already gone.
     pub(super) async fn delete(&self, object: &Object, _: Permit) -> Result<(), Error> {
-        let path = Kind::for_object(object)?.path(&self.namespace);
+        let path = Kind::for_object(object)?.api_path(&self.namespace);
         let path = format!("{path}/{}", object.name());
         let options = json!({
             "apiVersion": "v1", "kind": "DeleteOptions",
             "preconditions": {"uid": object.uid()}, "propagationPolicy": "Background",
         });
-        if_found(self.api.delete("kubernetes.delete", &path, &options).await).map(drop)
+        none_if_not_found(self.api.delete("kubernetes.delete", &path, &options).await).map(drop)
     }
 
     pub(super) async fn check_required_apis(&self) -> Result<(), Error> {
         let each = REQUIRED_APIS.map(|(group, version, plural, component)| async move {
             let path = format!("/apis/{group}/{version}");
-            let served = if_found(self.api.get("kubernetes.kinds", &path).await)?;
+            let served = none_if_not_found(self.api.get("kubernetes.kinds", &path).await)?;
             let served: Value = served.unwrap_or_default();
             let mut kinds = served["resources"].as_array().into_iter().flatten();
             if kinds.any(|kind| kind["name"] == *plural) {
@@ -231,7 +231,7 @@ impl Context {
             found => Some(found?),
         };
         if let Some(found) = found {
-            if found.is_deleting() || found.text("/status/phase") == "Terminating" {
+            if found.is_deleting() || found.str_at("/status/phase") == "Terminating" {
                 let message = format!("the namespace {name} is being deleted");
                 return Err(Error::new(ErrorKind::StateConflict, message)
                     .with_hint("apply the document again when it is gone, or choose another one"));
@@ -254,7 +254,7 @@ fn is_webhook_unavailable(error: &Error) -> bool {
 }
 
 /// Adds the object's name to an error and, for a conflict, the managers of the conflicting fields.
-fn with_object_context(error: &Error, object: &Object) -> Error {
+fn add_object_name_to_error(error: &Error, object: &Object) -> Error {
     let label = format!("{} {}", object.kind(), object.name());
     let mut conflicts = Vec::new();
     for (field, messages) in error.fields() {

@@ -6,17 +6,19 @@ use lifecycle_core::Code;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::context::{Context, FIELD_MANAGER};
-use super::maintenance::{check_maintenance, clear_remediation_holds};
+use super::maintenance::{check_not_in_maintenance, clear_remediation_holds};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
 use super::observe::{ClusterState, Snapshot, join_lines, observe_existing, read_status};
 use super::watch::{ClusterWatcher, machine_resource};
-use crate::deletion::{DeletionBackend, DeletionReconciler, leftover_dns_names, leftover_machines};
-use crate::inventory::vm_hosts::check_no_guests;
-use crate::plan::agreement::{Agreement, Place};
-use crate::plan::limits::Permit;
-use crate::problem::tolerate;
+use crate::deletion::{
+    DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
+};
+use crate::inventory::vm_hosts::check_no_guest_vms;
+use crate::plan::safety_limits::Permit;
+use crate::plan::saved_plan::{Agreement, Place};
+use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
-use crate::status::machines::AllocationTracker;
+use crate::status::machine_tracking::AllocationTracker;
 use crate::{
     DeletedCluster, DeletionPreview, Leftover, Look, Operation, Problem, Resource, ResourceKind,
 };
@@ -44,12 +46,12 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
     let consequence = format!("{name} is not deleted");
     let outcomes = [
         check_deletable(ctx, name, cluster, observed).await,
-        check_maintenance(ctx, observed, &held, &consequence).await,
-        check_no_guests(&ctx.maas, &held, &consequence).await,
+        check_not_in_maintenance(ctx, observed, &held, &consequence).await,
+        check_no_guest_vms(&ctx.maas, &held, &consequence).await,
     ];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let needed = deletion_agreement(observed, name, cluster, ctx.location().await?);
+    let needed = saved_plan_for_delete(observed, name, cluster, ctx.identify_cluster().await?);
     Ok(DeletionPreview::new(needed, blockers))
 }
 
@@ -58,7 +60,7 @@ async fn delete_cluster(
     name: &str,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    report.step(format!("looking at {name}"));
+    report.report_step(format!("looking at {name}"));
     let (observed, cluster) = &observe_existing(ctx, name).await?;
     if !cluster.is_deleting() {
         check_deletable(ctx, name, cluster, observed).await?;
@@ -68,16 +70,16 @@ async fn delete_cluster(
         let held = before.unreleased_machines();
         let held = held.map(|machine| &*machine.system_id).collect();
         let consequence = format!("{name} is not deleted");
-        check_maintenance(ctx, observed, &held, &consequence).await?;
-        check_no_guests(&ctx.maas, &held, &consequence).await?;
+        check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
+        check_no_guest_vms(&ctx.maas, &held, &consequence).await?;
     }
-    let needed = deletion_agreement(observed, name, cluster, ctx.location().await?);
+    let needed = saved_plan_for_delete(observed, name, cluster, ctx.identify_cluster().await?);
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
-    let permit = ctx.limits.permit(&needed, None)?;
+    let permit = ctx.limits.authorize_request(&needed, None)?;
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
     report.update_created(|created| created.put(resource.clone()));
-    AllocationTracker::default().record(&before, machine_resource, report);
+    AllocationTracker::default().track_allocations(&before, machine_resource, report);
     report.announce(format!("deleting {name}")).await;
     clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
@@ -92,14 +94,14 @@ async fn delete_cluster(
     };
     let deletion = DeletionReconciler::new(&mut backend, false);
     let look = deletion.run(&ctx.clock, &ctx.watch, report).await?;
-    report.record_removed(&resource);
-    report.step(format!("the namespace {} stays", ctx.namespace));
-    let host = cluster.text("/spec/controlPlaneEndpoint/host");
+    report.mark_resource_removed(&resource);
+    report.report_step(format!("the namespace {} stays", ctx.namespace));
+    let host = cluster.str_at("/spec/controlPlaneEndpoint/host");
     Ok(DeletedCluster {
         name: name.to_owned(),
         uid: Some(cluster.uid().to_owned()),
         duration_s: report.duration_s(),
-        leftovers: leftover_machines(&look, machine_resource),
+        leftovers: find_unreleased_machines(&look, machine_resource),
         machines: look.machines.clone(),
         dns_names: find_leftover_dns_names(ctx, name, host, report).await,
         objects: find_leftover_objects(ctx, name).await?,
@@ -155,8 +157,9 @@ async fn check_deletable(
 async fn is_self_hosted(ctx: &Context, observed: &Snapshot) -> Result<bool, Error> {
     let nodes = ctx.api.list("kubernetes.nodes", "/api/v1/nodes", "").await;
     // Skip the check if the user may not list nodes.
-    let nodes: Vec<Object> = tolerate(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
-    let id = |object: &Object| object.text("/spec/providerID").to_owned();
+    let nodes: Vec<Object> =
+        ignore_error_kinds(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
+    let id = |object: &Object| object.str_at("/spec/providerID").to_owned();
     let ours: BTreeSet<String> = observed.machines.iter().map(id).collect();
     let mut nodes = nodes.iter().map(id);
     Ok(nodes.any(|id| !id.is_empty() && ours.contains(&id)))
@@ -171,7 +174,7 @@ async fn find_leftover_objects(ctx: &Context, name: &str) -> Result<Vec<Leftover
         &CONFIG_MAP,
         &SECRET,
     ];
-    let found = ctx.list_kinds(&kinds, name).await?.into_iter();
+    let found = ctx.list_by_kinds(&kinds, name).await?.into_iter();
     let stays = |object: &Object| {
         object.field_managers().contains(&FIELD_MANAGER)
             && !object.is_deleting()
@@ -205,7 +208,7 @@ impl DeletionBackend for ClusterDeletion<'_> {
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
-            report.step(format!("waiting: {}", join_lines(deleting.message)));
+            report.report_step(format!("waiting: {}", join_lines(deleting.message)));
         }
         let mut look = self.watch.last.clone();
         if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
@@ -224,13 +227,13 @@ impl DeletionBackend for ClusterDeletion<'_> {
     }
 }
 
-fn deletion_agreement(
+fn saved_plan_for_delete(
     observed: &Snapshot,
     name: &str,
     cluster: &Object,
     place: Place,
 ) -> Agreement {
     let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-    needed.add_lost_nodes(&observed.nodes_in_use());
-    needed.seal()
+    needed.add_removed_nodes(&observed.nodes_in_use());
+    needed.sort_and_compute_id()
 }

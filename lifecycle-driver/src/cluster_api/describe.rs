@@ -15,18 +15,21 @@ use super::object::{
     CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, template_refs,
 };
 use super::observe::{observe_existing, read_status};
-use super::stalls::find_stalls;
+use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
 use crate::{Look, Problem};
 
-pub(super) async fn read_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
+pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
     let (observed, cluster) = observe_existing(ctx, name).await?;
-    let infrastructure = (cluster.text("/spec/infrastructureRef/name"), &MAAS_CLUSTER);
+    let infrastructure = (
+        cluster.str_at("/spec/infrastructureRef/name"),
+        &MAAS_CLUSTER,
+    );
     let named = observed.pool_objects().flat_map(template_refs);
     let named = named.chain([infrastructure]);
     let templates = try_join_all(named.map(|(name, kind)| ctx.get(kind, name)));
     let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
-    let (templates, others) = tokio::try_join!(templates, ctx.list_kinds(&others, name))?;
+    let (templates, others) = tokio::try_join!(templates, ctx.list_by_kinds(&others, name))?;
     let mut objects: Vec<Value> = Vec::new();
     let owners = observed.cluster.iter().chain(observed.pool_objects());
     let others = others.into_iter().filter(|it| !it.is_credential_secret());
@@ -45,7 +48,7 @@ pub(super) async fn read_document(ctx: &Context, name: &str) -> Result<ClusterDo
 
 pub(super) async fn current_status(ctx: &Context, name: &str) -> Result<Look, Error> {
     let (observed, _) = observe_existing(ctx, name).await?;
-    for stall in find_stalls(&observed) {
+    for stall in find_rollout_stalls(&observed) {
         warn(&stall.to_warning(observed.at_ms).to_string());
     }
     read_status(ctx, &observed, &Look::default()).await
@@ -59,7 +62,7 @@ pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubecon
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint("Cluster API writes it as soon as the address of the API server is known"));
     };
-    let text = STANDARD.decode(secret.text("/data/value"));
+    let text = STANDARD.decode(secret.str_at("/data/value"));
     let text = text.ok().and_then(|bytes| String::from_utf8(bytes).ok());
     let text = text.filter(|text| !text.is_empty());
     let text = text.ok_or_else(|| Error::decode(format!("the kubeconfig of {name} is no text")))?;

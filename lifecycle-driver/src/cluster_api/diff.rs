@@ -8,7 +8,7 @@ use lifecycle_core::spec::{Field, Replaces};
 use serde_json::Value;
 
 use super::object::{Object, TEMPLATE_REFS};
-use super::observe::{is_on_delete, pool_name};
+use super::observe::{has_on_delete_strategy, pool_name};
 use crate::plan::diff::{Change, diff_fields, unescape_pointer};
 
 pub(super) type Templates = BTreeMap<String, Object>;
@@ -21,11 +21,12 @@ pub(super) struct ObjectDiff {
 }
 
 impl ObjectDiff {
-    pub(super) fn differs(&self) -> bool {
+    pub(super) fn has_changes(&self) -> bool {
         let labels = |object: &Object| object.0.pointer("/metadata/labels").cloned();
         self.before.as_ref().is_none_or(|before| {
             labels(before) != labels(&self.after)
-                || !diff_fields(&managed_content(before), &managed_content(&self.after)).is_empty()
+                || !diff_fields(&comparable_fields(before), &comparable_fields(&self.after))
+                    .is_empty()
         })
     }
 }
@@ -52,7 +53,7 @@ const NODE_LABELS: &str = "labels";
 /// Stands for all fields that a node reads only at bootstrap.
 const KUBEADM_SETTINGS: &str = "settings of kubeadm";
 
-fn pool_field_at(pointer: &str) -> Option<&'static str> {
+fn pool_field_for_pointer(pointer: &str) -> Option<&'static str> {
     let within = pointer.strip_prefix("/template/");
     let within = within.or(pointer.strip_prefix('/'));
     let others = POOL_FIELDS.iter();
@@ -88,7 +89,7 @@ const CLUSTER_FIELDS: [(&str, &str); 8] = [
     ("/spec/remediation", "max_unhealthy"),
 ];
 
-fn is_pool_object(object: &Object) -> bool {
+fn is_node_pool_object(object: &Object) -> bool {
     matches!(object.kind(), "KubeadmControlPlane" | "MachineDeployment")
 }
 
@@ -97,7 +98,7 @@ fn is_template(object: &Object) -> bool {
 }
 
 /// Returns the parts of an object that a document controls: the spec, the data and some annotations.
-fn managed_content(object: &Object) -> Value {
+fn comparable_fields(object: &Object) -> Value {
     let mut own = object.0.clone();
     if let Some(fields) = own.as_object_mut() {
         fields.retain(|name, _| matches!(&**name, "spec" | "data" | "stringData"));
@@ -119,7 +120,7 @@ fn managed_content(object: &Object) -> Value {
 }
 
 /// Returns the machine spec of the named template, or `null` if the template is unknown.
-fn template_spec(templates: &Templates, name: &Value) -> Value {
+fn machine_template_spec(templates: &Templates, name: &Value) -> Value {
     let template = name.as_str().and_then(|name| templates.get(name));
     let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
     content.cloned().unwrap_or_default()
@@ -132,14 +133,14 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
         return (fields, replaces);
     };
     let mut pointers = Vec::new();
-    for difference in diff_fields(&managed_content(before), &managed_content(&pair.after)) {
+    for difference in diff_fields(&comparable_fields(before), &comparable_fields(&pair.after)) {
         if TEMPLATE_REFS.iter().all(|(_, at)| *at != difference.path) {
             pointers.push(difference.path);
             continue;
         }
         replaces = true;
-        let now = template_spec(templates, &difference.current);
-        let wanted = template_spec(templates, &difference.desired);
+        let now = machine_template_spec(templates, &difference.current);
+        let wanted = machine_template_spec(templates, &difference.desired);
         let is_bootstrap = difference.path.contains("configRef");
         let parts = diff_fields(&now, &wanted).into_iter();
         pointers.extend(parts.map(|part| match is_bootstrap {
@@ -148,7 +149,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
         }));
     }
     for pointer in pointers {
-        match pool_field_at(&pointer) {
+        match pool_field_for_pointer(&pointer) {
             Some(field) => {
                 fields.insert(field.to_owned());
                 replaces |= change_replaces_machines(field);
@@ -156,31 +157,31 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
             None => drop(fields.insert(pointer.trim_start_matches('/').replace('/', "."))),
         }
     }
-    (fields, replaces && !is_on_delete(&pair.after))
+    (fields, replaces && !has_on_delete_strategy(&pair.after))
 }
 
 /// Returns the MachineDeployments that switch away from `OnDelete`, which replaces their outdated machines.
-pub(super) fn deployments_leaving_on_delete(pairs: &[ObjectDiff]) -> BTreeSet<String> {
+pub(super) fn deployments_dropping_on_delete_strategy(pairs: &[ObjectDiff]) -> BTreeSet<String> {
     let catches_up = |pair: &&ObjectDiff| {
         let before = pair.before.as_ref();
-        before.is_some_and(is_on_delete) && !is_on_delete(&pair.after)
+        before.is_some_and(has_on_delete_strategy) && !has_on_delete_strategy(&pair.after)
     };
     let owners = pairs.iter().filter(catches_up);
     owners.map(|pair| pair.after.name().to_owned()).collect()
 }
 
 /// Returns the names of the pool objects whose machines are replaced. A pool has one object for each zone.
-pub(super) fn replaced_owners(
+pub(super) fn pools_needing_rollout(
     pairs: &[ObjectDiff],
     surplus: &[Object],
     templates: &Templates,
 ) -> BTreeSet<String> {
-    let owners = pairs.iter().filter(|pair| is_pool_object(&pair.after));
+    let owners = pairs.iter().filter(|pair| is_node_pool_object(&pair.after));
     let pools: BTreeSet<&str> = owners.clone().map(|pair| pool_name(&pair.after)).collect();
     let replaced = owners.filter(|pair| diff_pool(pair, templates).1);
     let replaced = replaced.map(|pair| pair.after.name());
     // Removing a whole pool is not a replacement.
-    let leaving = surplus.iter().filter(|it| is_pool_object(it));
+    let leaving = surplus.iter().filter(|it| is_node_pool_object(it));
     let leaving = leaving.filter(|it| pools.contains(pool_name(it)));
     let all = replaced.chain(leaving.map(Object::name));
     all.map(str::to_owned).collect()
@@ -197,12 +198,12 @@ pub(super) fn list_changes(
     // A pool has one object for each zone.
     let mut pools: BTreeMap<&str, Vec<&ObjectDiff>> = BTreeMap::new();
     for pair in pairs.iter().filter(|pair| !is_template(&pair.after)) {
-        if is_pool_object(&pair.after) {
+        if is_node_pool_object(&pair.after) {
             pools.entry(pool_name(&pair.after)).or_default().push(pair);
             continue;
         }
-        let before = pair.before.as_ref().map_or(Value::Null, managed_content);
-        for difference in diff_fields(&before, &managed_content(&pair.after)) {
+        let before = pair.before.as_ref().map_or(Value::Null, comparable_fields);
+        for difference in diff_fields(&before, &comparable_fields(&pair.after)) {
             let mut known = CLUSTER_FIELDS.iter();
             let known = known.find(|(start, _)| difference.path.starts_with(start));
             settings.insert(match known {
@@ -211,14 +212,14 @@ pub(super) fn list_changes(
             });
         }
     }
-    let surplus_owners = || surplus.iter().filter(|it| is_pool_object(it));
+    let surplus_owners = || surplus.iter().filter(|it| is_node_pool_object(it));
     let leaving = |pool| surplus_owners().filter(move |it| pool_name(it) == pool);
     for (pool, pairs) in &pools {
         let loses_zone = leaving(*pool).next().is_some();
         if pairs.iter().all(|pair| pair.before.is_none()) && !loses_zone {
             changes.push(Change::NewPool {
                 pool: (*pool).to_owned(),
-                size: pairs.iter().map(|pair| pair.after.size()).sum(),
+                size: pairs.iter().map(|pair| pair.after.desired_replicas()).sum(),
             });
             continue;
         }
@@ -254,7 +255,7 @@ pub(super) fn list_changes(
     gone.retain(|pool| !pools.contains_key(pool));
     changes.extend(gone.into_iter().map(|pool| Change::RemovedPool {
         pool: pool.to_owned(),
-        size: leaving(pool).map(Object::size).sum(),
+        size: leaving(pool).map(Object::desired_replicas).sum(),
     }));
     if !settings.is_empty() {
         changes.push(Change::Settings {
@@ -275,7 +276,7 @@ struct DocumentDiff {
 }
 
 /// Converts objects to a document. Returns the document without its pools, and the pools by name.
-fn split_document(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
+fn to_document_and_pools(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
     let objects: Vec<Value> = objects.iter().map(|object| object.0.clone()).collect();
     let described = document(&objects).ok()?;
     let mut whole = serde_json::to_value(described.document).ok()?;
@@ -306,7 +307,7 @@ fn describe_differences(now: &Value, wanted: &Value) -> Vec<String> {
 impl DocumentDiff {
     fn between(now: &[Object], wanted: &[Object]) -> Option<Self> {
         let ((now, now_pools), (wanted, wanted_pools)) =
-            (split_document(now)?, split_document(wanted)?);
+            (to_document_and_pools(now)?, to_document_and_pools(wanted)?);
         let pools = wanted_pools.into_iter().filter_map(|(name, pool)| {
             let fields = describe_differences(now_pools.get(&name)?, &pool);
             Some((name, fields))
@@ -319,7 +320,7 @@ impl DocumentDiff {
 }
 
 /// Replaces the field lists of `changes` with a diff of documents, if the objects can be converted to documents.
-pub(super) fn use_document_fields(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
+pub(super) fn use_document_field_names(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
     let Some(mut diff) = DocumentDiff::between(now, wanted) else {
         return;
     };
@@ -364,7 +365,7 @@ mod tests {
         let differs = |annotation: &str| {
             let before = Some(cluster(annotation, "one"));
             let after = cluster(annotation, "another");
-            ObjectDiff { before, after }.differs()
+            ObjectDiff { before, after }.has_changes()
         };
         assert!(differs(TAGS_ANNOTATION));
         assert!(!differs(APPROVED_ANNOTATION));

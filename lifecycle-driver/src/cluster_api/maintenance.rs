@@ -14,12 +14,12 @@ use super::context::Context;
 use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
 use super::observe::{Snapshot, observe_cluster, observe_existing, pool_name};
-use super::stages::StagedChanges;
+use super::rollout_stages::StagedChanges;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{IN_MAINTENANCE, list_ids_in_maintenance, reject_machines_in_maintenance};
+use crate::inventory::{IN_MAINTENANCE, reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::kubernetes::drain::DrainRule;
-use crate::problem::tolerate;
+use crate::problem::ignore_error_kinds;
 use crate::status::count;
 use crate::{Change, Problem};
 
@@ -31,16 +31,16 @@ const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 /// The prefix of both annotations' values when this driver has set them.
 const HOLD_PREFIX: &str = "palette-maas ";
 
-fn has_our_hold(object: &Object, key: &str) -> bool {
+fn has_own_hold_annotation(object: &Object, key: &str) -> bool {
     let value = object.annotation(key);
     value.is_some_and(|value| value.starts_with(HOLD_PREFIX))
 }
 
-fn managed_workers(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
+fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
     let cluster_labels = observed.cluster.as_ref().map(Object::labels);
     let cluster_labels = cluster_labels.unwrap_or_default();
     let pools = observed.deployments.iter().map(|pool| {
-        let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
+        let limit = pool.number_at("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
         let limit = limit.filter(|seconds| *seconds > 0);
         let limit = limit.unwrap_or(ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S);
         (pool_name(pool).to_owned(), limit)
@@ -51,11 +51,11 @@ fn managed_workers(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
         let Some(maas_machine) = observed.maas_machine(machine) else {
             continue;
         };
-        let (system_id, pool) = (maas_machine.text("/spec/systemID"), pool_name(machine));
+        let (system_id, pool) = (maas_machine.str_at("/spec/systemID"), pool_name(machine));
         if system_id.is_empty() || !pools.contains_key(pool) {
             continue;
         }
-        let is_held = has_our_hold(maas_machine, PAUSED);
+        let is_held = has_own_hold_annotation(maas_machine, PAUSED);
         let is_leaving = machine.is_deleting();
         if is_leaving && !is_held {
             continue;
@@ -75,22 +75,22 @@ fn managed_workers(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
     ManagedWorkers {
         pools,
         workers,
-        busy_reason: busy_reason(observed),
+        busy_reason: describe_active_rollout(observed),
         ..ManagedWorkers::default()
     }
 }
 
 /// Returns why machines are being added or removed, if they are.
-fn busy_reason(observed: &Snapshot) -> Option<String> {
+fn describe_active_rollout(observed: &Snapshot) -> Option<String> {
     let outdated = observed.outdated_nodes();
     let machines = &observed.machines;
     let leaving = machines.iter().find(|machine| machine.is_deleting());
-    let leaving = leaving.map(|it| observed.node(it).name);
+    let leaving = leaving.map(|it| observed.to_node(it).name);
     if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
         return Some(format!("{name} is being replaced"));
     }
     let (actual, wanted) = (observed.machines.len(), observed.desired_replicas());
-    let is_allocated = |machine: &Object| observed.has_machine(machine.uid());
+    let is_allocated = |machine: &Object| observed.has_maas_machine(machine.uid());
     let is_complete = actual == wanted as usize && machines.iter().all(is_allocated);
     (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
 }
@@ -102,7 +102,7 @@ pub(super) async fn clear_remediation_holds(
 ) -> Result<(), Error> {
     for machine in &observed.machines {
         let maas_machine = observed.maas_machine(machine);
-        if let Some(maas_machine) = maas_machine.filter(|it| has_our_hold(it, PAUSED)) {
+        if let Some(maas_machine) = maas_machine.filter(|it| has_own_hold_annotation(it, PAUSED)) {
             clear_remediation_hold(ctx, machine, maas_machine).await?;
         }
     }
@@ -111,7 +111,7 @@ pub(super) async fn clear_remediation_holds(
 
 /// Returns the drain rules sorted by name, or why they are unreadable. Older Cluster API versions have none.
 async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<String>), Error> {
-    let path = DRAIN_RULE.path(&ctx.namespace);
+    let path = DRAIN_RULE.api_path(&ctx.namespace);
     let found = ctx.api.list("kubernetes.drain_rules", &path, "").await;
     let mut rules: Vec<DrainRule> = match found {
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
@@ -131,9 +131,9 @@ async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<Strin
 
 /// Returns the shortest time after which a health check replaces a node that is not ready.
 async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Option<u32>, Error> {
-    let path = MACHINE_HEALTH_CHECK.path(&ctx.namespace);
+    let path = MACHINE_HEALTH_CHECK.api_path(&ctx.namespace);
     let found = ctx.api.list("kubernetes.health_checks", &path, "").await;
-    let checks = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+    let checks = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
     let checks: Vec<Value> = checks.unwrap_or_default();
     let checks = checks.iter();
     let ours = checks.filter(|check| check["spec"]["clusterName"] == *cluster);
@@ -148,7 +148,7 @@ async fn clear_remediation_hold(
     machine: &Object,
     maas_machine: &Object,
 ) -> Result<(), Error> {
-    let client = ctx.maas.machine(maas_machine.text("/spec/systemID"));
+    let client = ctx.maas.machine(maas_machine.str_at("/spec/systemID"));
     // MAAS cannot release a machine in these states, and the provider would allocate another one.
     match client.get().await.map(|it| it.status) {
         Ok(NodeStatus::Testing) => drop(client.abort(None).await?),
@@ -156,19 +156,19 @@ async fn clear_remediation_hold(
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}
     }
-    set_hold_annotation(ctx, &MAAS_MACHINE, maas_machine, PAUSED, None).await?;
-    set_hold_annotation(ctx, &MACHINE, machine, SKIP_REMEDIATION, None).await
+    set_remediation_annotation(ctx, &MAAS_MACHINE, maas_machine, PAUSED, None).await?;
+    set_remediation_annotation(ctx, &MACHINE, machine, SKIP_REMEDIATION, None).await
 }
 
 /// Sets or removes a hold annotation, unless another tool has set it.
-async fn set_hold_annotation(
+async fn set_remediation_annotation(
     ctx: &Context,
     kind: &Kind,
     object: &Object,
     key: &str,
     value: Option<&str>,
 ) -> Result<(), Error> {
-    if object.annotation(key).is_some() && !has_our_hold(object, key) {
+    if object.annotation(key).is_some() && !has_own_hold_annotation(object, key) {
         return Ok(());
     }
     let value = value.map(|value| format!("{HOLD_PREFIX}{value}"));
@@ -192,7 +192,7 @@ impl ClusterManager for Context {
         Ok(ManagedWorkers {
             drain_rules_error: rules_error,
             remediation_timeout_s: min_remediation_timeout_s(self, cluster).await?,
-            ..managed_workers(&observed, &rules)
+            ..list_worker_machines(&observed, &rules)
         })
     }
 
@@ -201,7 +201,7 @@ impl ClusterManager for Context {
         let Some((machine, _)) = observed.find_by_system_id(system_id) else {
             return Ok(());
         };
-        let permit = self.limits.permit_requested_replacement(cluster)?;
+        let permit = self.limits.authorize_manual_replacement(cluster)?;
         self.delete(machine, permit).await
     }
 
@@ -219,13 +219,13 @@ impl ClusterManager for Context {
             return clear_remediation_hold(self, machine, maas_machine).await;
         }
         // Pause first, because this annotation prevents the release.
-        set_hold_annotation(self, &MAAS_MACHINE, maas_machine, PAUSED, run).await?;
-        set_hold_annotation(self, &MACHINE, machine, SKIP_REMEDIATION, run).await
+        set_remediation_annotation(self, &MAAS_MACHINE, maas_machine, PAUSED, run).await?;
+        set_remediation_annotation(self, &MACHINE, machine, SKIP_REMEDIATION, run).await
     }
 }
 
 /// Fails with `Refused` if one of these machines is in maintenance. `consequence` completes the message.
-pub(super) async fn check_maintenance(
+pub(super) async fn check_not_in_maintenance(
     ctx: &Context,
     observed: &Snapshot,
     system_ids: &BTreeSet<&str>,
@@ -234,12 +234,12 @@ pub(super) async fn check_maintenance(
     if system_ids.is_empty() {
         return Ok(());
     }
-    let in_maintenance = list_ids_in_maintenance(&ctx.maas, &ctx.policy).await?;
+    let in_maintenance = system_ids_in_maintenance(&ctx.maas, &ctx.policy).await?;
     let machines = observed.maas_machines.iter().filter(|machine| {
-        let id = machine.text("/spec/systemID");
+        let id = machine.str_at("/spec/systemID");
         system_ids.contains(id) && in_maintenance.contains(id)
     });
-    let hostnames = machines.map(|machine| machine.text("/status/hostname"));
+    let hostnames = machines.map(|machine| machine.str_at("/status/hostname"));
     reject_machines_in_maintenance(hostnames.collect(), consequence)
 }
 
@@ -255,19 +255,20 @@ pub(super) async fn check_machines_to_release(
     for machine in &observed.machines {
         let is_named = staged.leaving.iter().any(|it| it.machine == machine.name());
         let leaves = is_named || shrinking.contains(pool_name(machine));
-        let is_released = leaves || staged.replaces_node(&observed.node(machine));
+        let is_released = leaves || staged.replaces_node(&observed.to_node(machine));
         let id = observed.maas_machine(machine).filter(|_| is_released);
-        let id = id.map(|maas_machine| maas_machine.text("/spec/systemID"));
+        let id = id.map(|maas_machine| maas_machine.str_at("/spec/systemID"));
         released.extend(id);
         leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
     }
     let consequence = "Cluster API would give it back";
-    let in_maintenance = match check_maintenance(ctx, observed, &released, consequence).await {
+    let in_maintenance = match check_not_in_maintenance(ctx, observed, &released, consequence).await
+    {
         Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
         checked => checked.map(|()| None)?,
     };
-    let guests = Guests::list(&ctx.maas, &released).await?;
-    let guests = guests.check_change(leaving, released);
+    let guests = Guests::list_on_machines(&ctx.maas, &released).await?;
+    let guests = guests.check_host_removal(leaving, released);
     Ok(in_maintenance.into_iter().chain(guests).collect())
 }
 
@@ -284,7 +285,7 @@ fn shrinking_pools<'w>(
     let smaller = document.workers.iter().filter(|pool| {
         let now = staged.observed.deployments.iter();
         let now = now.filter(|it| pool_name(it) == pool.name);
-        let now: u32 = now.filter_map(|it| it.number("/spec/replicas")).sum();
+        let now: u32 = now.filter_map(|it| it.number_at("/spec/replicas")).sum();
         let named = staged.leaving.iter().filter(|it| it.pool == pool.name);
         // With an autoscaler, `size` is only the initial size.
         pool.max_size.is_none() && now.saturating_sub(pool.size) > count(named)
@@ -300,12 +301,12 @@ mod tests {
     #[test]
     fn cluster_is_busy_only_during_a_rollout() {
         let observed = snapshot!("created");
-        let managed = managed_workers(&observed, &[]);
+        let managed = list_worker_machines(&observed, &[]);
         assert_eq!(managed.workers.len(), observed.machines.len() - 1);
         assert_eq!(managed.busy_reason, None);
         let mut workers = managed.workers.iter();
         assert!(workers.all(|worker| managed.pools.contains_key(&worker.pool)));
-        let busy = managed_workers(&snapshot!("rolling"), &[]).busy_reason;
+        let busy = list_worker_machines(&snapshot!("rolling"), &[]).busy_reason;
         assert!(busy.unwrap().contains("is being replaced"));
     }
 
@@ -320,7 +321,7 @@ mod tests {
         let index = observed.maas_machines.iter().position(is_worker).unwrap();
         annotate(&mut observed.maas_machines[index], PAUSED, "");
         let skipped = |observed: &Snapshot| {
-            let workers = managed_workers(observed, &[]).workers;
+            let workers = list_worker_machines(observed, &[]).workers;
             workers.iter().filter(|it| it.skip_reason.is_some()).count()
         };
         assert_eq!(skipped(&observed), 1);

@@ -7,7 +7,6 @@ mod context;
 mod delete;
 mod describe;
 mod diff;
-mod interop;
 mod maintenance;
 mod object;
 mod observe;
@@ -15,9 +14,10 @@ mod plan;
 mod preflight;
 mod preview;
 mod reconciler;
-mod stages;
-mod stalls;
+mod rollout_stages;
+mod stall_detection;
 mod watch;
+mod worker_machines;
 
 pub(crate) use self::preview::check_maas_only;
 
@@ -36,7 +36,7 @@ use serde::{Deserialize, Serialize};
 
 use self::context::Context;
 use crate::kubernetes::ApiServer;
-use crate::plan::limits::OperationLimits;
+use crate::plan::safety_limits::OperationLimits;
 use crate::{
     Agreement, AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview,
     DocumentRef, Look, Operation, Preflight, WatchOptions,
@@ -185,7 +185,7 @@ impl ClusterApiDriver {
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if no document
     /// can express the cluster; a failed request.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
-        Box::pin(describe::read_document(&self.context, name))
+        Box::pin(describe::export_document(&self.context, name))
     }
 
     /// Returns a cluster's current state, nodes and MAAS machines. Emits a warning for each reason why it is stalled.

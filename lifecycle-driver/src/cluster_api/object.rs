@@ -29,36 +29,36 @@ fn parse_timestamp_ms(text: &str) -> Option<Millis> {
 
 impl Object {
     /// Returns the string at a JSON pointer, or an empty string.
-    pub(super) fn text(&self, pointer: &str) -> &str {
+    pub(super) fn str_at(&self, pointer: &str) -> &str {
         let value = self.0.pointer(pointer).and_then(Value::as_str);
         value.unwrap_or_default()
     }
 
-    pub(super) fn number(&self, pointer: &str) -> Option<u32> {
+    pub(super) fn number_at(&self, pointer: &str) -> Option<u32> {
         let value = self.0.pointer(pointer).and_then(Value::as_u64)?;
         u32::try_from(value).ok()
     }
 
     pub(super) fn name(&self) -> &str {
-        self.text("/metadata/name")
+        self.str_at("/metadata/name")
     }
 
     pub(super) fn uid(&self) -> &str {
-        self.text("/metadata/uid")
+        self.str_at("/metadata/uid")
     }
 
     pub(super) fn kind(&self) -> &str {
-        self.text("/kind")
+        self.str_at("/kind")
     }
 
     /// Returns the desired replicas of a control plane or a MachineDeployment.
-    pub(super) fn size(&self) -> u32 {
-        self.number("/spec/replicas").unwrap_or(1)
+    pub(super) fn desired_replicas(&self) -> u32 {
+        self.number_at("/spec/replicas").unwrap_or(1)
     }
 
     /// Returns whether this is a Secret other than an addon.
     pub(super) fn is_credential_secret(&self) -> bool {
-        self.kind() == "Secret" && self.text("/type") != "addons.cluster.x-k8s.io/resource-set"
+        self.kind() == "Secret" && self.str_at("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
 
     /// Returns the kind and the name.
@@ -85,12 +85,12 @@ impl Object {
     }
 
     pub(super) fn created_ms(&self) -> Option<Millis> {
-        parse_timestamp_ms(self.text("/metadata/creationTimestamp"))
+        parse_timestamp_ms(self.str_at("/metadata/creationTimestamp"))
     }
 
     /// Returns the deletion timestamp, which is set while finalizers run.
     pub(super) fn deleted_at_ms(&self) -> Option<Millis> {
-        parse_timestamp_ms(self.text("/metadata/deletionTimestamp"))
+        parse_timestamp_ms(self.str_at("/metadata/deletionTimestamp"))
     }
 
     pub(super) fn is_deleting(&self) -> bool {
@@ -98,9 +98,9 @@ impl Object {
     }
 
     /// Returns whether the status reflects the latest generation.
-    pub(super) fn is_observed(&self) -> bool {
-        let observed = self.number("/status/observedGeneration");
-        observed.is_some() && observed >= self.number("/metadata/generation")
+    pub(super) fn is_status_current(&self) -> bool {
+        let observed = self.number_at("/status/observedGeneration");
+        observed.is_some() && observed >= self.number_at("/metadata/generation")
     }
 
     pub(super) fn condition(&self, kind: &str) -> Option<Condition<'_>> {
@@ -115,13 +115,13 @@ impl Object {
         })
     }
 
-    pub(super) fn is_true(&self, condition: &str) -> bool {
+    pub(super) fn is_condition_true(&self, condition: &str) -> bool {
         self.condition(condition)
             .is_some_and(|condition| condition.status == "True")
     }
 
     /// Returns whether this Machine no longer matches its owner's template.
-    pub(super) fn is_outdated(&self) -> bool {
+    pub(super) fn is_machine_outdated(&self) -> bool {
         self.condition("UpToDate")
             .is_some_and(|it| it.status == "False")
     }
@@ -208,7 +208,7 @@ impl Kind {
         self.name
     }
 
-    pub(super) fn path(&self, namespace: &str) -> String {
+    pub(super) fn api_path(&self, namespace: &str) -> String {
         format!("{}/namespaces/{namespace}/{}", self.api, self.plural)
     }
 }
@@ -225,6 +225,6 @@ pub(super) const WORKER_TEMPLATE_REF: &str = "/spec/template/spec/infrastructure
 const WORKER_BOOTSTRAP_REF: &str = "/spec/template/spec/bootstrap/configRef/name";
 
 pub(super) fn template_refs(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
-    let names = TEMPLATE_REFS.map(|(kind, pointer)| (owner.text(pointer), kind));
+    let names = TEMPLATE_REFS.map(|(kind, pointer)| (owner.str_at(pointer), kind));
     names.into_iter().filter(|(name, _)| !name.is_empty())
 }

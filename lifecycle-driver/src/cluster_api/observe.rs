@@ -12,7 +12,9 @@ use super::object::{
     CLUSTER, CONTROL_PLANE, CONTROL_PLANE_TEMPLATE_REF, MAAS_MACHINE, MACHINE, MACHINE_DEPLOYMENT,
     Object, WORKER_TEMPLATE_REF, is_control_plane,
 };
-use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
+use crate::inventory::{
+    is_being_released, is_free, is_in_use, list_machines_by_filter, to_engine_status,
+};
 use crate::status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
 pub(super) const DEPLOYMENT_LABEL: &str = "cluster.x-k8s.io/deployment-name";
@@ -61,22 +63,24 @@ pub(super) struct Snapshot {
 }
 
 /// Returns whether a pool object's own status says that it has reached its desired state.
-fn reports_settled(owner: &Object) -> bool {
-    let count = |name: &str| owner.number(&format!("/status/{name}")).unwrap_or(0);
-    let wanted = owner.size();
-    let is_rolling_out = owner.is_true("RollingOut") && !is_on_delete(owner);
-    let is_changing = is_rolling_out || owner.is_true("ScalingUp") || owner.is_true("ScalingDown");
-    owner.is_observed()
+fn reports_rollout_complete(owner: &Object) -> bool {
+    let count = |name: &str| owner.number_at(&format!("/status/{name}")).unwrap_or(0);
+    let wanted = owner.desired_replicas();
+    let is_rolling_out = owner.is_condition_true("RollingOut") && !has_on_delete_strategy(owner);
+    let is_changing = is_rolling_out
+        || owner.is_condition_true("ScalingUp")
+        || owner.is_condition_true("ScalingDown");
+    owner.is_status_current()
         && !is_changing
         && !owner.is_deleting()
         && count("replicas") == wanted
         && count("availableReplicas") == wanted
-        && (is_on_delete(owner) || count("upToDateReplicas") == wanted)
+        && (has_on_delete_strategy(owner) || count("upToDateReplicas") == wanted)
 }
 
 /// Returns whether a pool has the `OnDelete` strategy, which keeps outdated machines until they are deleted.
-pub(super) fn is_on_delete(owner: &Object) -> bool {
-    owner.text("/spec/rollout/strategy/type") == "OnDelete"
+pub(super) fn has_on_delete_strategy(owner: &Object) -> bool {
+    owner.str_at("/spec/rollout/strategy/type") == "OnDelete"
 }
 
 pub(super) fn pool_name(object: &Object) -> &str {
@@ -88,7 +92,7 @@ pub(super) fn pool_name(object: &Object) -> &str {
 }
 
 /// Returns the name of a machine's MachineDeployment or control plane.
-fn owner_names(machine: &Object) -> impl Iterator<Item = &str> {
+fn machine_owner_names(machine: &Object) -> impl Iterator<Item = &str> {
     let labels = [DEPLOYMENT_LABEL, "cluster.x-k8s.io/control-plane-name"];
     labels.into_iter().filter_map(|label| machine.label(label))
 }
@@ -112,9 +116,9 @@ impl Snapshot {
         self.control_plane.iter().chain(&self.deployments)
     }
 
-    pub(super) fn is_control_plane_settled(&self) -> bool {
+    pub(super) fn is_control_plane_rolled_out(&self) -> bool {
         let control_plane = self.control_plane.as_ref();
-        control_plane.is_some_and(|pool| self.is_settled_pool(pool))
+        control_plane.is_some_and(|pool| self.is_pool_rolled_out(pool))
     }
 
     /// Returns whether control plane machines are being replaced, or will be.
@@ -128,38 +132,44 @@ impl Snapshot {
     }
 
     /// Replica counts lag behind a change, so this also compares each machine with its pool.
-    fn is_settled_pool(&self, owner: &Object) -> bool {
-        let owned_by = |machine: &&Object| owner_names(machine).any(|name| name == owner.name());
+    fn is_pool_rolled_out(&self, owner: &Object) -> bool {
+        let owned_by =
+            |machine: &&Object| machine_owner_names(machine).any(|name| name == owner.name());
         let (version, template) = match is_control_plane(owner) {
             true => ("/spec/version", CONTROL_PLANE_TEMPLATE_REF),
             false => ("/spec/template/spec/version", WORKER_TEMPLATE_REF),
         };
-        let (version, template) = (owner.text(version), owner.text(template));
+        let (version, template) = (owner.str_at(version), owner.str_at(template));
         let matches_owner = |machine: &Object| {
             let maas_machine = self.maas_machine(machine);
-            machine.text("/spec/version") == version
+            machine.str_at("/spec/version") == version
                 && maas_machine.and_then(|it| it.annotation(CLONED_FROM)) == Some(template)
         };
         let mut machines = self.machines.iter().filter(owned_by);
-        reports_settled(owner) && (is_on_delete(owner) || machines.all(matches_owner))
+        reports_rollout_complete(owner)
+            && (has_on_delete_strategy(owner) || machines.all(matches_owner))
     }
 
     /// Returns whether the cluster is available and every pool has reached its desired state.
-    pub(super) fn is_settled(&self) -> bool {
+    pub(super) fn is_rollout_complete(&self) -> bool {
         let cluster = self.cluster.as_ref();
-        cluster.is_some_and(|cluster| cluster.is_observed() && cluster.is_true("Available"))
-            && self.is_control_plane_settled()
-            && self.deployments.iter().all(|it| self.is_settled_pool(it))
+        cluster.is_some_and(|cluster| {
+            cluster.is_status_current() && cluster.is_condition_true("Available")
+        }) && self.is_control_plane_rolled_out()
+            && self
+                .deployments
+                .iter()
+                .all(|it| self.is_pool_rolled_out(it))
     }
 
     pub(super) fn state(&self) -> ClusterState {
         let Some(cluster) = &self.cluster else {
             return ClusterState::Deleted;
         };
-        let replaces = |machine: &Object| machine.is_deleting() || machine.is_outdated();
+        let replaces = |machine: &Object| machine.is_deleting() || machine.is_machine_outdated();
         if cluster.is_deleting() {
             ClusterState::Deleting
-        } else if self.is_settled() {
+        } else if self.is_rollout_complete() {
             ClusterState::Running
         } else if self.machines.iter().any(replaces) {
             ClusterState::Updating
@@ -171,9 +181,9 @@ impl Snapshot {
     /// Returns `None` before the control plane is initialized and during deletion.
     pub(super) fn health(&self) -> Option<String> {
         let cluster = self.cluster.as_ref()?;
-        let is_initialized = cluster.is_true("ControlPlaneInitialized");
+        let is_initialized = cluster.is_condition_true("ControlPlaneInitialized");
         let counts = is_initialized && !cluster.is_deleting();
-        let is_available = cluster.is_true("Available");
+        let is_available = cluster.is_condition_true("Available");
         let health = if is_available { "Healthy" } else { "Unhealthy" };
         counts.then(|| health.to_owned())
     }
@@ -204,12 +214,12 @@ impl Snapshot {
     }
 
     pub(super) fn maas_machine(&self, machine: &Object) -> Option<&Object> {
-        let name = machine.text("/spec/infrastructureRef/name");
+        let name = machine.str_at("/spec/infrastructureRef/name");
         self.maas_machines.iter().find(|it| it.name() == name)
     }
 
     pub(super) fn outdated_machines(&self, owners: &BTreeSet<String>) -> Vec<&Object> {
-        let machines = self.machines.iter().filter(|it| it.is_outdated());
+        let machines = self.machines.iter().filter(|it| it.is_machine_outdated());
         let is_owned = |it: &&Object| {
             it.label(DEPLOYMENT_LABEL)
                 .is_some_and(|name| owners.contains(name))
@@ -217,15 +227,15 @@ impl Snapshot {
         machines.filter(is_owned).collect()
     }
 
-    pub(super) fn is_owned_by(&self, uid: &str, owners: &BTreeSet<String>) -> bool {
-        let mut names = self.machine(uid).into_iter().flat_map(owner_names);
+    pub(super) fn is_machine_in_pools(&self, uid: &str, owners: &BTreeSet<String>) -> bool {
+        let mut names = self.machine(uid).into_iter().flat_map(machine_owner_names);
         names.any(|name| owners.contains(name))
     }
 
     /// Returns whether a MAAS machine is allocated to the Machine with this UID.
-    pub(super) fn has_machine(&self, uid: &str) -> bool {
+    pub(super) fn has_maas_machine(&self, uid: &str) -> bool {
         let maas_machine = self.machine(uid).and_then(|it| self.maas_machine(it));
-        maas_machine.is_some_and(|it| !it.text("/spec/systemID").is_empty())
+        maas_machine.is_some_and(|it| !it.str_at("/spec/systemID").is_empty())
     }
 
     /// Returns the replacement that an unfinished operation had approval for.
@@ -238,7 +248,7 @@ impl Snapshot {
         let allocated = self.maas_machines.iter();
         let ids = allocated.map(|it| {
             (
-                it.text("/spec/systemID").to_owned(),
+                it.str_at("/spec/systemID").to_owned(),
                 pool_name(it).to_owned(),
             )
         });
@@ -247,20 +257,20 @@ impl Snapshot {
 
     /// Returns the Machines as nodes. A node without a hostname has the name of its Machine.
     pub(super) fn nodes(&self) -> Vec<NodeSeen> {
-        self.machines.iter().map(|it| self.node(it)).collect()
+        self.machines.iter().map(|it| self.to_node(it)).collect()
     }
 
-    pub(super) fn node(&self, machine: &Object) -> NodeSeen {
+    pub(super) fn to_node(&self, machine: &Object) -> NodeSeen {
         let maas_machine = self.maas_machine(machine);
-        let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.text(pointer));
-        let is_ready = machine.is_true("Ready") && !machine.is_deleting();
+        let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.str_at(pointer));
+        let is_ready = machine.is_condition_true("Ready") && !machine.is_deleting();
         let has_machine = !maas_text("/spec/systemID").is_empty();
         // The provider keeps the hostname of a machine that it has released.
         let hostname = has_machine.then(|| maas_text("/status/hostname"));
-        let names = [machine.text("/status/nodeRef/name")].into_iter();
+        let names = [machine.str_at("/status/nodeRef/name")].into_iter();
         let mut names = names.chain(hostname).filter(|name| !name.is_empty());
         let pointer = "/spec/failureDomain";
-        let zone = [maas_text(pointer), machine.text(pointer)];
+        let zone = [maas_text(pointer), machine.str_at(pointer)];
         let mut zone = zone.into_iter().filter(|zone| !zone.is_empty());
         let listed = machine.0.pointer("/status/addresses");
         let listed = listed.and_then(|it| it.as_array()).into_iter().flatten();
@@ -276,9 +286,9 @@ impl Snapshot {
             "Deleting"
         } else if is_ready {
             "Running"
-        } else if !machine.text("/status/nodeRef/name").is_empty() {
+        } else if !machine.str_at("/status/nodeRef/name").is_empty() {
             "NotReady"
-        } else if machine.is_true("InfrastructureReady") {
+        } else if machine.is_condition_true("InfrastructureReady") {
             "Joining"
         } else if !has_machine {
             "Waiting"
@@ -302,21 +312,21 @@ impl Snapshot {
         let is_replaced = |machine: &&Object| {
             let mut owners = self.pool_objects();
             let owner = owners.find(|owner| pool_name(owner) == pool_name(machine));
-            machine.is_outdated() && !owner.is_some_and(is_on_delete)
+            machine.is_machine_outdated() && !owner.is_some_and(has_on_delete_strategy)
         };
         let outdated = self.machines.iter().filter(is_replaced);
-        outdated.map(|machine| self.node(machine).name).collect()
+        outdated.map(|machine| self.to_node(machine).name).collect()
     }
 
     pub(super) fn desired_replicas(&self) -> u32 {
-        self.pool_objects().map(Object::size).sum()
+        self.pool_objects().map(Object::desired_replicas).sum()
     }
 
     /// Returns whether a machine matches its pool and has this Kubernetes version. An empty version matches any.
-    pub(super) fn is_up_to_date(&self, uid: &str, version: &str) -> bool {
+    pub(super) fn is_machine_up_to_date(&self, uid: &str, version: &str) -> bool {
         self.machine(uid).is_some_and(|machine| {
-            let is_outdated = machine.is_outdated()
-                || (!version.is_empty() && machine.text("/spec/version") != version);
+            let is_outdated = machine.is_machine_outdated()
+                || (!version.is_empty() && machine.str_at("/spec/version") != version);
             !machine.is_deleting() && !is_outdated
         })
     }
@@ -359,24 +369,24 @@ impl Snapshot {
 
     pub(super) fn nodes_in_use(&self) -> Vec<NodeSeen> {
         let mut nodes = self.nodes();
-        nodes.retain(|node| self.has_machine(&node.uid));
+        nodes.retain(|node| self.has_maas_machine(&node.uid));
         nodes
     }
 
     pub(super) fn find_by_system_id(&self, system_id: &str) -> Option<(&Object, &Object)> {
         let machines = self.machines.iter();
         let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
-        pairs.find(|(_, maas_machine)| maas_machine.text("/spec/systemID") == system_id)
+        pairs.find(|(_, maas_machine)| maas_machine.str_at("/spec/systemID") == system_id)
     }
 }
 
 pub(super) async fn observe_cluster(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
     let ((cluster, at_ms), control_planes, deployments, machines, maas_machines) = tokio::try_join!(
         ctx.get_with_server_time(&CLUSTER, name),
-        ctx.list_for_cluster(&CONTROL_PLANE, name),
-        ctx.list_for_cluster(&MACHINE_DEPLOYMENT, name),
-        ctx.list_for_cluster(&MACHINE, name),
-        ctx.list_for_cluster(&MAAS_MACHINE, name),
+        ctx.list_cluster_objects(&CONTROL_PLANE, name),
+        ctx.list_cluster_objects(&MACHINE_DEPLOYMENT, name),
+        ctx.list_cluster_objects(&MACHINE, name),
+        ctx.list_cluster_objects(&MAAS_MACHINE, name),
     )?;
     Ok(Snapshot {
         at_ms: at_ms.unwrap_or_else(|| ctx.now_ms()),
@@ -400,7 +410,7 @@ pub(super) async fn read_status(
     let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
     let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();
     let ids: Vec<String> = pools.keys().cloned().collect();
-    let machines = list_machines_by(MachineFilter::system_id, &ids, &ctx.maas).await?;
+    let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;
     let machines = machines.into_iter().map(|machine| {
         let status = to_engine_status(machine.status);
         let is_taken = allocated.contains_key(&machine.system_id);
@@ -468,7 +478,7 @@ mod tests {
             (snapshot!("deleting-control-plane"), "Deleting", false),
         ] {
             assert_eq!(observed.state().as_str(), state);
-            assert_eq!(observed.is_settled(), is_settled);
+            assert_eq!(observed.is_rollout_complete(), is_settled);
         }
     }
 
@@ -495,7 +505,7 @@ mod tests {
         let nodes = observed.nodes();
         let node = (&*nodes[0].name, &*nodes[0].state);
         assert_eq!(node, ("edge-workers-5467t-dkgq9", "Waiting"));
-        assert!(!observed.has_machine(&nodes[0].uid));
+        assert!(!observed.has_maas_machine(&nodes[0].uid));
     }
 
     #[test]

@@ -12,8 +12,8 @@ use serde_json::json;
 
 use super::context::{CLUSTER_NAME_LABEL, Context, FIELD_MANAGER};
 use super::diff::{
-    ObjectDiff, Templates, deployments_leaving_on_delete, list_changes, replaced_owners,
-    use_document_fields,
+    ObjectDiff, Templates, deployments_dropping_on_delete_strategy, list_changes,
+    pools_needing_rollout, use_document_field_names,
 };
 use super::maintenance::check_machines_to_release;
 use super::object::{
@@ -23,9 +23,9 @@ use super::object::{
 };
 use super::observe::{ClusterState, Snapshot, observe_cluster, pool_name};
 use super::preflight;
-use super::stages::{
-    StagedChanges, build_stages, is_capacity_problem, multi_step_warning,
-    select_scale_down_targets, upgrade_path,
+use super::rollout_stages::{
+    StagedChanges, build_rollout_stages, is_capacity_problem, minor_upgrade_steps,
+    multi_step_upgrade_warning, select_scale_down_targets,
 };
 use crate::inventory::list_images;
 use crate::manifests::with_addons;
@@ -71,7 +71,7 @@ pub(super) async fn plan_changes(
     let name = &document.name;
     let refused = |refused: Refused| {
         let problems = refused.findings.into_iter().map(Problem::from);
-        problems_to_error(&locate_all(problems.collect(), &positions))
+        problems_to_error(&add_source_positions(problems.collect(), &positions))
     };
     let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
     ctx.check_required_apis().await?;
@@ -85,15 +85,16 @@ pub(super) async fn plan_changes(
     if observed.state() == ClusterState::Deleting {
         return Err(crate::deletion::being_deleted_error(name));
     }
-    let earlier = fetch_machine_config(ctx, &observed).await?;
+    let earlier = fetch_pools_and_templates(ctx, &observed).await?;
     let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
-        maas_problems(&preflight, observed.cluster.is_none()).partition(Problem::is_error);
+        maas_preflight_problems(&preflight, observed.cluster.is_none())
+            .partition(Problem::is_error);
     warnings.extend(more);
     blockers.extend(check_name_conflict(ctx, &observed, &objects, name));
     let version = observed.control_plane.as_ref();
-    let version = version.and_then(|it| it.text("/spec/version").parse::<Version>().ok());
-    let steps = upgrade_path(&document, version, &images).unwrap_or_else(|problem| {
+    let version = version.and_then(|it| it.str_at("/spec/version").parse::<Version>().ok());
+    let steps = minor_upgrade_steps(&document, version, &images).unwrap_or_else(|problem| {
         blockers.push(*problem);
         vec![document.clone()]
     });
@@ -102,18 +103,19 @@ pub(super) async fn plan_changes(
         let (objects, _) = render_objects(step, &ctx.namespace, &earlier).map_err(refused)?;
         step_objects.push((step, objects));
     }
-    let others = list_related_objects(ctx, &observed).await?;
-    let surplus = find_surplus(&objects, &others, &mut warnings);
+    let others = list_cluster_objects(ctx, &observed).await?;
+    let surplus = find_prunable(&objects, &others, &mut warnings);
     let (leaving, unknown) = select_scale_down_targets(&document, &objects, &observed);
     warnings.extend(unknown);
     let mut staged = StagedChanges {
         observed,
         leaving,
         surplus,
-        warnings: locate_all(warnings, &positions),
-        multi_step_warning: multi_step_warning(&steps).map(|it| it.located(&positions)),
+        warnings: add_source_positions(warnings, &positions),
+        multi_step_warning: multi_step_upgrade_warning(&steps)
+            .map(|it| it.with_position(&positions)),
         intermediate_versions: count(steps.iter()) - 1,
-        blockers: locate_all(blockers, &positions),
+        blockers: add_source_positions(blockers, &positions),
         ..StagedChanges::default()
     };
     if staged.blockers.iter().all(is_capacity_problem) {
@@ -127,8 +129,8 @@ pub(super) async fn plan_changes(
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;
         staged.changes = list_changes(&pairs, &staged.surplus, &templates);
-        staged.replaced_owners = replaced_owners(&pairs, &staged.surplus, &templates);
-        let switched = deployments_leaving_on_delete(&pairs);
+        staged.replaced_owners = pools_needing_rollout(&pairs, &staged.surplus, &templates);
+        let switched = deployments_dropping_on_delete_strategy(&pairs);
         let outdated = staged.observed.outdated_machines(&switched);
         let pools: BTreeSet<&str> = outdated.iter().copied().map(pool_name).collect();
         for change in &mut staged.changes {
@@ -146,8 +148,8 @@ pub(super) async fn plan_changes(
         let others = others.into_iter().filter(|other| !is_worker_pool(other));
         let others = others.filter(|other| !other.is_credential_secret());
         let now: Vec<Object> = cluster.chain(earlier).chain(others).collect();
-        use_document_fields(&mut staged.changes, &now, &objects);
-        let differing = pairs.iter().filter(|pair| pair.differs());
+        use_document_field_names(&mut staged.changes, &now, &objects);
+        let differing = pairs.iter().filter(|pair| pair.has_changes());
         staged.differing = differing.map(|pair| pair.after.key()).collect();
         for target in &staged.leaving {
             target.add_to_changes(&mut staged.changes);
@@ -159,7 +161,7 @@ pub(super) async fn plan_changes(
             false => staged.warnings.push(problem),
         }
     }
-    staged.stages = build_stages(step_objects, &staged);
+    staged.stages = build_rollout_stages(step_objects, &staged);
     if !staged.allocates_machines() {
         let unfit = Code::MachineUnfit.as_str();
         staged.warnings.retain(|warning| warning.code != unfit);
@@ -168,14 +170,17 @@ pub(super) async fn plan_changes(
 }
 
 /// Returns the pool objects, templates and MaasCluster from which the cluster's machines are created.
-async fn fetch_machine_config(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {
+async fn fetch_pools_and_templates(
+    ctx: &Context,
+    observed: &Snapshot,
+) -> Result<Vec<Object>, Error> {
     let Some(cluster) = &observed.cluster else {
         return Ok(Vec::new());
     };
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-    let mut objects = ctx.list_kinds(&templates, cluster.name()).await?;
+    let mut objects = ctx.list_by_kinds(&templates, cluster.name()).await?;
     // Templates that were applied with `kubectl` lack the cluster label.
-    let infrastructure = cluster.text("/spec/infrastructureRef/name");
+    let infrastructure = cluster.str_at("/spec/infrastructureRef/name");
     let named = observed.pool_objects().flat_map(template_refs);
     let named: BTreeSet<(&str, &Kind)> = named
         .chain([(infrastructure, &MAAS_CLUSTER)])
@@ -201,8 +206,11 @@ fn check_name_conflict(
     let references = ["/spec/controlPlaneRef", "/spec/infrastructureRef"];
     let differs = references.iter().any(|reference| {
         let places = ["name", "kind"].map(|part| format!("{reference}/{part}"));
-        let is_set = !existing.text(&places[0]).is_empty();
-        is_set && places.iter().any(|it| existing.text(it) != wanted.text(it))
+        let is_set = !existing.str_at(&places[0]).is_empty();
+        is_set
+            && places
+                .iter()
+                .any(|it| existing.str_at(it) != wanted.str_at(it))
     });
     let message = format!(
         "the namespace {} has another cluster named {name}, which was not made from such a document",
@@ -265,7 +273,7 @@ async fn fetch_templates(
     Ok(all.map(|it| (it.name().to_owned(), it)).collect())
 }
 
-async fn list_related_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {
+async fn list_cluster_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {
     let Some(cluster) = &observed.cluster else {
         return Ok(Vec::new());
     };
@@ -276,11 +284,11 @@ async fn list_related_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<
         &CONFIG_MAP,
         &SECRET,
     ];
-    ctx.list_kinds(&kinds, cluster.name()).await
+    ctx.list_by_kinds(&kinds, cluster.name()).await
 }
 
 /// Returns the driver's objects that the document no longer contains. Warns about pools that other tools manage.
-fn find_surplus(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem>) -> Vec<Object> {
+fn find_prunable(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem>) -> Vec<Object> {
     let found = others.iter().cloned();
     let is_wanted = |object: &Object| wanted.iter().any(|it| it.key() == object.key());
     let (ours, foreign): (Vec<Object>, Vec<Object>) = found
@@ -299,7 +307,7 @@ fn find_surplus(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem
 
 /// Returns the preflight problems in MAAS. Capacity is ignored for an existing cluster, whose machines are already
 /// allocated: a shortage is reported as a stall.
-fn maas_problems(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Problem> {
+fn maas_preflight_problems(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Problem> {
     let checks = preflight.checks.iter();
     let checks = checks.filter(|check| check.name != CheckName::Document);
     checks.flat_map(move |check| {
@@ -319,7 +327,9 @@ fn maas_problems(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Pr
     })
 }
 
-fn locate_all(problems: Vec<Problem>, positions: &Positions) -> Vec<Problem> {
+fn add_source_positions(problems: Vec<Problem>, positions: &Positions) -> Vec<Problem> {
     let problems = problems.into_iter();
-    problems.map(|problem| problem.located(positions)).collect()
+    problems
+        .map(|problem| problem.with_position(positions))
+        .collect()
 }

@@ -8,10 +8,10 @@ use lifecycle_core::{
     World, check_capacity,
 };
 
-use crate::inventory::vm_hosts::is_virtual;
+use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
 use crate::preflight::maas::check_vm_host_capacity;
-use crate::preflight::{access_failure_checks, maas};
+use crate::preflight::{failed_login_checks, maas};
 use crate::{Check, CheckName, Preflight, Problem};
 
 /// Checks that MAAS has what a Cluster API cluster needs: the image, free machines, zones, resource pools, the domain
@@ -27,25 +27,25 @@ pub async fn check(
     if let Some(image) = document.image.as_mut().filter(|image| !image.contains('/')) {
         image.insert_str(0, "custom/");
     }
-    let mut checks = vec![check_expressible(&document)];
+    let mut checks = vec![check_converts_to_manifests(&document)];
     match MaasInventory::fetch(client, &document).await {
         Ok(inventory) => {
-            checks.push(check_admin_key(&inventory));
-            checks.extend(maas::check_named_resources(&document, &inventory));
+            checks.push(check_maas_key_is_admin(&inventory));
+            checks.extend(maas::check_referenced_resources(&document, &inventory));
             let now_ms = client.clock().now().as_millisecond();
             checks.push(check_machines(&document, &inventory, now_ms));
         }
         Err(error) => {
             let (server, key) = (CheckName::MaasServer, CheckName::MaasKey);
-            checks.extend(access_failure_checks(server, key, &error));
+            checks.extend(failed_login_checks(server, key, &error));
             checks.extend(maas::skipped_maas_checks());
         }
     }
-    Preflight::from_checks(checks, None).located(positions)
+    Preflight::from_checks(checks, None).with_positions(positions)
 }
 
 /// Checks that the document converts to manifests. Omitted fields are reported when the manifests are rendered.
-fn check_expressible(document: &ClusterDocument) -> Check {
+fn check_converts_to_manifests(document: &ClusterDocument) -> Check {
     let mut document = document.clone();
     document.addons.clear();
     let refused = cluster_api::manifests(&document, &Options::new()).err();
@@ -58,7 +58,7 @@ fn check_expressible(document: &ClusterDocument) -> Check {
     )
 }
 
-fn check_admin_key(inventory: &MaasInventory) -> Check {
+fn check_maas_key_is_admin(inventory: &MaasInventory) -> Check {
     if !inventory.user.is_no_administrator() {
         return Check::passed(CheckName::MaasKey, inventory.describe_user());
     }
@@ -79,9 +79,9 @@ struct ZoneGroup {
 }
 
 /// Splits the pools by zone, and drops the constraints that the provider ignores, such as architecture.
-fn zone_groups(plan: &ClusterSpec) -> Vec<ZoneGroup> {
+fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
     let mut groups = Vec::new();
-    for (path, pool) in maas::pool_paths(plan) {
+    for (path, pool) in maas::pools_with_paths(plan) {
         let zones = match pool.azs.as_slice() {
             [] => vec![(Vec::new(), pool.size)],
             zones => {
@@ -92,7 +92,7 @@ fn zone_groups(plan: &ClusterSpec) -> Vec<ZoneGroup> {
         };
         for (index, (azs, size)) in zones.into_iter().enumerate() {
             let disk_gb = pool.min_disk_gb;
-            let min_disk_gb = if is_virtual(pool) { disk_gb } else { 0 };
+            let min_disk_gb = if is_vm_pool(pool) { disk_gb } else { 0 };
             let spec = PoolSpec {
                 id: format!("{}-{index}", pool.id),
                 role: PoolRole::Worker,
@@ -116,7 +116,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         Ok(machines) => machines,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
-    let groups = zone_groups(&document.plan());
+    let groups = split_pools_by_zone(&document.plan());
     let mut wanted = ClusterSpec::new(document.name.clone());
     wanted.workers = groups.iter().map(|group| group.spec.clone()).collect();
     let mut world = World::new(now_ms);
@@ -126,7 +126,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     let found = groups.iter().zip(&report.pools);
     let mut problems: Vec<Problem> = found
         .clone()
-        .filter_map(|(group, found)| group.capacity_problem(found, inventory))
+        .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
     problems.extend(maas::ignored_constraint_warnings(document, machines));
     let control_plane = &document.control_plane;
@@ -155,21 +155,21 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     }));
     let summary = found.map(|(group, found)| {
         let (need, fitting) = (found.need, found.fitting);
-        format!("{} need {need}, {fitting} fit", group.label())
+        format!("{} need {need}, {fitting} fit", group.display_name())
     });
     Check::new(NAME, summary.collect::<Vec<_>>().join(", "), problems)
 }
 
 impl ZoneGroup {
-    fn label(&self) -> String {
+    fn display_name(&self) -> String {
         match self.spec.azs.first() {
             Some(zone) => format!("{} in zone {zone}", self.pool),
             None => self.pool.clone(),
         }
     }
 
-    fn capacity_problem(&self, found: &PoolCapacity, inventory: &MaasInventory) -> Option<Problem> {
-        if is_virtual(&self.spec) {
+    fn check_capacity(&self, found: &PoolCapacity, inventory: &MaasInventory) -> Option<Problem> {
+        if is_vm_pool(&self.spec) {
             return check_vm_host_capacity(&self.spec, found, inventory, &self.path);
         }
         let (min_cpu, min_mem_mib) = (self.spec.min_cpu, self.spec.min_mem_mib);
@@ -184,12 +184,12 @@ impl ZoneGroup {
         if found.missing() > 0 {
             let message = format!(
                 "{} needs {} {kind}: {} missing. Cluster API would wait for them without end",
-                self.label(),
+                self.display_name(),
                 found.need,
                 found.missing()
             );
             let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message)
-                .hint(maas::shortage_hint(&self.spec, found, inventory))
+                .hint(maas::machine_shortage_hint(&self.spec, found, inventory))
                 .arg("pool", self.pool.clone())
                 .arg("need", found.need);
             return Some(problem.arg("missing", found.missing()));
@@ -198,7 +198,7 @@ impl ZoneGroup {
         (needs_spare && found.spare == 0).then(|| {
             let message = format!(
                 "{} has no spare one of the {kind}: a new version would wait for one without end",
-                self.label()
+                self.display_name()
             );
             let place = format!("{}/rolling_update", self.path);
             Problem::new(Code::NoSpare, place, message)

@@ -11,10 +11,10 @@ use super::context::Context;
 use super::observe::{ClusterState, Snapshot, pool_name};
 use super::plan::plan_changes;
 use super::preflight;
-use super::stages::{StagedChanges, is_capacity_problem};
-use crate::inventory::{list_candidates, list_subnets};
+use super::rollout_stages::{StagedChanges, is_capacity_problem};
+use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
-use crate::plan::preview::worker_outage_s;
+use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::status::count;
 use crate::status::engine_input::{EngineInput, current_spec};
@@ -34,7 +34,7 @@ pub(super) fn preview_apply<'a>(
             }
             staged => staged?,
         };
-        let (replacement, _) = staged.replacement(document);
+        let (replacement, _) = staged.replacement_to_approve(document);
         preview.needs_approval = !replacement.is_empty()
             && !replacement.is_approved_by(staged.observed.approval_annotation());
         if staged.blockers.is_empty() {
@@ -44,7 +44,7 @@ pub(super) fn preview_apply<'a>(
             let missing = missing.map(Problem::into_warning);
             preview.warnings = missing.filter(is_capacity_problem).collect();
             preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
-            preview.without_workers_s = worker_outage_s(document, &preview.plan);
+            preview.without_workers_s = workload_downtime_s(document, &preview.plan);
         }
         let nodes = staged.observed.nodes().into_iter();
         // An earlier rollout may still be in progress. `apply` waits for it.
@@ -62,7 +62,7 @@ pub(super) fn preview_apply<'a>(
         preview.feasible = staged.blockers.is_empty();
         preview.in_use = count(staged.observed.nodes_in_use().iter());
         if preview.feasible {
-            preview.agreement = Some(staged.required_agreement(document, ctx.location().await?));
+            preview.agreement = Some(staged.to_saved_plan(document, ctx.identify_cluster().await?));
         }
         if !preview.is_new {
             preview.changes = staged.changes;
@@ -75,7 +75,7 @@ pub(super) fn preview_apply<'a>(
             .limits
             .limit_warning(needed, preview.in_use, document.max_lost);
         preview.warnings.extend(too_many);
-        preview.warn_of_reallocation(document, &staged.observed.nodes());
+        preview.warn_of_machine_reuse(document, &staged.observed.nodes());
         Ok(preview)
     })
 }
@@ -93,15 +93,17 @@ pub(super) async fn simulate_rollout(
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
     let (machines, subnets) = tokio::try_join!(
-        list_candidates(&ctx.maas, &target, &pools),
+        list_candidate_machines(&ctx.maas, &target, &pools),
         list_subnets(&ctx.maas, document),
     )?;
     let observed = &staged.observed;
     let mut look = observed.to_status(ctx.now_ms());
     // A node without a machine is either created by the plan or removed by Cluster API.
-    look.nodes.retain(|node| observed.has_machine(&node.uid));
+    look.nodes
+        .retain(|node| observed.has_maas_machine(&node.uid));
     let present = observed.cluster.as_ref();
-    let present = present.map(|_| observed_spec(&target, &staged.replaced_pools(), observed));
+    let present =
+        present.map(|_| observed_cluster_spec(&target, &staged.replaced_pools(), observed));
     let parts = EngineInput {
         spec: present.as_ref(),
         look: present.as_ref().map(|_| &look),
@@ -132,14 +134,14 @@ pub(super) async fn simulate_rollout(
     Ok(plan)
 }
 
-fn observed_spec(
+fn observed_cluster_spec(
     target: &ClusterSpec,
     replaced: &BTreeSet<&str>,
     observed: &Snapshot,
 ) -> ClusterSpec {
     let mut sizes: BTreeMap<&str, u32> = BTreeMap::new();
     for owner in observed.pool_objects() {
-        *sizes.entry(pool_name(owner)).or_default() += owner.size();
+        *sizes.entry(pool_name(owner)).or_default() += owner.desired_replicas();
     }
     let workers = sizes.iter();
     let workers = workers.filter(|(name, size)| **size > 0 || target.pool(name).is_none());
@@ -161,10 +163,10 @@ pub(super) fn check_document<'a>(
             preview_apply(ctx, source),
         );
         match preview {
-            Err(error) if maas_checks.ok && is_unreachable(&error) => {
-                with_plan_skipped(maas_checks, &error)
+            Err(error) if maas_checks.ok && is_unreachable_error(&error) => {
+                mark_plan_check_skipped(maas_checks, &error)
             }
-            preview => maas_checks.with_plan(preview),
+            preview => maas_checks.with_plan_check(preview),
         }
     })
 }
@@ -176,15 +178,15 @@ pub(crate) async fn check_maas_only(
     reason: &Error,
 ) -> Preflight {
     let (document, positions) = source.into_owned();
-    with_plan_skipped(preflight::check(maas, &document, &positions).await, reason)
+    mark_plan_check_skipped(preflight::check(maas, &document, &positions).await, reason)
 }
 
-fn with_plan_skipped(maas_checks: Preflight, reason: &Error) -> Preflight {
+fn mark_plan_check_skipped(maas_checks: Preflight, reason: &Error) -> Preflight {
     let detail = format!("no management cluster was asked: {}", reason.message());
     maas_checks.with_check(Check::skipped(CheckName::Plan, &detail))
 }
 
-fn is_unreachable(error: &Error) -> bool {
+fn is_unreachable_error(error: &Error) -> bool {
     matches!(
         error.kind(),
         ErrorKind::Connect | ErrorKind::Timeout | ErrorKind::Transport | ErrorKind::Unavailable

@@ -15,15 +15,15 @@ use super::object::{
 use super::observe::{CLONED_FROM, Snapshot, pool_name, read_status};
 use super::plan::plan_changes;
 use super::preview::simulate_rollout;
-use super::stages::{Stage, StagedChanges, is_capacity_problem};
+use super::rollout_stages::{Stage, StagedChanges, is_capacity_problem};
 use super::watch::ClusterWatcher;
 use crate::deletion::being_deleted_error;
 use crate::plan::approval::{
-    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_warning,
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_write_warning,
     approval_needed_error, describe_replacement,
 };
 use crate::plan::diff::concurrent_change_error;
-use crate::plan::limits::{ClusterLosses, Permit};
+use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Look, count};
@@ -87,17 +87,17 @@ impl<'a> ApplyReconciler<'a> {
     }
 
     /// Checks the remaining changes against the saved plan and the loss limit.
-    fn permit(&self, staged: &StagedChanges) -> Result<Permit, Error> {
+    fn authorize_changes(&self, staged: &StagedChanges) -> Result<Permit, Error> {
         let document = self.source.document();
-        let needed = staged.required_agreement(document, self.place.clone());
-        let (replacement, _) = staged.replacement(document);
+        let needed = staged.to_saved_plan(document, self.place.clone());
+        let (replacement, _) = staged.replacement_to_approve(document);
         let has_started = !self.stages.is_empty()
             || replacement.is_approved_by(staged.observed.approval_annotation());
         let sizes = staged.pool_sizes(document);
         self.losses.check(&needed.name, &sizes)?;
         self.ctx
             .limits
-            .permit(&needed, has_started.then_some(sizes))
+            .authorize_request(&needed, has_started.then_some(sizes))
     }
 
     async fn apply_stage(
@@ -112,10 +112,10 @@ impl<'a> ApplyReconciler<'a> {
         let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
         if !exists {
-            report.record_pending(&pending);
+            report.add_pending_resource(&pending);
         }
         for machine in leaving {
-            ctx.mark_for_deletion(machine).await?;
+            ctx.mark_machine_for_deletion(machine).await?;
         }
         let mut applied = Vec::new();
         for object in &stage.objects {
@@ -142,14 +142,14 @@ impl<'a> ApplyReconciler<'a> {
         ));
         if !exists && !self.uid.is_empty() {
             let cluster = Resource::cluster(name, Some(self.uid.clone()));
-            report.record_created(cluster.in_namespace(&ctx.namespace));
+            report.add_created_resource(cluster.in_namespace(&ctx.namespace));
         }
         Ok(())
     }
 }
 
-fn unapproved_error(name: &str, nodes: &[String]) -> Error {
-    approval_needed_error(name, nodes, ApprovalPolicy::Fail.hint())
+fn approval_missing_error(name: &str, nodes: &[String]) -> Error {
+    approval_needed_error(name, nodes, ApprovalPolicy::Fail.how_to_approve_hint())
 }
 
 fn concurrent_deletion_error(name: &str) -> Error {
@@ -167,8 +167,8 @@ impl Reconciler for ApplyReconciler<'_> {
             None => self.watch.poll(report).await?,
         };
         let is_settled = match self.is_control_plane_only {
-            true => observed.is_control_plane_settled(),
-            false => observed.is_settled(),
+            true => observed.is_control_plane_rolled_out(),
+            false => observed.is_rollout_complete(),
         };
         let polls = self.settled_polls + 1;
         self.settled_polls = if is_settled { polls } else { 0 };
@@ -199,8 +199,8 @@ impl Reconciler for ApplyReconciler<'_> {
         let Some(mut staged) = self.staged.take() else {
             return Ok(Next::Wait);
         };
-        let permit = || self.permit(&staged);
-        let is_pending = |stage| staged.is_pending(stage);
+        let permit = || self.authorize_changes(&staged);
+        let is_pending = |stage| staged.is_stage_pending(stage);
         let Some(at) = staged.stages.iter().position(is_pending) else {
             return Ok(match staged.surplus.is_empty() {
                 _ if self.settled_polls < self.required_polls => Next::Wait,
@@ -217,9 +217,9 @@ impl Reconciler for ApplyReconciler<'_> {
             (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
             return Ok(Next::Wait);
         }
-        let (replacement, nodes) = staged.replacement(self.source.document());
+        let (replacement, nodes) = staged.replacement_to_approve(self.source.document());
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
-            return Err(unapproved_error(name, &nodes));
+            return Err(approval_missing_error(name, &nodes));
         }
         let permit = permit()?;
         let stage = staged.stages.swap_remove(at);
@@ -281,7 +281,7 @@ async fn apply_document(
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
-    report.step(format!("looking at {name}, and at what MAAS has for it"));
+    report.report_step(format!("looking at {name}, and at what MAAS has for it"));
     let staged = plan_changes(ctx, source, Some(report)).await?;
     let blockers = staged.blockers.iter();
     let blockers = blockers.filter(|it| !(options.despite_blockers && is_capacity_problem(it)));
@@ -289,16 +289,16 @@ async fn apply_document(
     if !blockers.is_empty() {
         return Err(problems_to_error(&blockers));
     }
-    let place = ctx.location().await?;
+    let place = ctx.identify_cluster().await?;
     let document = source.document();
-    let needed = staged.required_agreement(document, place.clone());
+    let needed = staged.to_saved_plan(document, place.clone());
     let in_use = count(staged.observed.nodes_in_use().iter());
     ctx.limits.check(&needed, in_use, document.max_lost)?;
-    let (replacement, _) = staged.replacement(document);
+    let (replacement, _) = staged.replacement_to_approve(document);
     let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
     let now = has_started.then(|| staged.pool_sizes(document));
-    ctx.limits.permit(&needed, now)?;
-    let has_annotation = approve_replacement(ctx, source, &staged, options, report).await?;
+    ctx.limits.authorize_request(&needed, now)?;
+    let has_annotation = approve_node_replacement(ctx, source, &staged, options, report).await?;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
         let plan = simulate_rollout(ctx, source.document(), &staged).await?;
         if plan.feasible {
@@ -307,12 +307,12 @@ async fn apply_document(
     }
     let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
     if ctx.ensure_namespace().await? {
-        report.step(format!("made the namespace {}", ctx.namespace));
+        report.report_step(format!("made the namespace {}", ctx.namespace));
     }
     let before = read_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
     let approved = replacement.to_string();
-    let limit = ctx.limits.loss_limit(document.max_lost);
+    let limit = ctx.limits.effective_max_lost(document.max_lost);
     let planned = needed.machines_lost();
     let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
     let mut rollout = ApplyReconciler::new(ctx, source, staged, before);
@@ -321,8 +321,8 @@ async fn apply_document(
     rollout.place = place;
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
     delete_unused_templates(ctx, name, at_ms, &rollout.applied).await;
-    if has_annotation && let Err(error) = ctx.set_approval(name, None).await {
-        report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
+    if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None).await {
+        report.warn(annotation_write_warning(APPROVAL_NOT_CLEARED, &error));
     }
     Ok(AppliedCluster {
         name: name.to_owned(),
@@ -336,7 +336,7 @@ async fn apply_document(
 }
 
 /// Announces the replaced nodes and records the approval. Returns whether an annotation must be cleared later.
-async fn approve_replacement(
+async fn approve_node_replacement(
     ctx: &Context,
     source: DocumentRef<'_>,
     staged: &StagedChanges,
@@ -344,20 +344,20 @@ async fn approve_replacement(
     report: &Reporter,
 ) -> Result<bool, Error> {
     let (name, annotation) = (source.name(), staged.observed.approval_annotation());
-    let (replacement, nodes) = staged.replacement(source.document());
+    let (replacement, nodes) = staged.replacement_to_approve(source.document());
     if replacement.is_empty() {
         return Ok(annotation.is_some());
     }
     let is_approved = replacement.is_approved_by(annotation);
-    if !is_approved && !options.approve_repave && !ctx.limits.approves_replacement() {
-        return Err(unapproved_error(name, &nodes));
+    if !is_approved && !options.approve_repave && !ctx.limits.plan_approves_replacement() {
+        return Err(approval_missing_error(name, &nodes));
     }
     report.announce(describe_replacement(name, &nodes)).await;
     if !is_approved {
         let annotation = replacement.to_string();
-        let result = ctx.set_approval(name, Some(&annotation)).await;
+        let result = ctx.set_approval_annotation(name, Some(&annotation)).await;
         if let Err(error) = result {
-            report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
+            report.warn(annotation_write_warning(APPROVAL_NOT_SAVED, &error));
         }
     }
     Ok(true)
@@ -372,7 +372,7 @@ async fn delete_unused_templates(
 ) {
     if let Ok(unused) = list_unused_templates(ctx, cluster, started_ms, applied).await {
         for template in unused {
-            let permit = ctx.limits.permit_unused_templates();
+            let permit = ctx.limits.authorize_template_cleanup();
             drop(ctx.delete(&template, permit).await);
         }
     }
@@ -385,7 +385,7 @@ async fn list_unused_templates(
     applied: &BTreeSet<String>,
 ) -> Result<Vec<Object>, Error> {
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-    let mut templates = ctx.list_kinds(&templates, cluster).await?;
+    let mut templates = ctx.list_by_kinds(&templates, cluster).await?;
     // Empty MachineSets count too, because Cluster API can reuse them.
     let users = [
         &CONTROL_PLANE,
@@ -393,7 +393,7 @@ async fn list_unused_templates(
         &MACHINE_SET,
         &MAAS_MACHINE,
     ];
-    let users = ctx.list_kinds(&users, cluster).await?;
+    let users = ctx.list_by_kinds(&users, cluster).await?;
     let named = users.iter().flat_map(template_refs).map(|(name, _)| name);
     let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
     let used: BTreeSet<&str> = named.chain(cloned).collect();

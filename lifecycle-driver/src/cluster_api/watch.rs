@@ -8,9 +8,9 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::observe::{Snapshot, observe_cluster, observe_existing, read_status};
-use super::stalls::{Stall, find_stalls};
+use super::stall_detection::{Stall, find_rollout_stalls};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
-use crate::status::machines::{AllocationTracker, MachineFailures};
+use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, cluster_timeout_error};
 use crate::{Operation, Resource};
 
@@ -90,12 +90,13 @@ impl<'a> ClusterWatcher<'a> {
     pub(super) async fn poll(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
         let observed = observe_cluster(self.ctx, self.name).await?;
         let look = read_status(self.ctx, &observed, &self.last).await?;
-        let changes = self.failures.explain_changes(&self.last, &look).await;
+        let changes = self.failures.explain_failures(&self.last, &look).await;
         changes.into_iter().for_each(|change| report.emit(change));
-        self.allocations.record(&look, machine_resource, report);
+        self.allocations
+            .track_allocations(&look, machine_resource, report);
         self.last = look;
         self.observed.clone_from(&observed);
-        let stalls = find_stalls(&observed);
+        let stalls = find_rollout_stalls(&observed);
         for stall in stalls_to_report(&mut self.reported, &stalls, observed.at_ms) {
             report.warn(stall.to_warning(observed.at_ms));
         }
@@ -127,7 +128,7 @@ impl<'a> ClusterWatcher<'a> {
         let (observed, timings) = (&self.observed, &self.ctx.policy.timings);
         self.last
             .progress(observed.desired_replicas(), timings, |node| {
-                observed.is_up_to_date(&node.uid, &self.version)
+                observed.is_machine_up_to_date(&node.uid, &self.version)
             })
     }
 }
@@ -175,9 +176,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stall_is_reported_again_when_it_recurs_or_ages() {
+    fn stall_warning_repeats_on_recurrence_or_after_an_interval() {
         let observed = snapshot!("no-machine-fits");
-        let (stalls, now_ms) = (find_stalls(&observed), observed.at_ms);
+        let (stalls, now_ms) = (find_rollout_stalls(&observed), observed.at_ms);
         let mut reported = BTreeMap::new();
         let mut due =
             |stalls: &[Stall], at_ms| stalls_to_report(&mut reported, stalls, at_ms).len();

@@ -113,9 +113,9 @@ impl<'a> DocumentRef<'a> {
         &self.document.name
     }
 
-    pub(crate) fn locate(&self, problem: Problem) -> Problem {
+    pub(crate) fn add_source_position(&self, problem: Problem) -> Problem {
         match self.positions {
-            Some(positions) => problem.located(positions),
+            Some(positions) => problem.with_position(positions),
             None => problem,
         }
     }
@@ -156,7 +156,7 @@ impl<'a> ReferencedFiles<'a> {
     /// Maximum total size. A document can refer to the same large file thousands of times.
     const MAX_BYTES: usize = 256 << 20;
 
-    pub(crate) fn in_folder(folder: &'a Path) -> Self {
+    pub(crate) fn relative_to(folder: &'a Path) -> Self {
         Self {
             folder,
             bytes_read: 0,

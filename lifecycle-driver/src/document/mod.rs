@@ -9,10 +9,10 @@
 //! assert!(error.to_string().contains("cluster.yaml:2:1 /size: E_UNKNOWN_FIELD: unknown field `size`"));
 //! ```
 
+mod error_hints;
 mod file;
-mod hints;
-mod limits;
-mod partial;
+mod partial_validation;
+mod size_limits;
 mod yaml;
 
 use std::borrow::Cow;
@@ -163,7 +163,7 @@ pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), Document
 }
 
 fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::read_document(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_document(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
 /// Parses any single YAML document into a tree.
@@ -172,7 +172,7 @@ fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
 /// One `E_SYNTAX` finding if the text is invalid, ambiguous (a duplicate key, several documents) or too large. The
 /// limits are 32 MiB, 100 levels and two million values, of which aliases may copy 200,000.
 pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::read(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_tree(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
 /// Parses a YAML stream, such as a manifest, into one tree for each document.
@@ -180,7 +180,7 @@ pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
 /// # Errors
 /// One `E_SYNTAX` finding if the text is invalid or exceeds the size limits of [`read_tree`].
 pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
-    yaml::read_all(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_stream(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
 /// Splits a YAML stream into the text of each document, padded so that line numbers stay those of the stream.
@@ -216,7 +216,7 @@ pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Find
 pub fn read_checked_cluster(
     text: &str,
 ) -> Result<(ClusterDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    read_checked(text, ClusterDocument::read, ClusterDocument::check)
+    parse_valid_document(text, ClusterDocument::read, ClusterDocument::check)
 }
 
 /// Parses a gateway document and [validates](GatewayDocument::check) it. Returns it with its positions and warnings.
@@ -226,7 +226,7 @@ pub fn read_checked_cluster(
 pub fn read_checked_gateway(
     text: &str,
 ) -> Result<(GatewayDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    read_checked(text, GatewayDocument::read, GatewayDocument::check)
+    parse_valid_document(text, GatewayDocument::read, GatewayDocument::check)
 }
 
 /// Parses a machine pools document and [validates](PoolsDocument::check) it. Returns it with its positions and
@@ -237,17 +237,17 @@ pub fn read_checked_gateway(
 pub fn read_checked_pools(
     text: &str,
 ) -> Result<(PoolsDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    read_checked(text, PoolsDocument::read, PoolsDocument::check)
+    parse_valid_document(text, PoolsDocument::read, PoolsDocument::check)
 }
 
-fn read_checked<D>(
+fn parse_valid_document<D>(
     text: &str,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Result<(D, Positions, Vec<Located<Finding>>), DocumentError> {
     let root = parse_document_tree(text)?;
     let positions = Positions::of(&root);
-    let (document, mut findings) = read_and_check(&root, read, check);
+    let (document, mut findings) = deserialize_and_validate(&root, read, check);
     match document {
         Some(document) if !findings.iter().any(|f| f.item.severity == Severity::Error) => {
             Ok((document, positions, findings))
@@ -259,16 +259,16 @@ fn read_checked<D>(
     }
 }
 
-pub(crate) fn collect_findings<D>(
+pub(crate) fn collect_validation_findings<D>(
     root: &Node,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let findings = read_and_check(root, read, check).1.into_iter();
+    let findings = deserialize_and_validate(root, read, check).1.into_iter();
     findings.map(|finding| finding.item).collect()
 }
 
-fn read_and_check<D>(
+fn deserialize_and_validate<D>(
     root: &Node,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,
@@ -280,7 +280,8 @@ fn read_and_check<D>(
             (Some(document), findings)
         }
         Err(mut errors) => {
-            let partial_findings = partial::check_readable_part(root, &errors, read, check);
+            let partial_findings =
+                partial_validation::validate_parsable_fields(root, &errors, read, check);
             errors.extend(locate(partial_findings, &positions));
             (None, errors)
         }

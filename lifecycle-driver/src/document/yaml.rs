@@ -11,9 +11,9 @@ use saphyr::Scalar;
 use saphyr_parser::{Event, Parser, ScalarStyle};
 use sdk_transport::file::size_text;
 
-use super::hints::strip_markdown_fence;
-use super::limits::{Limits, SyntaxError, marker_position, syntax_error};
-use super::{hints, limits};
+use super::error_hints::strip_markdown_fence;
+use super::size_limits::{Limits, SyntaxError, marker_position, syntax_error};
+use super::{error_hints, size_limits};
 
 const DOCUMENT_LIMITS: Limits = Limits {
     bytes: 1 << 20,
@@ -64,16 +64,16 @@ struct TreeBuilder {
     roots: Vec<Node>,
 }
 
-pub(super) fn read_document(text: &str) -> Result<Node, SyntaxError> {
-    read_one(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
+pub(super) fn parse_document(text: &str) -> Result<Node, SyntaxError> {
+    parse_single_doc(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
 }
 
-pub(super) fn read(text: &str) -> Result<Node, SyntaxError> {
-    read_one(text, GENERATED_FILE_LIMITS, "")
+pub(super) fn parse_tree(text: &str) -> Result<Node, SyntaxError> {
+    parse_single_doc(text, GENERATED_FILE_LIMITS, "")
 }
 
-fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, SyntaxError> {
-    read_with_limits(text, limits)?.pop().ok_or_else(|| {
+fn parse_single_doc(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, SyntaxError> {
+    parse_limited_stream(text, limits)?.pop().ok_or_else(|| {
         syntax_error(
             Some(Position { line: 1, column: 1 }),
             "the document is empty",
@@ -82,11 +82,11 @@ fn read_one(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, Syn
     })
 }
 
-pub(super) fn read_all(text: &str) -> Result<Vec<Node>, SyntaxError> {
-    read_with_limits(text, MANIFEST_LIMITS)
+pub(super) fn parse_stream(text: &str) -> Result<Vec<Node>, SyntaxError> {
+    parse_limited_stream(text, MANIFEST_LIMITS)
 }
 
-fn read_with_limits(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError> {
+fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError> {
     if text.len() > limits.bytes {
         return Err(syntax_error(
             None,
@@ -100,7 +100,7 @@ fn read_with_limits(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError
         ));
     }
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let text = hints::strip_markdown_fence(text);
+    let text = error_hints::strip_markdown_fence(text);
     let mut builder = TreeBuilder {
         limits,
         open: Vec::new(),
@@ -112,22 +112,22 @@ fn read_with_limits(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError
     for event in Parser::new_from_str(&text) {
         let (event, span) = event.map_err(|error| {
             let error = syntax_error(Some(marker_position(error.marker())), error.info(), "");
-            hints::explain_syntax_error(&text, error)
+            error_hints::explain_syntax_error(&text, error)
         })?;
         if builder.alias_copies.is_none() && has_anchor(&event) {
-            builder.alias_copies = Some(limits::count_alias_copies(&text, limits)?);
+            builder.alias_copies = Some(size_limits::measure_alias_expansion(&text, limits)?);
         }
-        let read = builder.handle_event(event, marker_position(&span.start));
-        read.map_err(|error| hints::explain_value_error(&text, error))?;
+        let read = builder.handle_parser_event(event, marker_position(&span.start));
+        read.map_err(|error| error_hints::explain_value_error(&text, error))?;
     }
     Ok(builder.roots)
 }
 
 impl TreeBuilder {
-    fn handle_event(&mut self, event: Event<'_>, at: Position) -> Result<(), SyntaxError> {
+    fn handle_parser_event(&mut self, event: Event<'_>, at: Position) -> Result<(), SyntaxError> {
         match event {
             Event::DocumentStart(_) if self.roots.len() >= self.limits.documents => {
-                Err(self.limits.too_many_documents(Some(at)))
+                Err(self.limits.too_many_documents_error(Some(at)))
             }
             Event::DocumentStart(_)
             | Event::DocumentEnd
@@ -182,7 +182,7 @@ impl TreeBuilder {
         content: Content,
     ) -> Result<(), SyntaxError> {
         if self.open.len() >= self.limits.depth {
-            return Err(self.limits.too_deep(Some(position)));
+            return Err(self.limits.nesting_too_deep_error(Some(position)));
         }
         // A collection cannot be a mapping key.
         if let Some(OpenCollection {
@@ -307,7 +307,7 @@ fn parse_scalar(
     at: Position,
 ) -> Result<Value, SyntaxError> {
     if tag.is_none() && style == ScalarStyle::Plain {
-        if hints::has_space_lookalike_at_edge(text) {
+        if error_hints::starts_or_ends_with_unicode_space(text) {
             return Err(syntax_error(
                 Some(at),
                 "an invisible character beside the value",
@@ -365,14 +365,14 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
             begin = end;
         }
         end += line.len();
-        in_document = begins || in_document || has_content(line);
+        in_document = begins || in_document || line_has_content(line);
         if is_document_marker(line, "...") {
             parts.push(begin..end);
             (begin, in_document) = (end, false);
         }
     }
     parts.push(begin..end);
-    parts.retain(|part| whole[part.clone()].lines().any(has_content));
+    parts.retain(|part| whole[part.clone()].lines().any(line_has_content));
     if parts.is_empty() {
         return Ok(vec![Cow::Borrowed(text)]);
     }
@@ -407,7 +407,7 @@ fn is_document_marker(line: &str, marker: &str) -> bool {
 }
 
 /// Returns whether a line holds more than a marker, a directive or a comment.
-fn has_content(line: &str) -> bool {
+fn line_has_content(line: &str) -> bool {
     let markers = ["---", "..."];
     let rest = markers
         .iter()

@@ -24,24 +24,24 @@ pub(super) struct DocumentArg {
 }
 
 impl DocumentArg {
-    pub(super) fn read(&self, kind: DocumentKind) -> Result<AnyDocument, Error> {
+    pub(super) fn parse_as_kind(&self, kind: DocumentKind) -> Result<AnyDocument, Error> {
         let file = self.file.as_deref().unwrap_or("document");
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
     }
 
     pub(super) fn read_for(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
-        self.read(match driver {
+        self.parse_as_kind(match driver {
             AnyDriver::Pools(_) => DocumentKind::Pools,
             AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,
         })
     }
 
-    pub(super) fn cluster(&self) -> Result<ClusterFile, Error> {
-        self.read(DocumentKind::Cluster)?.cluster()
+    pub(super) fn parse_cluster(&self) -> Result<ClusterFile, Error> {
+        self.parse_as_kind(DocumentKind::Cluster)?.cluster()
     }
 
-    pub(super) fn gateway(&self) -> Result<(GatewayDocument, Positions), Error> {
-        let document = self.read(DocumentKind::Gateway)?;
+    pub(super) fn parse_gateway(&self) -> Result<(GatewayDocument, Positions), Error> {
+        let document = self.parse_as_kind(DocumentKind::Gateway)?;
         Ok((document.gateway()?.clone(), document.positions))
     }
 }
@@ -127,7 +127,7 @@ enum ManifestsRequest {
 pub fn cluster_api(name: &str, arguments: Value) -> Result<String, Error> {
     match parse_request(name, arguments)? {
         ManifestsRequest::Manifests(written, arguments) => {
-            let (cluster, file) = (written.cluster()?, written.file);
+            let (cluster, file) = (written.parse_cluster()?, written.file);
             let mut options = Options::new();
             options.namespace = arguments.namespace;
             if let Some(earlier) = &arguments.earlier {

@@ -23,7 +23,7 @@ use crate::{
 
 pub use self::documents::{cluster_api, read_document, write_document};
 pub use self::operations::Limits;
-pub(crate) use self::operations::start_without_hooks;
+pub(crate) use self::operations::start_operation_without_hooks;
 pub use crate::any::AnyDriver;
 
 #[doc(hidden)]

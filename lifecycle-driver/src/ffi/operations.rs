@@ -44,20 +44,20 @@ pub struct Limits {
     #[serde(alias = "timeoutMs")]
     timeout_ms: Option<u64>,
     /// A saved plan, or a preview that contains one.
-    #[serde(deserialize_with = "reject_null")]
+    #[serde(deserialize_with = "deserialize_non_null")]
     agreed: Option<Value>,
-    #[serde(alias = "maxLost", deserialize_with = "reject_null")]
+    #[serde(alias = "maxLost", deserialize_with = "deserialize_non_null")]
     max_lost: Option<Pct>,
 }
 
 /// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
-fn reject_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
+fn deserialize_non_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     arguments: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(arguments).map(Some)
 }
 
-fn parse_agreement(arguments: &Value) -> Result<Agreement, Error> {
+fn parse_saved_plan(arguments: &Value) -> Result<Agreement, Error> {
     let nested = arguments.get("agreement").filter(|it| !it.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
         let hint = "a preview of what cannot be carried out has none: its `blockers` say why";
@@ -69,7 +69,7 @@ fn parse_agreement(arguments: &Value) -> Result<Agreement, Error> {
 }
 
 pub(super) fn apply_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
-    let agreed = limits.agreed.as_ref().map(parse_agreement).transpose()?;
+    let agreed = limits.agreed.as_ref().map(parse_saved_plan).transpose()?;
     let driver = driver.with_limits(agreed.as_ref(), limits.max_lost);
     Ok(match limits.timeout_ms {
         Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
@@ -87,12 +87,12 @@ pub(super) fn start_operation(
     let (operation, requests, replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
             let (targets, requests, replies) =
-                service_targets(driver, &target)?.forward_hooks(hooks)?;
+                resolve_target_machines(driver, &target)?.forward_hooks(hooks)?;
             (targets.service(&options).into_json(), requests, replies)
         }
         (_, OperationRequest::Repair(target, options)) => {
             let (targets, requests, replies) =
-                service_targets(driver, &target)?.forward_hooks(hooks)?;
+                resolve_target_machines(driver, &target)?.forward_hooks(hooks)?;
             (targets.repair(&options).into_json(), requests, replies)
         }
         (AnyDriver::Pools(driver), request) => {
@@ -109,7 +109,7 @@ pub(super) fn start_operation(
     Ok(HookedOperation::new(operation, Some(requests), replies))
 }
 
-pub(super) fn service_targets(
+pub(super) fn resolve_target_machines(
     driver: &AnyDriver,
     target: &Target,
 ) -> Result<ServiceTargets, Error> {
@@ -141,12 +141,12 @@ fn dispatch(
             driver.delete(document.name(), Some(&document))?.into_json()
         }
         OperationRequest::Create(source) => {
-            let cluster = source.cluster()?;
+            let cluster = source.parse_cluster()?;
             palette()?.create(&cluster, &cluster.positions).into_json()
         }
-        OperationRequest::Update(source, options) => {
-            palette()?.update(&source.cluster()?, &options).into_json()
-        }
+        OperationRequest::Update(source, options) => palette()?
+            .update(&source.parse_cluster()?, &options)
+            .into_json(),
         OperationRequest::DeleteGateway(gateway) => palette()?.delete_gateway(&gateway).into_json(),
         // Cluster API has no separate abort.
         OperationRequest::Abort(cluster) if matches!(driver, AnyDriver::ClusterApi(_)) => {
@@ -157,14 +157,14 @@ fn dispatch(
             palette()?.force_delete(&cluster, &reason).into_json()
         }
         OperationRequest::InstallGateway(source, manifest) => {
-            let (gateway, positions) = source.gateway()?;
+            let (gateway, positions) = source.parse_gateway()?;
             let operation = palette()?.install_gateway(&gateway, &positions, manifest);
             operation.into_json()
         }
-        OperationRequest::Service(target, options) => service_targets(driver, &target)?
+        OperationRequest::Service(target, options) => resolve_target_machines(driver, &target)?
             .service(&options)
             .into_json(),
-        OperationRequest::Repair(target, options) => service_targets(driver, &target)?
+        OperationRequest::Repair(target, options) => resolve_target_machines(driver, &target)?
             .repair(&options)
             .into_json(),
         OperationRequest::Watch(source) => {
@@ -177,7 +177,7 @@ fn dispatch(
     })
 }
 
-pub(crate) fn start_without_hooks(
+pub(crate) fn start_operation_without_hooks(
     driver: &AnyDriver,
     name: &str,
     arguments: Value,

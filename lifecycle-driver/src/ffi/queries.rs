@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::documents::{DocumentArg, Target, parse_request, to_json};
-use super::operations::service_targets;
+use super::operations::resolve_target_machines;
 use crate::Created;
 use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
@@ -58,9 +58,9 @@ pub(super) async fn run_query(
     match query {
         Query::Check(source) => {
             let has_field = |name: &str| source.fields.get(name).is_some();
-            let document = match (driver, DocumentKind::detect(has_field)) {
+            let document = match (driver, DocumentKind::detect_from_keys(has_field)) {
                 (AnyDriver::Clusters(_), DocumentKind::Gateway) => {
-                    source.read(DocumentKind::Gateway)?
+                    source.parse_as_kind(DocumentKind::Gateway)?
                 }
                 _ => source.read_for(driver)?,
             };
@@ -85,22 +85,24 @@ pub(super) async fn run_query(
         },
         Query::Kubeconfig(cluster) => to_json(&driver.kubeconfig(&cluster).await?.expose()),
         Query::Preflight(source) => {
-            let cluster = source.cluster()?;
+            let cluster = source.parse_cluster()?;
             to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
         }
         Query::PreviewUpdate(source) => {
-            to_json(&palette()?.preview_update(&source.cluster()?).await?)
+            to_json(&palette()?.preview_update(&source.parse_cluster()?).await?)
         }
         Query::Observe(Target::Name(cluster)) => {
             let document = driver.describe(&cluster).await?;
             to_json(&palette()?.observe(&document).await?)
         }
-        Query::Observe(Target::Document(source)) => {
-            to_json(&palette()?.observe(&source.cluster()?.document).await?)
-        }
+        Query::Observe(Target::Document(source)) => to_json(
+            &palette()?
+                .observe(&source.parse_cluster()?.document)
+                .await?,
+        ),
         Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
         Query::PreflightGateway(source) => {
-            let (gateway, positions) = source.gateway()?;
+            let (gateway, positions) = source.parse_gateway()?;
             to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
         }
         Query::PreviewDeleteGateway(gateway) => {
@@ -108,7 +110,7 @@ pub(super) async fn run_query(
         }
         Query::GatewayQuestion(answers) => to_json(&palette()?.gateway_question(&answers).await?),
         Query::VendorInstallers(source) => {
-            let installers = vendor_installers(&source.gateway()?.0);
+            let installers = vendor_installers(&source.parse_gateway()?.0);
             to_json(&installers.map(|installer| installer.to_string()))
         }
         Query::List => to_json(&pools()?.list().await?),
@@ -125,16 +127,16 @@ pub(super) async fn run_query(
         Query::PreviewService(target, options, hooks) => {
             // No hook is called, but the preview depends on which hooks exist.
             let (servers, _hook_requests, _hook_replies) =
-                service_targets(driver, &target)?.forward_hooks(&hooks)?;
+                resolve_target_machines(driver, &target)?.forward_hooks(&hooks)?;
             to_json(&servers.preview_service(&options).await?)
         }
         Query::PreviewRepair(target, options) => to_json(
-            &service_targets(driver, &target)?
+            &resolve_target_machines(driver, &target)?
                 .preview_repair(&options)
                 .await?,
         ),
         Query::CheckManifests(source) => {
-            let cluster = source.cluster()?;
+            let cluster = source.parse_cluster()?;
             to_json(&check(&pools()?.context.maas, &cluster, &cluster.positions).await)
         }
     }

@@ -14,7 +14,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde::Deserialize;
 
 use self::vm_hosts::{
-    boot_interface_problem, composable_machines, is_virtual, matches_pool, usable_vm_hosts,
+    check_boot_nic_bridgeable, composable_machines, host_matches_pool, is_vm_pool, usable_vm_hosts,
 };
 use crate::reconcile::is_transient;
 
@@ -87,7 +87,7 @@ impl MaasInventory {
         let plan = document.plan();
         let listed = list_pool_machines(maas, &plan, known_pools).await;
         let undeployable = match &listed {
-            Ok(machines) => find_undeployable(maas, document, machines).await?,
+            Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
         };
         let mut machines = listed.map(|mut machines| {
@@ -96,9 +96,9 @@ impl MaasInventory {
                     .iter()
                     .any(|(name, _)| *name == machine.hostname)
             });
-            machines.iter().map(to_candidate).collect::<Vec<_>>()
+            machines.iter().map(to_pool_candidate).collect::<Vec<_>>()
         });
-        let needs_hosts = document.vm_hosts || plan.pools().any(is_virtual);
+        let needs_hosts = document.vm_hosts || plan.pools().any(is_vm_pool);
         let vm_hosts = match vm_hosts {
             Ok(hosts) => hosts,
             // Not every user may list VM hosts, and MAAS 3.8 removed them.
@@ -111,7 +111,7 @@ impl MaasInventory {
         };
         let mut hosts = Vec::new();
         if let Ok(machines) = &mut machines
-            && plan.pools().any(is_virtual)
+            && plan.pools().any(is_vm_pool)
         {
             hosts = usable_vm_hosts(maas, &vm_hosts).await?;
             machines.extend(composable_machines(&hosts, &plan));
@@ -135,14 +135,14 @@ impl MaasInventory {
     ///
     /// An allocation by constraints composes a VM on any host with capacity, regardless of the resource pool
     /// (`get_allocated_composed_machine` in MAAS 3.7).
-    pub(crate) fn composition_hint(&self, pool: &PoolSpec) -> Option<String> {
+    pub(crate) fn vm_composition_hint(&self, pool: &PoolSpec) -> Option<String> {
         let in_any_resource_pool = PoolSpec {
             resource_pool: String::new(),
             ..pool.clone()
         };
         let has_room = |host: &&VmHost| {
             let free = &host.available;
-            matches_pool(host, &in_any_resource_pool)
+            host_matches_pool(host, &in_any_resource_pool)
                 && free.cores >= pool.min_cpu.into()
                 && free.memory >= pool.min_mem_mib.into()
         };
@@ -158,7 +158,7 @@ impl MaasInventory {
 }
 
 /// Returns the hostnames of free machines that the cluster cannot use, with the reason.
-async fn find_undeployable(
+async fn find_undeployable_machines(
     maas: &maas_client::Client,
     document: &ClusterDocument,
     machines: &[maas_client::Machine],
@@ -182,7 +182,7 @@ async fn find_undeployable(
             .filter(|problem| problem.fatal && problem.code != "image");
         let reasons: Vec<_> = reasons.map(|problem| problem.message.as_str()).collect();
         let reason = match reasons.as_slice() {
-            [] if document.vm_hosts => boot_interface_problem(machine),
+            [] if document.vm_hosts => check_boot_nic_bridgeable(machine),
             [] => None,
             reasons => Some(format!("MAAS would not deploy it: {}", reasons.join("; "))),
         };
@@ -263,14 +263,14 @@ pub(crate) async fn list_subnets(
 }
 
 /// Lists the machines that the pools have or could allocate, including VMs that can be composed.
-pub(crate) async fn list_candidates(
+pub(crate) async fn list_candidate_machines(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
     known_pools: &[String],
 ) -> Result<Vec<Machine>, Error> {
     let listed = list_pool_machines(maas, spec, known_pools).await?;
-    let mut machines: Vec<Machine> = listed.iter().map(to_candidate).collect();
-    if spec.pools().any(is_virtual) {
+    let mut machines: Vec<Machine> = listed.iter().map(to_pool_candidate).collect();
+    if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
         let hosts = usable_vm_hosts(maas, &hosts).await?;
         machines.extend(composable_machines(&hosts, spec));
@@ -306,7 +306,7 @@ async fn list_pool_machines(
     Ok(maas.machines().list(&filter).await?.into_items())
 }
 
-fn to_candidate(machine: &maas_client::Machine) -> Machine {
+fn to_pool_candidate(machine: &maas_client::Machine) -> Machine {
     let mut converted = to_engine_machine(machine);
     // With manual power control, MAAS reports "off" until the deployment and cannot tell the state afterwards.
     if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
@@ -370,7 +370,7 @@ pub(crate) struct MachineSummary {
 const MAX_FILTER_VALUES: usize = 100;
 
 /// Lists the machines that match any of the filter values, in several requests if necessary.
-pub(crate) async fn list_machines_by(
+pub(crate) async fn list_machines_by_filter(
     filter: fn(MachineFilter, Vec<String>) -> MachineFilter,
     values: &[String],
     maas: &maas_client::Client,
@@ -407,7 +407,7 @@ pub(crate) fn is_being_released(status: MachineStatus) -> bool {
 const MIN_IN_MEMORY_VERSIONS: [[u32; 3]; 3] = [[3, 5, 10], [3, 6, 3], [3, 7, 1]];
 
 /// Returns `true` also for a version that cannot be parsed.
-fn supports_in_memory(version: &str) -> bool {
+fn supports_in_memory_deploy(version: &str) -> bool {
     let mut numbers = version.split(|c: char| !c.is_ascii_digit());
     let mut number = || numbers.next()?.parse::<u32>().ok();
     let (Some(major), Some(minor)) = (number(), number()) else {
@@ -422,7 +422,7 @@ fn supports_in_memory(version: &str) -> bool {
 
 /// Fails with `E_UNSUPPORTED` if the MAAS version is too old to deploy the pool's machines in memory.
 pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), Error> {
-    if supports_in_memory(version) {
+    if supports_in_memory_deploy(version) {
         return Ok(());
     }
     let message = format!(
@@ -455,7 +455,7 @@ pub(crate) fn reject_machines_in_maintenance(
     ))
 }
 
-pub(crate) async fn list_ids_in_maintenance(
+pub(crate) async fn system_ids_in_maintenance(
     maas: &Client,
     policy: &Policy,
 ) -> Result<BTreeSet<String>, Error> {
@@ -483,10 +483,10 @@ mod tests {
             "4.0.0~beta1",
             "unknown",
         ] {
-            assert!(supports_in_memory(version), "{version}");
+            assert!(supports_in_memory_deploy(version), "{version}");
         }
         for version in ["2.9.2", "3.4.9", "3.5.9", "3.6.2", "3.7.0"] {
-            assert!(!supports_in_memory(version), "{version}");
+            assert!(!supports_in_memory_deploy(version), "{version}");
         }
     }
 }

@@ -8,7 +8,7 @@ use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::problem::{Problem, tolerate};
+use crate::problem::{Problem, ignore_error_kinds};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
 const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
@@ -22,12 +22,12 @@ struct HostCapacity<'h> {
 }
 
 /// Returns whether the pool's nodes are VMs. No other pool of a cluster has a reservation.
-pub(crate) fn is_virtual(pool: &PoolSpec) -> bool {
+pub(crate) fn is_vm_pool(pool: &PoolSpec) -> bool {
     pool.reservation.is_some()
 }
 
 /// Returns whether the host has the pool's zone, resource pool and tags. Ignores capacity.
-pub(crate) fn matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
+pub(crate) fn host_matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
     let zone = host.zone.as_ref().map(|zone| &zone.name);
     let resource_pool = host.pool.as_ref().map(|pool| &pool.name);
     (pool.azs.is_empty() || zone.is_some_and(|zone| pool.azs.contains(zone)))
@@ -37,14 +37,14 @@ pub(crate) fn matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
 
 impl HostCapacity<'_> {
     fn fits(&self, pool: &PoolSpec) -> bool {
-        matches_pool(self.host, pool)
+        host_matches_pool(self.host, pool)
             && self.cores >= pool.min_cpu.into()
             && self.memory_mib >= pool.min_mem_mib.into()
             && self.disk_gb >= pool.min_disk_gb.into()
     }
 
     /// Reserves capacity for one VM and returns it as a hypothetical machine.
-    fn reserve_machine(&mut self, pool: &PoolSpec) -> Machine {
+    fn reserve_vm(&mut self, pool: &PoolSpec) -> Machine {
         self.cores -= u64::from(pool.min_cpu);
         self.memory_mib -= u64::from(pool.min_mem_mib);
         self.disk_gb -= u64::from(pool.min_disk_gb);
@@ -80,7 +80,7 @@ pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHo
 pub(crate) async fn list_visible_vm_hosts(
     maas: &maas_client::Client,
 ) -> Result<Vec<VmHost>, Error> {
-    let hosts = tolerate(
+    let hosts = ignore_error_kinds(
         &[ErrorKind::Refused, ErrorKind::Forbidden],
         list_vm_hosts(maas).await,
     )?;
@@ -125,7 +125,7 @@ pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<M
             composed: 0,
         })
         .collect();
-    let pools: Vec<&PoolSpec> = spec.pools().filter(|pool| is_virtual(pool)).collect();
+    let pools: Vec<&PoolSpec> = spec.pools().filter(|pool| is_vm_pool(pool)).collect();
     let mut machines = Vec::new();
     let mut on_host: BTreeMap<(&str, i64), u32> = BTreeMap::new();
     let wanted = pools.iter().map(|pool| (*pool, pool.size));
@@ -143,7 +143,7 @@ pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<M
             });
             let Some(capacity) = best else { break };
             *on_host.entry((&pool.id, capacity.host.id)).or_default() += 1;
-            machines.push(capacity.reserve_machine(pool));
+            machines.push(capacity.reserve_vm(pool));
         }
     }
     machines
@@ -157,7 +157,7 @@ fn largest_disk_bytes(host: &VmHost) -> u64 {
 
 /// Returns why the machine cannot become a VM host. The provider bridges the boot NIC, and supports no bond or VLAN on
 /// it.
-pub(crate) fn boot_interface_problem(machine: &maas_client::Machine) -> Option<String> {
+pub(crate) fn check_boot_nic_bridgeable(machine: &maas_client::Machine) -> Option<String> {
     let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
     let mut pending = vec![machine.boot_interface.as_ref()?];
     let mut visited = BTreeSet::new();
@@ -187,7 +187,7 @@ pub(crate) struct Guests(BTreeMap<String, Vec<String>>);
 
 impl Guests {
     /// Lists the guests on the given machines. VMs that are among these machines themselves are not guests.
-    pub(crate) async fn list(
+    pub(crate) async fn list_on_machines(
         maas: &maas_client::Client,
         system_ids: &BTreeSet<&str>,
     ) -> Result<Self, Error> {
@@ -197,7 +197,7 @@ impl Guests {
         Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, system_ids).await
     }
 
-    /// Like [`Guests::list`], for VM hosts that were already read.
+    /// Like [`Guests::list_on_machines`], for VM hosts that were already read.
     pub(crate) async fn list_on_hosts(
         maas: &maas_client::Client,
         hosts: &[VmHost],
@@ -225,7 +225,7 @@ impl Guests {
         Ok(guests)
     }
 
-    fn in_use_error<'s>(
+    fn host_in_use_error<'s>(
         &self,
         system_ids: impl IntoIterator<Item = &'s str>,
         consequence: &str,
@@ -242,29 +242,30 @@ impl Guests {
     }
 
     /// Returns a blocker if machines with guests may be removed without replacement, or a warning if they are replaced.
-    pub(crate) fn check_change<'s>(
+    pub(crate) fn check_host_removal<'s>(
         &self,
         leaving: impl IntoIterator<Item = &'s str>,
         replaced: impl IntoIterator<Item = &'s str>,
     ) -> Option<Problem> {
-        if let Some(error) = self.in_use_error(leaving, "and would be lost with those that go") {
+        if let Some(error) = self.host_in_use_error(leaving, "and would be lost with those that go")
+        {
             let hint = "name servers without any in `remove_first`, or delete the clusters that they belong to first";
             return Some(Problem::from_error(&error.with_hint(hint)));
         }
-        let error = self.in_use_error(replaced, "and are replaced with them")?;
+        let error = self.host_in_use_error(replaced, "and are replaced with them")?;
         let hint = "a control plane outlives that with three nodes on three hosts; what the disks of others hold is lost";
         Some(Problem::from_error(&error.with_hint(hint)).into_warning())
     }
 }
 
 /// Fails with [`VM_HOST_IN_USE`] if any of the machines hosts guests. `consequence` says what cannot be done.
-pub(crate) async fn check_no_guests(
+pub(crate) async fn check_no_guest_vms(
     maas: &maas_client::Client,
     system_ids: &BTreeSet<&str>,
     consequence: &str,
 ) -> Result<(), Error> {
-    let guests = Guests::list(maas, system_ids).await?;
-    let error = guests.in_use_error(system_ids.iter().copied(), &format!("so {consequence}"));
+    let guests = Guests::list_on_machines(maas, system_ids).await?;
+    let error = guests.host_in_use_error(system_ids.iter().copied(), &format!("so {consequence}"));
     let hint = "delete the clusters that they belong to first";
     error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
 }

@@ -20,7 +20,7 @@ use tokio::process::{Child, Command};
 use tokio::sync::Mutex;
 use tokio::time::timeout;
 
-use super::loader::Entry;
+use super::kubeconfig_files::Entry;
 
 pub(super) enum Credentials {
     /// The certificate in the TLS options.
@@ -105,7 +105,7 @@ impl Authenticator {
     }
 
     /// Records that the API server rejected the credentials. Returns whether the next request will have new ones.
-    pub(super) fn invalidate(&self) -> bool {
+    pub(super) fn invalidate_credentials(&self) -> bool {
         let can_renew = matches!(self.user.credentials, Credentials::ExecPlugin(..));
         self.is_rejected.store(can_renew, Ordering::Relaxed);
         can_renew
@@ -193,7 +193,7 @@ impl IssuedCredentials {
 }
 
 impl ExecPlugin {
-    pub(super) fn read(exec: &Value, user: Entry<'_>, test_command: String) -> Result<Self, Error> {
+    pub(super) fn load(exec: &Value, user: Entry<'_>, test_command: String) -> Result<Self, Error> {
         let file = user.file();
         // `args` and `env` often hold secrets, which serde's own message would repeat.
         let mut plugin: Self =
@@ -204,13 +204,13 @@ impl ExecPlugin {
         plugin.test_command = test_command;
         // Like `kubectl`, resolve a path relative to the kubeconfig, and look up a bare name in `PATH`.
         if plugin.command.contains(std::path::is_separator) {
-            plugin.command = user.resolve(&plugin.command).display().to_string();
+            plugin.command = user.resolve_path(&plugin.command).display().to_string();
         }
         Ok(plugin)
     }
 
     /// Sets the cluster information, if the plugin requests it with `provideClusterInfo`.
-    pub(super) fn with_cluster(mut self, cluster: &Value, ca_pem: Option<&[u8]>) -> Self {
+    pub(super) fn with_cluster_info(mut self, cluster: &Value, ca_pem: Option<&[u8]>) -> Self {
         if self.provide_cluster_info {
             let mut extensions = cluster["extensions"].as_array().into_iter().flatten();
             let own = extensions.find(|it| it["name"] == "client.authentication.k8s.io/exec");
@@ -255,7 +255,7 @@ impl ExecPlugin {
             .stderr(Stdio::piped())
             .spawn();
         let child = child.map_err(|error| self.spawn_error(&error))?;
-        let output = timeout(PLUGIN_TIMEOUT, bounded_output(child)).await;
+        let output = timeout(PLUGIN_TIMEOUT, wait_with_limited_output(child)).await;
         let output = output.map_err(|_| {
             self.failure_error(&format!(
                 "gave none within {} seconds",
@@ -265,7 +265,7 @@ impl ExecPlugin {
         let output = output
             .map_err(|error| self.failure_error(&format!("wrote unreadable output: {error}")))?;
         if !output.status.success() {
-            return Err(self.failure_error(&describe_exit(&output)));
+            return Err(self.failure_error(&describe_plugin_exit(&output)));
         }
         // The parser's error could quote a secret.
         let response: ExecCredential = serde_json::from_slice(&output.stdout)
@@ -311,7 +311,7 @@ impl ExecPlugin {
 }
 
 /// Waits for a process to exit. Fails as soon as it writes more than [`MAX_OUTPUT_BYTES`].
-async fn bounded_output(mut child: Child) -> io::Result<Output> {
+async fn wait_with_limited_output(mut child: Child) -> io::Result<Output> {
     async fn read(pipe: Option<impl AsyncRead + Unpin>) -> io::Result<Vec<u8>> {
         let mut bytes = Vec::new();
         if let Some(pipe) = pipe {
@@ -332,7 +332,7 @@ async fn bounded_output(mut child: Child) -> io::Result<Output> {
 }
 
 /// Describes a failure by the last line of standard error, or else by the exit status.
-fn describe_exit(output: &Output) -> String {
+fn describe_plugin_exit(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let last = text.lines().rfind(|line| !line.trim().is_empty());
     let excerpt: String = last.unwrap_or_default().trim().chars().take(300).collect();
@@ -379,7 +379,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
         headers.append(header, value);
         Ok::<_, Error>(())
     };
-    let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty(value));
+    let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty_value(value));
     if let Some(name) = field_value("as") {
         add("as", "impersonate-user", name)?;
     } else if let Some(field) = ["as-uid", "as-groups", "as-user-extra"]
@@ -414,7 +414,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     Ok(headers)
 }
 
-fn is_empty(value: &Value) -> bool {
+fn is_empty_value(value: &Value) -> bool {
     match value {
         Value::Null => true,
         Value::String(text) => text.is_empty(),

@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::{ApiServer, DISRUPTION_BUDGET};
-use crate::problem::tolerate;
+use crate::problem::ignore_error_kinds;
 
 /// The server code for an eviction that failed despite a successful HTTP status.
 const EVICTION_FAILED: &str = "EvictionFailed";
@@ -158,13 +158,13 @@ impl Metadata {
 }
 
 impl Node {
-    pub(crate) fn ready(&self) -> Option<&Condition> {
+    pub(crate) fn ready_condition(&self) -> Option<&Condition> {
         let mut conditions = self.status.conditions.iter();
         conditions.find(|condition| condition.kind == "Ready")
     }
 
     pub(crate) fn is_ready(&self) -> Tri {
-        match self.ready().map(|ready| &*ready.status) {
+        match self.ready_condition().map(|ready| &*ready.status) {
             Some("True") => Tri::True,
             Some("False") => Tri::False,
             _ => Tri::Unknown,
@@ -181,7 +181,7 @@ impl Pod {
         self.metadata.deletion_timestamp.is_some()
     }
 
-    fn path(&self) -> String {
+    fn api_path(&self) -> String {
         let (namespace, name) = (&self.metadata.namespace, &self.metadata.name);
         format!("/api/v1/namespaces/{namespace}/pods/{name}")
     }
@@ -192,7 +192,7 @@ impl ApiServer {
         self.list("kubernetes.nodes", "/api/v1/nodes", "").await
     }
 
-    pub(crate) async fn list_pods_on(&self, node: &Node) -> Result<Vec<Pod>, Error> {
+    pub(crate) async fn list_pods_on_node(&self, node: &Node) -> Result<Vec<Pod>, Error> {
         let filter = format!("&fieldSelector=spec.nodeName%3D{}", node.metadata.name);
         self.list("kubernetes.pods", "/api/v1/pods", &filter).await
     }
@@ -204,12 +204,12 @@ impl ApiServer {
         path: &str,
     ) -> Result<Option<Vec<T>>, Error> {
         let found = self.list(operation, path, "").await;
-        tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)
+        ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)
     }
 
     /// Returns `namespace/name` of each disruption budget that allows no eviction now. A user who may not list budgets
     /// learns of them from rejected evictions.
-    pub(crate) async fn list_blocking_budgets(&self) -> Result<Vec<String>, Error> {
+    pub(crate) async fn list_blocking_pdbs(&self) -> Result<Vec<String>, Error> {
         let path = "/apis/policy/v1/poddisruptionbudgets";
         let budgets: Option<Vec<DisruptionBudget>> =
             self.list_if_permitted("kubernetes.budgets", path).await?;
@@ -226,27 +226,27 @@ impl ApiServer {
     /// Deletes the Node, but not a newer one with the same name.
     pub(crate) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
-        let options = delete_options(&node.metadata);
-        ignore_if_gone(self.delete("kubernetes.delete_node", &path, &options).await)
+        let options = delete_options_with_uid(&node.metadata);
+        ignore_not_found(self.delete("kubernetes.delete_node", &path, &options).await)
     }
 
     /// Evicts a pod if its disruption budgets allow it.
     pub(crate) async fn evict(&self, pod: &Pod) -> Result<(), Error> {
-        let path = format!("{}/eviction", pod.path());
+        let path = format!("{}/eviction", pod.api_path());
         let eviction = json!({
             "apiVersion": "policy/v1", "kind": "Eviction",
             "metadata": {"name": pod.metadata.name, "namespace": pod.metadata.namespace},
-            "deleteOptions": delete_options(&pod.metadata),
+            "deleteOptions": delete_options_with_uid(&pod.metadata),
         });
         let call = self.build_call("kubernetes.evict", Method::POST, &path, Some(&eviction))?;
         let response = self.execute(&call).await;
-        ignore_if_gone(response.and_then(|response| check_eviction_status(response.body())))
+        ignore_not_found(response.and_then(|response| check_eviction_status(response.body())))
     }
 
     /// Deletes a pod regardless of disruption budgets.
     pub(crate) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
-        let (path, options) = (pod.path(), delete_options(&pod.metadata));
-        ignore_if_gone(self.delete("kubernetes.delete_pod", &path, &options).await)
+        let (path, options) = (pod.api_path(), delete_options_with_uid(&pod.metadata));
+        ignore_not_found(self.delete("kubernetes.delete_pod", &path, &options).await)
     }
 }
 
@@ -261,15 +261,15 @@ fn check_eviction_status(response: &[u8]) -> Result<(), Error> {
 }
 
 /// Returns options with a UID precondition, which protects a newer object with the same name.
-fn delete_options(object: &Metadata) -> Value {
+fn delete_options_with_uid(object: &Metadata) -> Value {
     json!({"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": object.uid}})
 }
 
-fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
+fn ignore_not_found(outcome: Result<(), Error>) -> Result<(), Error> {
     match outcome {
         Err(error)
             if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::StateConflict)
-                && blocking_budget(&error).is_none()
+                && blocking_pdb_name(&error).is_none()
                 && error.server_code() != Some(EVICTION_FAILED) =>
         {
             Ok(())
@@ -278,7 +278,7 @@ fn ignore_if_gone(outcome: Result<(), Error>) -> Result<(), Error> {
     }
 }
 
-pub(crate) fn blocking_budget(error: &Error) -> Option<&str> {
+pub(crate) fn blocking_pdb_name(error: &Error) -> Option<&str> {
     if error.server_code() != Some(DISRUPTION_BUDGET) {
         return None;
     }

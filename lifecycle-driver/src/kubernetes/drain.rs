@@ -24,7 +24,7 @@ pub(crate) enum PodAction {
 
 impl PodAction {
     /// Cluster API waits for completing pods together with those of order 0.
-    fn order(&self) -> i32 {
+    fn drain_order(&self) -> i32 {
         match self {
             Self::Evict(order) => *order,
             Self::Skip | Self::WaitCompleted(_) => 0,
@@ -64,7 +64,7 @@ impl PodRules {
     }
 
     /// DaemonSet and mirror pods are always skipped. For other pods, the drain label takes precedence over the rules.
-    pub(crate) fn action_for(&self, pod: &Pod) -> PodAction {
+    pub(crate) fn action_for_pod(&self, pod: &Pod) -> PodAction {
         let Metadata {
             namespace,
             annotations,
@@ -109,16 +109,20 @@ impl PodRules {
     pub(crate) fn blocks_drain(&self, pod: &Pod, waits_for_overdue: bool, now: Millis) -> bool {
         let deadline = pod.metadata.deletion_timestamp;
         let is_overdue = deadline.is_some_and(|deadline| deadline.as_millisecond() <= now);
-        !matches!(self.action_for(pod), PodAction::Skip)
+        !matches!(self.action_for_pod(pod), PodAction::Skip)
             && !pod.is_finished()
             && (waits_for_overdue || !is_overdue)
     }
 
     /// Returns the pods with the lowest order that are not terminating yet. Later batches wait until this one is gone.
-    pub(crate) fn next_batch<'p>(&self, pods: &'p [Pod]) -> Vec<(&'p Pod, PodAction)> {
-        let mut actions: Vec<_> = pods.iter().map(|pod| (pod, self.action_for(pod))).collect();
-        let first = actions.iter().map(|(_, action)| action.order()).min();
-        actions.retain(|(pod, action)| Some(action.order()) == first && !pod.is_terminating());
+    pub(crate) fn next_eviction_batch<'p>(&self, pods: &'p [Pod]) -> Vec<(&'p Pod, PodAction)> {
+        let mut actions: Vec<_> = pods
+            .iter()
+            .map(|pod| (pod, self.action_for_pod(pod)))
+            .collect();
+        let first = actions.iter().map(|(_, action)| action.drain_order()).min();
+        actions
+            .retain(|(pod, action)| Some(action.drain_order()) == first && !pod.is_terminating());
         actions
     }
 }
@@ -216,7 +220,7 @@ impl LabelSelector {
 }
 
 /// An empty list matches everything.
-fn matches_any(any_of: &[ScopedSelector], labels: &Labels, outer: &Labels) -> bool {
+fn matches_any_selector(any_of: &[ScopedSelector], labels: &Labels, outer: &Labels) -> bool {
     let mut each = any_of.iter();
     any_of.is_empty() || each.any(|it| it.selector.matches(labels) && it.outer.matches(outer))
 }
@@ -227,7 +231,7 @@ impl DrainRule {
     }
 
     pub(crate) fn applies_to_machine(&self, labels: &Labels, cluster_labels: &Labels) -> bool {
-        matches_any(&self.spec.machines, labels, cluster_labels)
+        matches_any_selector(&self.spec.machines, labels, cluster_labels)
     }
 
     /// Returns `None` if the rule does not match the pod.
@@ -236,7 +240,7 @@ impl DrainRule {
         labels: &Labels,
         namespace_labels: &Labels,
     ) -> Option<DrainPolicy> {
-        matches_any(&self.spec.pods, labels, namespace_labels).then_some(self.spec.drain)
+        matches_any_selector(&self.spec.pods, labels, namespace_labels).then_some(self.spec.drain)
     }
 }
 
@@ -289,7 +293,7 @@ struct CsiVolume {
 }
 
 /// Returns `namespace/name` of each claim that an unfinished pod uses.
-fn claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
+fn volume_claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
     let running = pods.iter().filter(|pod| !pod.is_finished());
     let claims = running.flat_map(|pod| {
         let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
@@ -359,7 +363,7 @@ pub(crate) async fn count_volumes_to_detach(
         }
         known.insert(claim);
     }
-    let staying_claims = claims_in_use(staying);
+    let staying_claims = volume_claims_in_use(staying);
     // Without the PersistentVolumes, only the number of volumes that stay is known.
     let unknown = staying_claims.difference(&known).count();
     let unidentified = (attached.len() + by_driver.len()).saturating_sub(unknown);
@@ -386,7 +390,7 @@ mod tests {
             .collect()
     }
 
-    fn rule(machines: &Value, pods: &Value) -> DrainRule {
+    fn drain_rule(machines: &Value, pods: &Value) -> DrainRule {
         let spec = json!({"drain": {"behavior": "Skip"}, "machines": machines, "pods": pods});
         serde_json::from_value(json!({"metadata": {"name": "it"}, "spec": spec})).unwrap()
     }
@@ -422,7 +426,7 @@ mod tests {
         ];
         let cluster_labels = labels(&[("stage", "test")]);
         for (selector, expected) in cases {
-            let rule = rule(&json!([selector]), &json!([]));
+            let rule = drain_rule(&json!([selector]), &json!([]));
             let machines = [&[("os", "linux")][..], &[("os", "windows")], &[]];
             let found = machines.map(|it| rule.applies_to_machine(&labels(it), &cluster_labels));
             assert_eq!(found, expected, "{selector}");
@@ -434,7 +438,7 @@ mod tests {
         let app = |name: &str| json!({"selector": {"matchLabels": {"app": name}}});
         let mut namespace_labels = app("db");
         namespace_labels["namespaceSelector"] = json!({"matchLabels": {"team": "storage"}});
-        let rule = rule(&json!([]), &json!([app("web"), namespace_labels]));
+        let rule = drain_rule(&json!([]), &json!([app("web"), namespace_labels]));
         let treats = |app: &str, team: &str| {
             let found = rule.policy_for_pod(&labels(&[("app", app)]), &labels(&[("team", team)]));
             found.is_some()

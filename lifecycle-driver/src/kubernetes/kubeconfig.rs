@@ -5,7 +5,7 @@ use sdk_transport::{ClientIdentity, Error, Proxy, TlsOptions};
 use url::Url;
 
 use super::auth::{Credentials, ExecPlugin, User, impersonation_headers};
-use super::loader::{Entry, Environment, KubeconfigFiles};
+use super::kubeconfig_files::{Entry, Environment, KubeconfigFiles};
 use super::proxy::select_proxy;
 
 pub(super) struct Kubeconfig {
@@ -19,24 +19,25 @@ pub(super) struct Kubeconfig {
 
 impl Kubeconfig {
     /// Resolves `context`, or the current context if it is `None`.
-    pub(super) fn read(
+    pub(super) fn load(
         files: &KubeconfigFiles,
         context: Option<&str>,
         environment: Environment<'_>,
     ) -> Result<Self, Error> {
         let name = context.map_or_else(|| files.current_context(), |name| Ok(name.to_owned()))?;
-        let test_command = files.test_command(context);
-        let context = files.entry("context", &name)?;
-        let cluster = files.entry("cluster", &context.text("cluster").unwrap_or_default())?;
-        let user_name = context.text("user").unwrap_or_default();
-        let user = files.entry("user", &user_name)?;
+        let test_command = files.kubectl_check_command(context);
+        let context = files.find_entry("context", &name)?;
+        let cluster =
+            files.find_entry("cluster", &context.string("cluster").unwrap_or_default())?;
+        let user_name = context.string("user").unwrap_or_default();
+        let user = files.find_entry("user", &user_name)?;
         let server = server_url(cluster)?;
         let mut tls = TlsOptions::new();
         let ca_pem = cluster.pem_data("certificate-authority")?;
         if let Some(pem) = &ca_pem {
             tls = tls.ca_pem(pem.clone()).only_these_ca();
         }
-        if let Some(name) = cluster.text("tls-server-name") {
+        if let Some(name) = cluster.string("tls-server-name") {
             tls = tls.server_name(name);
         }
         if cluster.value["insecure-skip-tls-verify"] == true {
@@ -49,24 +50,24 @@ impl Kubeconfig {
             let pem = [certificate, key].map(|pem| String::from_utf8_lossy(&pem).into_owned());
             tls = tls.client_identity_pem(pem.join("\n"));
         }
-        let token = user.text("token").map(|token| token.trim().into());
-        let credentials = if let Some(path) = user.text("tokenFile") {
-            Credentials::TokenFile(user.resolve(path), token)
+        let token = user.string("token").map(|token| token.trim().into());
+        let credentials = if let Some(path) = user.string("tokenFile") {
+            Credentials::TokenFile(user.resolve_path(path), token)
         } else if let Some(token) = token {
             Credentials::Token(token)
         } else if has_certificate {
             Credentials::Certificate
         } else if let Some(exec) = user.value.get("exec") {
-            let plugin = ExecPlugin::read(exec, user, test_command)?;
+            let plugin = ExecPlugin::load(exec, user, test_command)?;
             let tls_identity = ClientIdentity::default();
             tls = tls.client_identity(tls_identity.clone());
-            let plugin = plugin.with_cluster(cluster.value, ca_pem.as_deref());
+            let plugin = plugin.with_cluster_info(cluster.value, ca_pem.as_deref());
             Credentials::ExecPlugin(plugin, tls_identity)
         } else {
             return Err(no_credentials_error(user, &user_name));
         };
         Ok(Self {
-            file: files.name(),
+            file: files.describe_paths(),
             proxy: select_proxy(cluster, &server, environment)?,
             server,
             tls,
@@ -75,7 +76,7 @@ impl Kubeconfig {
                 credentials,
                 impersonation: impersonation_headers(user, &user_name)?,
             },
-            namespace: context.text("namespace"),
+            namespace: context.string("namespace"),
         })
     }
 }
@@ -83,7 +84,7 @@ impl Kubeconfig {
 fn server_url(cluster: Entry<'_>) -> Result<Url, Error> {
     let file = cluster.file();
     let server = cluster
-        .text("server")
+        .string("server")
         .and_then(|server| Url::parse(&server).ok());
     let Some(server) = server.filter(Url::has_host) else {
         let message = format!("{file} has no URL of an API server");
@@ -150,7 +151,7 @@ mod tests {
         });
         let paths = std::env::join_paths(paths).unwrap();
         let environment = |name: &str| (name == "KUBECONFIG").then(|| paths.clone());
-        Kubeconfig::read(
+        Kubeconfig::load(
             &KubeconfigFiles::discover(&environment)?,
             context,
             &environment,

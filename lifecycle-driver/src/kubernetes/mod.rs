@@ -4,7 +4,7 @@ mod auth;
 pub(crate) mod core_v1;
 pub(crate) mod drain;
 mod kubeconfig;
-mod loader;
+mod kubeconfig_files;
 mod proxy;
 
 use std::collections::BTreeMap;
@@ -26,7 +26,7 @@ use serde_json::{Value, json};
 
 use self::auth::Authenticator;
 use self::kubeconfig::Kubeconfig;
-use self::loader::KubeconfigFiles;
+use self::kubeconfig_files::KubeconfigFiles;
 
 const PAGE_SIZE: u32 = 500;
 
@@ -87,7 +87,7 @@ impl ApiServer {
     }
 
     fn from_files(files: &KubeconfigFiles, context: Option<&str>) -> Result<Self, Error> {
-        Self::new(Kubeconfig::read(files, context, &environment::variable)?)
+        Self::new(Kubeconfig::load(files, context, &environment::variable)?)
     }
 
     fn new(config: Kubeconfig) -> Result<Self, Error> {
@@ -233,7 +233,7 @@ impl ApiServer {
         self.client.execute(call).await
     }
 
-    pub(crate) async fn json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
+    pub(crate) async fn fetch_json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
         self.client.json(call).await
     }
 }
@@ -301,7 +301,7 @@ impl Service for Authenticator {
             fields.entry(cause.field).or_default().push(cause.message);
         }
         let (kind, retry) = match number {
-            401 if self.invalidate() => (ErrorKind::Unauthorized, Retryability::Mended),
+            401 if self.invalidate_credentials() => (ErrorKind::Unauthorized, Retryability::Mended),
             401 => (ErrorKind::Unauthorized, Retryability::Never),
             403 => (ErrorKind::Forbidden, Retryability::Never),
             404 => (ErrorKind::NotFound, Retryability::Never),

@@ -7,14 +7,14 @@ use sdk_transport::url::is_loopback;
 use sdk_transport::{Error, Proxy};
 use url::Url;
 
-use super::loader::{Entry, Environment};
+use super::kubeconfig_files::{Entry, Environment};
 
 pub(super) fn select_proxy(
     cluster: Entry<'_>,
     server: &Url,
     environment: Environment<'_>,
 ) -> Result<Proxy, Error> {
-    if let Some(url) = cluster.text("proxy-url") {
+    if let Some(url) = cluster.string("proxy-url") {
         return parse_proxy_url(&url, &format!("`proxy-url` in {}", cluster.file()));
     }
     // Upper-case names take precedence.

@@ -5,9 +5,9 @@ use palette_client::{CloudAccount, MaasCredentials};
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
 use crate::WatchOptions;
-use crate::plan::agreement::{Place, normalize_url};
-use crate::plan::limits::OperationLimits;
 use crate::plan::preview::describe_project;
+use crate::plan::safety_limits::OperationLimits;
+use crate::plan::saved_plan::{Place, normalize_url};
 use crate::status::engine_input::EngineInput;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -93,7 +93,7 @@ impl Context {
 
     /// Returns the field and value by which an existing cloud account differs from the one that the driver would
     /// create.
-    pub(crate) fn account_mismatch(
+    pub(crate) fn cloud_account_mismatch(
         &self,
         account: &CloudAccount,
         gateway_uid: &str,
@@ -121,7 +121,7 @@ impl Context {
         }
     }
 
-    pub(crate) fn engine_world(&self, parts: EngineInput<'_>) -> World {
+    pub(crate) fn build_engine_world(&self, parts: EngineInput<'_>) -> World {
         parts.into_world(self.now_ms(), &self.policy)
     }
 
@@ -140,14 +140,14 @@ impl Context {
         }
     }
 
-    pub(crate) fn in_project(&self, uid: String, name: String) -> Self {
+    pub(crate) fn with_project_scope(&self, uid: String, name: String) -> Self {
         Self {
             palette: self.palette.project(uid),
             ..self.with_project(Project::Named(name))
         }
     }
 
-    pub(crate) fn outside_projects(&self) -> Self {
+    pub(crate) fn without_project(&self) -> Self {
         Self {
             palette: self.palette.tenant(),
             ..self.with_project(Project::None)

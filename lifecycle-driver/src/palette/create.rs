@@ -9,21 +9,21 @@ use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, previe
 use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePoolOptions};
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
-use super::cluster::{find_cluster, find_gateway};
 use super::context::Context;
-use super::guard::agreement_for_create;
+use super::guarded_requests::saved_plan_for_create;
 use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
-use super::plan::{reject_blocked_plan, world_before_creation};
+use super::plan::{engine_input_for_new_cluster, reject_blocked_plan};
 use super::preflight::{fetch_inventories, run_preflight_checks};
-use super::project::locate_cluster;
+use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
+use super::sections::cluster_settings::{with_metadata, with_ssh_and_ntp};
 use super::sections::node_pool_spec::pools_from_document;
 use super::sections::packs::with_cidr_overrides;
-use super::sections::profile::to_profile_options;
+use super::sections::profile::to_profile_request;
 use super::sections::schedules::with_schedules;
-use super::sections::settings::{with_metadata, with_node_access};
-use crate::plan::limits::Permit;
-use crate::problem::{plan_blockers, problems_from_error, refusal_to_error};
+use super::stored_cluster::{find_cluster, find_gateway};
+use crate::plan::safety_limits::Permit;
+use crate::problem::{plan_blocking_problems, problems_from_error, rejection_to_error};
 use crate::reconcile::{Reporter, retry};
 use crate::{
     ClusterPreview, Created, EventKind, Look, Operation, Preflight, Problem, Resource, ResourceKind,
@@ -83,7 +83,7 @@ impl CreationPlan {
             blockers = problems_from_error(&refusal);
         }
         if blockers.is_empty() {
-            blockers = plan_blockers(&plan);
+            blockers = plan_blocking_problems(&plan);
         }
         Ok(ClusterPreview {
             is_new: true,
@@ -103,8 +103,8 @@ pub(crate) fn start_create(
 ) -> Operation<CreatedCluster> {
     let (context, document, positions) = (context.clone(), document.clone(), positions.clone());
     Operation::start(context.clock.clone(), |report| async move {
-        let (context, _) = locate_cluster(&context, &document.name).await?;
-        let uid = submit_cluster(&context, &document, &positions, true, &report).await?;
+        let (context, _) = find_cluster_and_project(&context, &document.name).await?;
+        let uid = submit_new_cluster(&context, &document, &positions, true, &report).await?;
         let look = wait_for_creation(&context, &document, &uid, &report).await?;
         Ok(CreatedCluster {
             name: document.name,
@@ -116,15 +116,15 @@ pub(crate) fn start_create(
     })
 }
 
-pub(crate) fn start_submit(
+pub(crate) fn start_create_without_waiting(
     context: &Context,
     document: &ClusterDocument,
     positions: &Positions,
 ) -> Operation<String> {
     let (context, document, positions) = (context.clone(), document.clone(), positions.clone());
     Operation::start(context.clock.clone(), |report| async move {
-        let (context, _) = locate_cluster(&context, &document.name).await?;
-        submit_cluster(&context, &document, &positions, true, &report).await
+        let (context, _) = find_cluster_and_project(&context, &document.name).await?;
+        submit_new_cluster(&context, &document, &positions, true, &report).await
     })
 }
 
@@ -138,31 +138,31 @@ pub(crate) async fn plan_creation(
     let preflight = run_preflight_checks(context, document, positions, &maas, &palette).await;
     let planned = maas.and_then(|maas| {
         let palette = palette?;
-        let world = world_before_creation(context, maas, &palette)?;
+        let world = engine_input_for_new_cluster(context, maas, &palette)?;
         let request = Request::create(document.plan());
-        let refusal = admit(&request, &world).err().map(refusal_to_error);
+        let refusal = admit(&request, &world).err().map(rejection_to_error);
         let plan = preview(&world, Some(&request), &PreviewOptions::default());
         Ok((refusal, plan, palette))
     });
     CreationPlan { preflight, planned }
 }
 
-pub(crate) async fn submit_cluster(
+pub(crate) async fn submit_new_cluster(
     context: &Context,
     document: &ClusterDocument,
     positions: &Positions,
     despite_blockers: bool,
     report: &Reporter,
 ) -> Result<String, Error> {
-    report.step("looking at what MAAS and Palette hold");
+    report.report_step("looking at what MAAS and Palette hold");
     let creation = plan_creation(context, document, positions).await;
     for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
         report.warn(problem.clone());
     }
     let (plan, mut palette) = creation.into_plan()?;
-    let required = agreement_for_create(context, document);
+    let required = saved_plan_for_create(context, document);
     context.limits.check(&required, 0, None)?;
-    let permit = context.limits.permit(&required, None)?;
+    let permit = context.limits.authorize_request(&required, None)?;
     if !despite_blockers {
         reject_blocked_plan(&plan)?;
     }
@@ -199,14 +199,14 @@ async fn ensure_cloud_account(
         .ok_or_else(|| missing("cloud account"))?;
     let reused = |account: &CloudAccount| {
         let uid = account.metadata.uid.clone();
-        report.report_reused(Resource::cloud_account(&desired.name, Some(uid.clone())));
+        report.report_reused_resource(Resource::cloud_account(&desired.name, Some(uid.clone())));
         Ok(uid)
     };
-    if let Some(account) = inventory.account(&desired.name) {
+    if let Some(account) = inventory.find_cloud_account(&desired.name) {
         return reused(account);
     }
     let gateway = inventory
-        .gateway(&desired.gateway)
+        .find_gateway(&desired.gateway)
         .ok_or_else(|| missing("gateway that exists"))?;
     let credentials = context.maas_credentials()?;
     let options = CloudAccountOptions::new(&desired.name, &gateway.metadata.uid, credentials)
@@ -215,22 +215,22 @@ async fn ensure_cloud_account(
     report
         .announce(format!("creating the cloud account {}", desired.name))
         .await;
-    report.record_pending(&resource);
+    report.add_pending_resource(&resource);
     let outcome = context.palette.cloud_accounts().create(&options).await;
     if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
         // A concurrent cluster creation may have created the same account.
         let accounts = list_cloud_accounts(&context.palette).await?;
         let same = accounts.into_iter().find(|account| {
-            let mismatch = context.account_mismatch(account, &gateway.metadata.uid);
+            let mismatch = context.cloud_account_mismatch(account, &gateway.metadata.uid);
             account.metadata.name == desired.name && mismatch.is_none()
         });
         if let Some(account) = same {
-            report.discard_pending(&resource);
+            report.drop_pending_resource(&resource);
             return reused(&account);
         }
     }
-    let uid = resolve_created_uid(context, outcome, &resource, report).await?;
-    report.record_created(Resource::cloud_account(&desired.name, Some(uid.clone())));
+    let uid = created_uid_or_find_by_name(context, outcome, &resource, report).await?;
+    report.add_created_resource(Resource::cloud_account(&desired.name, Some(uid.clone())));
     Ok(uid)
 }
 
@@ -245,10 +245,10 @@ async fn send_create_cluster(
     report
         .announce(format!("creating the cluster {name}"))
         .await;
-    report.record_pending(&resource);
+    report.add_pending_resource(&resource);
     let outcome = permit.create_cluster(&clusters, options).await;
-    let uid = resolve_created_uid(context, outcome, &resource, report).await?;
-    report.record_created(Resource::cluster(name, Some(uid.clone())));
+    let uid = created_uid_or_find_by_name(context, outcome, &resource, report).await?;
+    report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
         "Palette goes on creating {name}: {} with the same document waits for it",
         Suggestion::Update
@@ -257,7 +257,7 @@ async fn send_create_cluster(
 }
 
 /// Returns the UID from a create response. If the response was lost, searches for the resource by name.
-async fn resolve_created_uid(
+async fn created_uid_or_find_by_name(
     context: &Context,
     outcome: Result<String, Error>,
     resource: &Resource,
@@ -267,7 +267,7 @@ async fn resolve_created_uid(
         Ok(uid) => return Ok(uid),
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => error,
         Err(error) => {
-            report.discard_pending(resource);
+            report.drop_pending_resource(resource);
             return Err(error);
         }
     };
@@ -341,14 +341,14 @@ fn cluster_create_options(
     let pools = pools_from_document(document).into_iter();
     let options = ClusterOptions::new(&document.name, account_uid, &document.domain)
         .node_pools(pools.map(|pool| pool.to_options(NodePoolOptions::default())));
-    let options = with_node_access(document, with_metadata(document, options));
+    let options = with_ssh_and_ntp(document, with_metadata(document, options));
     let backups = document.features.backup_policy.as_ref();
-    let location = backups.and_then(|policy| inventory.location(&policy.location));
+    let location = backups.and_then(|policy| inventory.find_backup_location(&policy.location));
     let mut options = with_schedules(document, location, options);
     if let Ok(ProfileLookup::Profile(profile)) = &inventory.profile
         && let Some(desired) = with_cidr_overrides(document, profile).cluster_profile
     {
-        options.profiles = vec![to_profile_options(&desired, &profile.metadata.uid)];
+        options.profiles = vec![to_profile_request(&desired, &profile.metadata.uid)];
     }
     options
 }

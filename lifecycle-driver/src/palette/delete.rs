@@ -5,30 +5,33 @@ use std::collections::BTreeSet;
 use lifecycle_core::{Code, Request, Role, admit};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
-use super::cluster::{
-    ClusterMatch, ClusterState, StoredCluster, fetch_cluster, find_cluster, is_deletion_started,
-    is_palette_not_found,
-};
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
-use super::guard::{agreement_for_delete, agreement_for_orphaned_account, permit_deletion};
+use super::guarded_requests::{
+    authorize_deletion, saved_plan_for_delete, saved_plan_for_orphaned_account,
+};
 use super::inventory::list_cloud_accounts;
 use super::maintenance::check_not_in_maintenance;
 use super::project::{
-    context_for_new_cluster, locate_cluster, locate_context_or_default, require_cluster,
+    context_for_new_cluster, find_cluster_and_project, find_cluster_or_fail,
+    project_context_or_default,
+};
+use super::stored_cluster::{
+    ClusterMatch, ClusterState, StoredCluster, fetch_cluster, find_cluster, is_deletion_started,
+    is_palette_not_found,
 };
 use super::watch::ClusterWatch;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, ERASE_ON_RELEASE_SETTING,
-    Leftover, leftover_dns_names, leftover_machines,
+    Leftover, find_unreleased_machines, leftover_dns_names,
 };
-use crate::inventory::vm_hosts::check_no_guests;
+use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
-use crate::plan::limits::Permit;
-use crate::problem::{Problem, if_found, refusal_to_error, tolerate};
+use crate::plan::safety_limits::Permit;
+use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, rejection_to_error};
 use crate::reconcile::Reporter;
 use crate::status::engine_input::EngineInput;
-use crate::status::machines::AllocationTracker;
+use crate::status::machine_tracking::AllocationTracker;
 use crate::status::{Look, count};
 use crate::{Created, Operation, Resource, ResourceKind};
 
@@ -39,12 +42,12 @@ pub(crate) enum DeletionMode {
     Force { reason: String },
 }
 
-pub(crate) async fn find_existing_resources(
+pub(crate) async fn filter_to_existing_resources(
     context: &Context,
     created: &Created,
 ) -> Result<Created, Error> {
     let scoped = match created.get(ResourceKind::Cluster) {
-        Some(cluster) => locate_cluster(context, &cluster.name).await?.0,
+        Some(cluster) => find_cluster_and_project(context, &cluster.name).await?.0,
         None => context_for_new_cluster(context).await?,
     };
     let mut exists = Created::default();
@@ -64,7 +67,7 @@ pub(crate) async fn find_existing_resources(
                     if machine.back {
                         back.insert(machine.system_id.clone());
                     } else {
-                        exists.put(watch.resource_for(machine));
+                        exists.put(watch.machine_resource(machine));
                     }
                 }
             }
@@ -91,12 +94,12 @@ async fn is_machine_released(
     system_id: &str,
 ) -> Result<bool, Error> {
     // A virtual machine is deleted, not released.
-    let Some(machine) = if_found(context.maas.machine(system_id).get().await)? else {
+    let Some(machine) = none_if_not_found(context.maas.machine(system_id).get().await)? else {
         return Ok(true);
     };
     let status = crate::inventory::to_engine_status(machine.status);
     let lost = resource.holder.as_ref().is_some_and(|holder| {
-        holder.conflicts_with(machine.owner.as_deref(), &machine.workload_annotations)
+        holder.has_owner_changed(machine.owner.as_deref(), &machine.workload_annotations)
     });
     Ok(lost || is_free(status) || is_being_released(status))
 }
@@ -105,14 +108,14 @@ pub(crate) async fn preview_deletion(
     context: &Context,
     name: &str,
 ) -> Result<DeletionPreview, Error> {
-    let (scoped, found) = match require_cluster(context, name).await {
+    let (scoped, found) = match find_cluster_or_fail(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             // An interrupted deletion may have left the cloud account behind.
-            let scoped = locate_context_or_default(context, name).await;
-            let account = find_managed_account(&scoped, name, None)
+            let scoped = project_context_or_default(context, name).await;
+            let account = find_managed_cloud_account(&scoped, name, None)
                 .await?
                 .ok_or(error)?;
-            let required = agreement_for_orphaned_account(&scoped, name, &account);
+            let required = saved_plan_for_orphaned_account(&scoped, name, &account);
             return Ok(DeletionPreview::new(required, Vec::new()));
         }
         found => found?,
@@ -120,16 +123,16 @@ pub(crate) async fn preview_deletion(
     let (stored, watch) = observe_before_deletion(&scoped, name, &found.uid).await?;
     let (stored, before) = (stored.as_ref(), watch.last);
     let account = stored.and_then(|stored| stored.account_uid.as_deref());
-    let account = find_managed_account(&scoped, name, account).await?;
+    let account = find_managed_cloud_account(&scoped, name, account).await?;
     let mode = DeletionMode::Delete;
-    let admission = admit_deletion(&scoped, name, &mode, Role::Other, stored, &before);
+    let admission = check_deletion_allowed(&scoped, name, &mode, Role::Other, stored, &before);
     let consequence = format!("{name} is not deleted");
     let maintenance = check_not_in_maintenance(&scoped, &before, &consequence).await;
     let has_no_guests = check_no_vms(&scoped, &before, &consequence).await;
     let outcomes = [admission, maintenance, has_no_guests];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let required = agreement_for_delete(&scoped, name, &found.uid, &before, account.as_ref());
+    let required = saved_plan_for_delete(&scoped, name, &found.uid, &before, account.as_ref());
     Ok(DeletionPreview::new(required, blockers))
 }
 
@@ -140,10 +143,10 @@ async fn observe_before_deletion<'a>(
     uid: &str,
 ) -> Result<(Option<StoredCluster>, ClusterWatch<'a>), Error> {
     let stored = fetch_cluster(context, uid).await;
-    let stored = tolerate(&[ErrorKind::StateConflict], stored)?;
+    let stored = ignore_error_kinds(&[ErrorKind::StateConflict], stored)?;
     let pools = stored.as_ref().map(StoredCluster::pool_names);
     let mut watch = ClusterWatch::new(context, name, uid, pools.unwrap_or_default());
-    watch.take_baseline().await?;
+    watch.poll_initial_status().await?;
     Ok((stored, watch))
 }
 
@@ -164,8 +167,8 @@ async fn run_deletion(
     mode: DeletionMode,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    report.step(format!("looking at {name}"));
-    let error = match require_cluster(context, name).await {
+    report.report_step(format!("looking at {name}"));
+    let error = match find_cluster_or_fail(context, name).await {
         Ok((scoped, found)) => {
             let removing = delete_existing_cluster(&scoped, name, found, mode, report);
             return Box::pin(removing).await;
@@ -174,12 +177,12 @@ async fn run_deletion(
         Err(error) => return Err(error),
     };
     // An interrupted deletion may have left the cloud account behind.
-    let scoped = locate_context_or_default(context, name).await;
-    let account = find_managed_account(&scoped, name, None)
+    let scoped = project_context_or_default(context, name).await;
+    let account = find_managed_cloud_account(&scoped, name, None)
         .await?
         .ok_or(error)?;
-    let required = agreement_for_orphaned_account(&scoped, name, &account);
-    let permit = scoped.limits.permit_leftovers(&required)?;
+    let required = saved_plan_for_orphaned_account(&scoped, name, &account);
+    let permit = scoped.limits.authorize_leftover_cleanup(&required)?;
     let leftovers = delete_account_if_unused(&scoped, &account, permit, report).await?;
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -207,7 +210,7 @@ async fn delete_existing_cluster(
         DeletionMode::Force { .. } => fetch_user_role(context).await?,
         DeletionMode::Delete | DeletionMode::Abort => Role::Other,
     };
-    admit_deletion(context, name, &mode, role, stored.as_ref(), &before)?;
+    check_deletion_allowed(context, name, &mode, role, stored.as_ref(), &before)?;
     // A forced deletion releases no machines.
     if !is_forced {
         let consequence = format!("{name} is not deleted");
@@ -216,16 +219,20 @@ async fn delete_existing_cluster(
     }
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
-    AllocationTracker::default().record(&before, |machine| watch.resource_for(machine), report);
+    AllocationTracker::default().track_allocations(
+        &before,
+        |machine| watch.machine_resource(machine),
+        report,
+    );
     let account_uid = stored
         .as_ref()
         .and_then(|stored| stored.account_uid.as_deref());
-    let account = find_managed_account(context, name, account_uid).await?;
+    let account = find_managed_cloud_account(context, name, account_uid).await?;
     if let Some(account) = &account {
         report.update_created(|created| created.put(account.clone()));
     }
-    let required = agreement_for_delete(context, name, &found.uid, &before, account.as_ref());
-    let permit = permit_deletion(context, &required)?;
+    let required = saved_plan_for_delete(context, name, &found.uid, &before, account.as_ref());
+    let permit = authorize_deletion(context, &required)?;
     let message = match &mode {
         DeletionMode::Delete => format!("deleting {name}"),
         DeletionMode::Abort => format!("aborting {name}"),
@@ -248,15 +255,15 @@ async fn delete_existing_cluster(
     };
     let deletion = DeletionReconciler::new(&mut cluster, is_forced);
     let look = deletion.run(&context.clock, &context.watch, report).await?;
-    report.record_removed(&Resource::cluster(name, Some(found.uid.clone())));
+    report.mark_resource_removed(&Resource::cluster(name, Some(found.uid.clone())));
     let mut leftovers = Vec::new();
     if let Some(account) = &account {
         leftovers.extend(delete_account_if_unused(context, account, permit, report).await?);
     }
-    report.step("looking for anything that is left over");
+    report.report_step("looking for anything that is left over");
     leftovers.extend(find_leftover_cluster(context, name).await?);
-    leftovers.extend(leftover_machines(&look, |machine| {
-        watch.resource_for(machine)
+    leftovers.extend(find_unreleased_machines(&look, |machine| {
+        watch.machine_resource(machine)
     }));
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
@@ -277,7 +284,7 @@ async fn check_no_vms(context: &Context, look: &Look, consequence: &str) -> Resu
     }
     let machines = look.unreleased_machines();
     let hosts = machines.map(|machine| &*machine.system_id).collect();
-    check_no_guests(&context.maas, &hosts, consequence).await
+    check_no_guest_vms(&context.maas, &hosts, consequence).await
 }
 
 /// Returns the role of the API key's user, for the engine's admission rules.
@@ -298,7 +305,7 @@ async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
 }
 
 /// Applies the engine's admission rules, so that a rejected request is never sent.
-fn admit_deletion(
+fn check_deletion_allowed(
     context: &Context,
     name: &str,
     mode: &DeletionMode,
@@ -310,7 +317,7 @@ fn admit_deletion(
         Some(stored) => stored.to_cluster_spec(),
         None => lifecycle_core::ClusterSpec::new(name).managed_by_palette(),
     };
-    let world = context.engine_world(EngineInput {
+    let world = context.build_engine_world(EngineInput {
         spec: Some(&spec),
         look: Some(look),
         ..EngineInput::default()
@@ -327,7 +334,9 @@ fn admit_deletion(
         let message = format!("{name} is deleted: there is nothing to force");
         return Err(Error::refused(Code::Deleted.as_str(), message));
     }
-    admit(&request, &world).map_err(refusal_to_error).map(drop)
+    admit(&request, &world)
+        .map_err(rejection_to_error)
+        .map(drop)
 }
 
 /// Waits for a deletion that was already requested, until MAAS has released the machines.
@@ -344,7 +353,7 @@ pub(crate) async fn wait_for_deletion(
         is_forced: false,
         permit: None,
     };
-    let deletion = DeletionReconciler::new(&mut cluster, false).already_requested();
+    let deletion = DeletionReconciler::new(&mut cluster, false).skip_delete_request();
     deletion.run(&context.clock, &context.watch, report).await
 }
 
@@ -365,7 +374,7 @@ async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
 }
 
 /// Finds the driver-created cloud account with `uid` or, without a UID, the account that was created for `cluster`.
-async fn find_managed_account(
+async fn find_managed_cloud_account(
     context: &Context,
     cluster: &str,
     uid: Option<&str>,
@@ -396,17 +405,17 @@ async fn delete_account_if_unused(
     let uid = account.uid.as_deref().unwrap_or_default();
     let handle = context.palette.cloud_account(uid);
     match permit.delete_account(&handle).await {
-        Ok(()) => report.record_removed(account),
+        Ok(()) => report.mark_resource_removed(account),
         // Another process is deleting the same cluster.
-        Err(error) if is_palette_not_found(&error) => report.discard_pending(account),
+        Err(error) if is_palette_not_found(&error) => report.drop_pending_resource(account),
         Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
-            report.discard_pending(account);
-            report.step(format!(
+            report.drop_pending_resource(account);
+            report.report_step(format!(
                 "{account} stays: another cluster uses it, and takes it along when it is deleted"
             ));
         }
         Err(error) => {
-            report.poll_failed(&error);
+            report.report_poll_failure(&error);
             return Ok(Some(Leftover {
                 resource: account.clone(),
                 detail: error.message().to_owned(),
@@ -441,7 +450,7 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
         let Some(permit) = self.permit else {
             return Ok(());
         };
-        let cluster = self.watch.cluster();
+        let cluster = self.watch.cluster_handle();
         let sent = match self.is_forced {
             true => permit.force_delete_cluster(&cluster).await,
             false => permit.delete_cluster(&cluster).await,

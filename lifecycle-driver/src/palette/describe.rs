@@ -9,25 +9,25 @@ use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePoo
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::cluster::{ClusterDetails, ClusterState, StoredCluster, fetch_cluster};
 use super::context::Context;
 use super::diff::DiffSources;
 use super::inventory::{ProfileLookup, find_profile, list_gateways};
-use super::project::require_cluster;
-use super::sections::node_pool_spec::skeleton_pool;
+use super::project::find_cluster_or_fail;
+use super::sections::cluster_settings::current_cidrs;
+use super::sections::node_pool_spec::minimal_pool_document;
 use super::sections::packs::{override_values, published_packs};
-use super::sections::schedules::describe_schedules;
-use super::sections::settings::current_cidrs;
-use super::sections::{describe_current_cluster, fetch_cluster_details};
-use super::watch::poll_once;
+use super::sections::schedules::export_schedules;
+use super::sections::{export_current_cluster, fetch_cluster_details};
+use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, fetch_cluster};
+use super::watch::poll_status_once;
 use crate::document::cluster_of;
 use crate::{Look, Problem};
 
-pub(crate) async fn describe_cluster(
+pub(crate) async fn export_document(
     context: &Context,
     name: &str,
 ) -> Result<ClusterDocument, Error> {
-    let (scoped, found) = require_cluster(context, name).await?;
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let uid = found.uid;
     let (stored, details, gateways) = tokio::try_join!(
         fetch_cluster(&scoped, &uid),
@@ -37,7 +37,7 @@ pub(crate) async fn describe_cluster(
     if let Some(problem) = details.unreadable.first() {
         return Err(unreadable_field_error(problem));
     }
-    let look = poll_once(&scoped, name, &stored).await?;
+    let look = poll_status_once(&scoped, name, &stored).await?;
     let attached = stored.infra_profile();
     let sources = DiffSources {
         stored: &stored,
@@ -47,24 +47,26 @@ pub(crate) async fn describe_cluster(
         locations: &[],
         look: &look,
     };
-    let mut document = describe_current_cluster(&sources, &skeleton_document(&stored, attached)?);
+    let mut document =
+        export_current_cluster(&sources, &minimal_cluster_document(&stored, attached)?);
     document.description = document.description.filter(|text| !text.is_empty());
     document.network = current_cidrs(&sources);
     if let Some(attached) = attached {
-        document.cluster_profile = Some(describe_profile(&scoped, attached, &details).await?);
+        document.cluster_profile =
+            Some(export_profile_document(&scoped, attached, &details).await?);
     }
     let mut fields = serde_json::to_value(&document).unwrap_or_default();
-    fields["features"] = remove_empty_values(describe_schedules(&sources));
+    fields["features"] = remove_empty_values(export_schedules(&sources));
     Ok(cluster_of(&fields, &Positions::default())?)
 }
 
-pub(crate) async fn describe_for_cluster_api(
+pub(crate) async fn export_cluster_api_document(
     context: &Context,
     name: &str,
 ) -> Result<ClusterDocument, Error> {
-    let mut document = Box::pin(describe_cluster(context, name)).await?;
+    let mut document = Box::pin(export_document(context, name)).await?;
     document.managed_by = ManagedBy::ClusterApi;
-    let (scoped, found) = require_cluster(context, name).await?;
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
     document.kubernetes_version = stored.kubernetes_version();
     let look = Box::pin(fetch_status(context, name)).await?;
@@ -79,13 +81,13 @@ pub(crate) async fn describe_for_cluster_api(
 }
 
 pub(crate) async fn fetch_status(context: &Context, name: &str) -> Result<Look, Error> {
-    let (scoped, found) = require_cluster(context, name).await?;
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
-    poll_once(&scoped, name, &stored).await
+    poll_status_once(&scoped, name, &stored).await
 }
 
 pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Kubeconfig, Error> {
-    let (scoped, found) = require_cluster(context, name).await?;
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let kubeconfig = scoped.palette.cluster(&found.uid).admin_kubeconfig().await;
     kubeconfig.map_err(|error| match error.kind() {
         ErrorKind::NotFound if found.state() != ClusterState::Running => {
@@ -98,7 +100,7 @@ pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Ku
 }
 
 /// Describes the attached profile and its overrides. Uses the UID if the name and version resolve to another profile.
-async fn describe_profile(
+async fn export_profile_document(
     context: &Context,
     attached: &ClusterProfileTemplate,
     details: &ClusterDetails,
@@ -119,7 +121,7 @@ async fn describe_profile(
             context.palette.cluster_profile(&attached.uid).get().await?
         }
     };
-    desired.packs = pack_overrides(attached, &own);
+    desired.packs = find_pack_overrides(attached, &own);
     let set = details.variables.iter();
     desired.variables = set
         .filter(|variable| !variable.is_secret && variable.value != variable.default)
@@ -128,7 +130,7 @@ async fn describe_profile(
     Ok(desired)
 }
 
-fn pack_overrides(
+fn find_pack_overrides(
     attached: &ClusterProfileTemplate,
     profile: &ClusterProfile,
 ) -> Vec<PackOverride> {
@@ -143,14 +145,14 @@ fn pack_overrides(
     overrides.collect()
 }
 
-/// Builds a minimal valid document for [`describe_current_cluster`] to complete.
-fn skeleton_document(
+/// Builds a minimal valid document for [`export_current_cluster`] to complete.
+fn minimal_cluster_document(
     stored: &StoredCluster,
     attached: Option<&ClusterProfileTemplate>,
 ) -> Result<ClusterDocument, Error> {
     let (control_plane, workers): (Vec<&NodePool>, Vec<&NodePool>) =
         stored.pools.iter().partition(|pool| pool.is_control_plane);
-    let pool = |pool: &&NodePool| skeleton_pool(pool);
+    let pool = |pool: &&NodePool| minimal_pool_document(pool);
     let fields = json!({
         "schema_version": 1, "name": stored.name, "domain": stored.config.domain,
         "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),

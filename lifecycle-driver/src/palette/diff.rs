@@ -9,14 +9,14 @@ use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
 use palette_client::{ClusterHandle, ClusterProfile, Gateway, Pack, PackLayer};
 use sdk_transport::{Message, Suggestion};
 
-use super::cluster::{ClusterDetails, ClusterState, StoredCluster, warning};
 use super::context::Context;
-use super::gateway::is_gateway;
+use super::gateway::is_gateway_cluster;
 use super::inventory::BackupLocation;
 use super::sections::node_pool_spec::NodePoolSpec;
+use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, warning};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
-use crate::plan::limits::{Permit, PoolSize};
+use crate::plan::safety_limits::{Permit, PoolSize};
 use crate::reconcile::Reporter;
 use crate::status::{Look, count};
 use crate::{Change, Edit, Problem};
@@ -52,7 +52,7 @@ impl ClusterDiff {
     }
 
     /// Returns the maintenance warning as an error for `apply`, unless Palette has already started the replacement.
-    pub(crate) fn maintenance_blocker(&self) -> Option<Problem> {
+    pub(crate) fn machine_in_maintenance_error(&self) -> Option<Problem> {
         let problem = self
             .maintenance_warning
             .clone()
@@ -69,7 +69,7 @@ impl ClusterDiff {
             name: pool.name.clone(),
             current: pool.size,
             desired: self.target.pool(&pool.name).map_or(0, |it| it.size),
-            is_replaced: self.changes.replaces_pool(&pool.name),
+            is_replaced: self.changes.may_replace_pool(&pool.name),
         });
         pools.collect()
     }
@@ -77,28 +77,28 @@ impl ClusterDiff {
     pub(crate) fn replaced_nodes(&self) -> Vec<String> {
         let nodes = self.look.nodes.iter();
         nodes
-            .filter(|node| self.changes.replaces_pool(&node.pool) && !node.name.is_empty())
+            .filter(|node| self.changes.may_replace_pool(&node.pool) && !node.name.is_empty())
             .map(|node| node.name.clone())
             .collect()
     }
 
-    pub(crate) fn replacement_targets(&self) -> ReplacementTargets {
+    pub(crate) fn replacement_to_approve(&self) -> ReplacementTargets {
         let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
         // A cluster that is still being created will have nodes by the time it can be updated.
         let is_being_created = self.is_being_created();
         ReplacementTargets::new(&self.target, profile, |pool| {
             let mut nodes = self.look.pool(pool);
             let has_nodes = is_being_created || nodes.any(|node| !node.name.is_empty());
-            self.changes.replaces_pool(pool) && has_nodes
+            self.changes.may_replace_pool(pool) && has_nodes
         })
     }
 
     /// Returns whether an earlier, unfinished operation had approval for these replacements.
     pub(crate) fn resumes_approved_repave(&self) -> bool {
-        self.is_approved(&self.replacement_targets())
+        self.is_replacement_approved(&self.replacement_to_approve())
     }
 
-    pub(crate) fn is_approved(&self, replacement: &ReplacementTargets) -> bool {
+    pub(crate) fn is_replacement_approved(&self, replacement: &ReplacementTargets) -> bool {
         replacement.is_approved_by(self.stored.approved.as_deref())
     }
 }
@@ -172,7 +172,7 @@ impl ChangeSet {
         });
     }
 
-    pub(crate) fn refuse(&mut self, path: &str, message: &str) {
+    pub(crate) fn reject_change(&mut self, path: &str, message: &str) {
         let by_hand = match Edit::of(path).or_else(|| Edit::of(&format!("{path}/0/name"))) {
             Some(Edit::Refused(by_hand)) => by_hand,
             _ => "change it in Palette",
@@ -183,7 +183,7 @@ impl ChangeSet {
         self.problems.push(problem.hint(hint));
     }
 
-    pub(crate) fn warn(&mut self, path: &str, message: String, hint: impl Into<Message>) {
+    pub(crate) fn add_warning(&mut self, path: &str, message: String, hint: impl Into<Message>) {
         self.problems
             .push(warning(Code::Unsupported, path, message, hint));
     }
@@ -193,7 +193,7 @@ impl ChangeSet {
     }
 
     /// Returns whether only profile changes replace nodes. Palette asks for approval of no other change.
-    pub(crate) fn is_profile_change_only(&self) -> bool {
+    pub(crate) fn only_profile_replaces_nodes(&self) -> bool {
         let mut replacing = self
             .steps
             .iter()
@@ -216,7 +216,7 @@ impl ChangeSet {
         removed.collect()
     }
 
-    pub(crate) fn currently_skips_updates(&self, pool: &str) -> bool {
+    pub(crate) fn pool_currently_skips_updates(&self, pool: &str) -> bool {
         self.skipping_before.contains(pool)
     }
 
@@ -225,20 +225,20 @@ impl ChangeSet {
         let is_new = |step: &ChangeStep| matches!(&step.change, Change::NewPool { pool: new, .. } if new == pool);
         let is_update = |step: &ChangeStep| step.replaces == ReplacedNodes::Updated;
         !self.steps.iter().any(is_new)
-            && (self.currently_skips_updates(pool)
+            && (self.pool_currently_skips_updates(pool)
                 || self.pending_repave == PendingRepave::AwaitsApproval(ReplacedNodes::Updated)
                 || self.steps.iter().any(is_update))
     }
 
-    pub(crate) fn replaces_pool(&self, pool: &str) -> bool {
-        self.replaces_pool_by(pool, |_| true)
+    pub(crate) fn may_replace_pool(&self, pool: &str) -> bool {
+        self.has_step_replacing_pool(pool, |_| true)
     }
 
     pub(crate) fn certainly_replaces_pool(&self, pool: &str) -> bool {
-        self.replaces_pool_by(pool, |step| step.is_certain)
+        self.has_step_replacing_pool(pool, |step| step.is_certain)
     }
 
-    fn replaces_pool_by(&self, pool: &str, counts: impl Fn(&ChangeStep) -> bool) -> bool {
+    fn has_step_replacing_pool(&self, pool: &str, counts: impl Fn(&ChangeStep) -> bool) -> bool {
         let holds = |replaces: &ReplacedNodes, skipping: &BTreeSet<String>| match replaces {
             ReplacedNodes::Nothing => false,
             ReplacedNodes::Pool(name) => name == pool,
@@ -324,7 +324,7 @@ impl UpdateSender<'_> {
     pub(crate) async fn announce(&self, message: &str) {
         self.report.announce(message).await;
         let name = &self.document.name;
-        let call = match is_gateway(self.document) {
+        let call = match is_gateway_cluster(self.document) {
             true => Suggestion::InstallGateway,
             false => Suggestion::Update,
         };
@@ -335,7 +335,7 @@ impl UpdateSender<'_> {
 }
 
 /// Returns the nodes that a new pack version replaces. Only the layers below the network are part of the node image.
-pub(crate) fn nodes_replaced_by_pack(pack: &Pack) -> ReplacedNodes {
+pub(crate) fn nodes_replaced_by_pack_version(pack: &Pack) -> ReplacedNodes {
     match pack.layer {
         Some(PackLayer::Kernel | PackLayer::Os | PackLayer::Kubernetes) => ReplacedNodes::Updated,
         _ => ReplacedNodes::Nothing,
@@ -347,7 +347,7 @@ pub(crate) fn nodes_replaced_by_values(pack: &Pack, before: &str, after: &str) -
     if is_kubernetes && worker_pack_values(before) == worker_pack_values(after) {
         return ReplacedNodes::ControlPlane;
     }
-    nodes_replaced_by_pack(pack)
+    nodes_replaced_by_pack_version(pack)
 }
 
 pub(crate) fn is_within_path(path: &str, place: &str) -> bool {
@@ -360,7 +360,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn api_server_values_replace_only_control_plane_nodes() {
+    fn changing_api_server_pack_values_replaces_only_control_plane_nodes() {
         let pack = |layer| {
             let mut pack = Pack::default();
             pack.layer = Some(layer);

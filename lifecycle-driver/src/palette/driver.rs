@@ -16,9 +16,11 @@ use serde_json::Value;
 
 use super::Driver;
 use super::context::Context;
-use super::create::{CreatedCluster, start_create, start_submit};
-use super::delete::{DeletionMode, find_existing_resources, preview_deletion, start_deletion};
-use super::describe::{describe_cluster, describe_for_cluster_api, fetch_kubeconfig, fetch_status};
+use super::create::{CreatedCluster, start_create, start_create_without_waiting};
+use super::delete::{DeletionMode, filter_to_existing_resources, preview_deletion, start_deletion};
+use super::describe::{
+    export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
+};
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway, preview_gateway};
@@ -26,17 +28,17 @@ use super::gateway::require_gateway_context;
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
-use super::plan::{UpdatePreview, observe_world};
+use super::plan::{UpdatePreview, observe_engine_input};
 use super::preflight::preflight_cluster;
 use super::preview::{check_document, preview_apply};
 use super::project::describe_cluster_project;
 use super::repave::UpdateOptions;
 use super::update::{
-    UpdatedCluster, preview_cluster_update, profile_update_options, start_apply, start_update,
+    UpdatedCluster, build_profile_update_request, preview_cluster_update, start_apply, start_update,
 };
 use super::watch::{start_follow, start_follow_gateway};
 use crate::any::AnyDriver;
-use crate::ffi::start_without_hooks;
+use crate::ffi::start_operation_without_hooks;
 use crate::plan::render;
 use crate::pools::ServiceTargets;
 use crate::preflight::Preflight;
@@ -223,7 +225,7 @@ impl Driver {
     /// # Errors
     /// The errors of [`Driver::create`].
     pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
-        start_submit(&self.context, document, positions)
+        start_create_without_waiting(&self.context, document, positions)
     }
 
     /// Returns the changes and the plan for [`Driver::update`], without changing anything.
@@ -267,7 +269,7 @@ impl Driver {
         from: &ClusterDocument,
         to: &ClusterDocument,
     ) -> Result<ProfilesOptions, Error> {
-        profile_update_options(&self.context, from, to).await
+        build_profile_update_request(&self.context, from, to).await
     }
 
     /// Returns the plan for [`Driver::delete`], including [`DeletionPreview::blockers`], without changing anything.
@@ -323,7 +325,7 @@ impl Driver {
     /// # Errors
     /// Any error from the MAAS or Palette client.
     pub fn read_back<'a>(&'a self, created: &'a Created) -> BoxFuture<'a, Result<Created, Error>> {
-        Box::pin(find_existing_resources(&self.context, created))
+        Box::pin(filter_to_existing_resources(&self.context, created))
     }
 
     /// Returns the current state, nodes and machines of a cluster.
@@ -349,7 +351,7 @@ impl Driver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
-        Box::pin(describe_cluster(&self.context, name))
+        Box::pin(export_document(&self.context, name))
     }
 
     /// Exports a Palette cluster as a Cluster API document, with the image and Kubernetes version of its profile.
@@ -358,11 +360,11 @@ impl Driver {
     ///
     /// # Errors
     /// The errors of [`Driver::describe`].
-    pub fn describe_for_cluster_api<'a>(
+    pub fn export_cluster_api_document<'a>(
         &'a self,
         name: &'a str,
     ) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
-        Box::pin(describe_for_cluster_api(&self.context, name))
+        Box::pin(export_cluster_api_document(&self.context, name))
     }
 
     /// Returns the admin kubeconfig of a cluster. The value prints as `***`.
@@ -390,7 +392,7 @@ impl Driver {
     /// # Errors
     /// Any error from the MAAS or Palette client.
     pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
-        observe_world(&self.context, document).await
+        observe_engine_input(&self.context, document).await
     }
 
     /// Rewrites a plan for display: each action becomes a sentence with hostnames, and internal actions are omitted.
@@ -558,7 +560,7 @@ impl Driver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments.
     pub fn start(&self, name: &str, given: Value) -> Result<Operation<String>, Error> {
         let driver = AnyDriver::Clusters(Box::new(self.clone()));
-        start_without_hooks(&driver, name, given)
+        start_operation_without_hooks(&driver, name, given)
     }
 
     /// Runs the query called `name` with JSON arguments. [`AnyDriver::ask`] lists the queries.

@@ -11,8 +11,8 @@ use palette_client::{
 };
 use sdk_transport::Error;
 
-use super::cluster::{ClusterMatch, find_cluster, string_or_empty};
-use crate::problem::{Problem, if_found, suggest_name};
+use super::stored_cluster::{ClusterMatch, find_cluster, string_or_empty};
+use crate::problem::{Problem, none_if_not_found, suggest_name};
 
 /// The Palette resources for one document. Each has its own result, so one failure does not hide the others.
 #[derive(Debug)]
@@ -73,17 +73,17 @@ impl PaletteInventory {
         })
     }
 
-    pub(crate) fn gateway(&self, name: &str) -> Option<&Gateway> {
+    pub(crate) fn find_gateway(&self, name: &str) -> Option<&Gateway> {
         let mut gateways = self.gateways.iter().flatten();
         gateways.find(|gateway| gateway.metadata.name == name)
     }
 
-    pub(crate) fn location(&self, name: &str) -> Option<&BackupLocation> {
+    pub(crate) fn find_backup_location(&self, name: &str) -> Option<&BackupLocation> {
         let mut locations = self.locations.iter().flatten();
         locations.find(|location| location.name == name)
     }
 
-    pub(crate) fn account(&self, name: &str) -> Option<&CloudAccount> {
+    pub(crate) fn find_cloud_account(&self, name: &str) -> Option<&CloudAccount> {
         let mut accounts = self.accounts.iter().flatten();
         accounts.find(|account| account.metadata.name == name)
     }
@@ -140,7 +140,7 @@ pub(crate) async fn find_profile(
     };
     let got = |profile| ProfileLookup::Profile(Box::new(profile));
     if let Some(uid) = &desired.uid {
-        let found = if_found(palette.cluster_profile(uid).get().await)?;
+        let found = none_if_not_found(palette.cluster_profile(uid).get().await)?;
         return Ok(found.map_or(ProfileLookup::UnknownName(Vec::new()), got));
     }
     let name = desired.name.as_deref().unwrap_or_default();
@@ -216,7 +216,7 @@ pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &Profile
     Problem::new(Code::NotFound, path, message).hint(suggest_name(&wrong, known))
 }
 
-pub(crate) fn missing_location_problem(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
+pub(crate) fn missing_backup_location(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
     let message = format!("there is no backup location named {}", policy.location);
     let known = known.iter().map(|location| location.name.as_str());
     Problem::new(Code::NotFound, "/features/backup_policy/location", message)

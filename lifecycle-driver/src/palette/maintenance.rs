@@ -11,18 +11,18 @@ use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
 use sdk_transport::Error;
 use serde_json::Value;
 
-use super::cluster::{ClusterState, StoredCluster, fetch_cluster, is_deletion_started};
 use super::context::Context;
 use super::describe::fetch_kubeconfig;
 use super::diff::ChangeSet;
-use super::project::require_cluster;
+use super::project::find_cluster_or_fail;
 use super::sections::node_pools::may_be_removed_by_scale_down;
-use super::watch::poll_once;
+use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster, is_deletion_started};
+use super::watch::poll_status_once;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::document::read_tree;
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{list_ids_in_maintenance, reject_machines_in_maintenance};
-use crate::preflight::maas::pool_paths;
+use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
+use crate::preflight::maas::pools_with_paths;
 use crate::{Look, MachineSeen, Problem};
 
 pub(crate) async fn check_not_in_maintenance(
@@ -34,7 +34,7 @@ pub(crate) async fn check_not_in_maintenance(
     if is_deletion_started(look) {
         return Ok(());
     }
-    let in_maintenance = list_ids_in_maintenance(&context.maas, &context.policy).await?;
+    let in_maintenance = system_ids_in_maintenance(&context.maas, &context.policy).await?;
     let affected = look
         .unreleased_machines()
         .filter(|it| in_maintenance.contains(&it.system_id));
@@ -45,7 +45,7 @@ pub(crate) async fn check_not_in_maintenance(
 }
 
 /// Warns about free machines in maintenance that Palette may allocate to the document's pools.
-pub(crate) fn maintenance_allocation_warnings(
+pub(crate) fn warn_if_maintenance_machines_allocatable(
     context: &Context,
     document: &ClusterDocument,
     machines: &[Machine],
@@ -55,7 +55,7 @@ pub(crate) fn maintenance_allocation_warnings(
     let in_maintenance = machines.iter().filter(is_free);
     let in_maintenance: Vec<&Machine> = in_maintenance.filter(|it| it.tags.contains(tag)).collect();
     let plan = document.plan();
-    let pools = pool_paths(&plan).into_iter().filter_map(|(path, pool)| {
+    let pools = pools_with_paths(&plan).into_iter().filter_map(|(path, pool)| {
         // Palette passes neither disk size nor architecture to MAAS.
         let mut constraints = pool.clone();
         (constraints.min_disk_gb, constraints.arch) = (0, None);
@@ -96,7 +96,7 @@ impl<'l> OutgoingMachines<'l> {
                 may_be_removed_by_scale_down(desired, current.size, &machine.hostname)
             });
             let leaves = may_be_surplus || removed.contains(pool);
-            (leaves || changes.replaces_pool(pool)).then_some((machine, leaves))
+            (leaves || changes.may_replace_pool(pool)).then_some((machine, leaves))
         });
         Self(outgoing.collect())
     }
@@ -120,12 +120,12 @@ impl<'l> OutgoingMachines<'l> {
             .0
             .iter()
             .filter(|(_, leaves)| *leaves || !document.vm_hosts);
-        guests.check_change(leaving.map(id), self.0.iter().map(id))
+        guests.check_host_removal(leaving.map(id), self.0.iter().map(id))
     }
 }
 
 /// Describes when Palette's health check replaces an unreachable node. A pool can override the cluster's settings.
-fn remediation_warning<'a>(
+fn auto_remediation_warning<'a>(
     pools: impl Iterator<Item = &'a NodePool>,
     health: &MachineHealthConfig,
 ) -> String {
@@ -151,13 +151,13 @@ fn remediation_warning<'a>(
     format!(
         "Palette replaces a server whose node is not ready for {}, one after the other up to {} of the nodes: for servers that take longer to start, first set \
          a longer time in `health_check_configuration` of the node pool",
-        format_per_pool(&times),
-        format_per_pool(&counts)
+        format_value_per_pool(&times),
+        format_value_per_pool(&counts)
     )
 }
 
 /// Returns the value that all pools share, or else each pool's value.
-fn format_per_pool(values: &[(&str, String)]) -> String {
+fn format_value_per_pool(values: &[(&str, String)]) -> String {
     let (_, first) = values.first().cloned().unwrap_or_default();
     if values.iter().all(|(_, value)| *value == first) {
         return first;
@@ -175,9 +175,9 @@ impl ClusterManager for Context {
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let (context, found) = require_cluster(self, cluster).await?;
+        let (context, found) = find_cluster_or_fail(self, cluster).await?;
         let stored = fetch_cluster(&context, &found.uid).await?;
-        let look = poll_once(&context, cluster, &stored).await?;
+        let look = poll_status_once(&context, cluster, &stored).await?;
         let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
         let pools = workers.clone();
         let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S));
@@ -189,7 +189,8 @@ impl ClusterManager for Context {
             ..ManagedWorkers::default()
         };
         let health = stored.settings.machine_health.as_ref();
-        managed.remediation_warning = health.map(|health| remediation_warning(workers, health));
+        managed.remediation_warning =
+            health.map(|health| auto_remediation_warning(workers, health));
         let state = look.state.unwrap_or_default();
         if ClusterState::parse(&state) != ClusterState::Running {
             managed.busy_reason = Some(format!("the cluster is {state}"));

@@ -3,7 +3,6 @@
 //! `driver` delegates to the operations (`create`, `update`, `delete`, `preview`, `describe` and `gateway`). An update
 //! is planned in `plan`, compared and sent in `sections`, and run by `reconciler`, which polls through `watch`.
 
-mod cluster;
 mod context;
 mod create;
 mod delete;
@@ -11,7 +10,7 @@ mod describe;
 mod diff;
 mod driver;
 pub mod gateway;
-mod guard;
+mod guarded_requests;
 mod inventory;
 mod maintenance;
 mod plan;
@@ -21,6 +20,7 @@ mod project;
 mod reconciler;
 mod repave;
 mod sections;
+mod stored_cluster;
 mod update;
 mod watch;
 

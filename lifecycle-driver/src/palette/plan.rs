@@ -9,28 +9,28 @@ use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, a
 use palette_client::{ClusterProfile, Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message, write_line};
 
-use super::cluster::{ClusterDetails, StoredCluster, fetch_cluster};
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources};
-use super::gateway::{is_gateway, to_gateway_path};
+use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
 use super::inventory::{
     BackupLocation, PaletteInventory, ProfileLookup, find_profile, list_backup_locations,
     list_gateways, missing_profile_problem,
 };
-use super::maintenance::{OutgoingMachines, maintenance_allocation_warnings};
-use super::project::locate_cluster;
+use super::maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
+use super::project::find_cluster_and_project;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::with_autoscaled_sizes;
 use super::sections::packs::with_cidr_overrides;
 use super::sections::{
-    account_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
+    adjust_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
 };
-use super::watch::poll_once;
+use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_cluster};
+use super::watch::poll_status_once;
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{MaasInventory, list_ids_in_maintenance};
+use crate::inventory::{MaasInventory, system_ids_in_maintenance};
 use crate::plan::plan_update;
 use crate::preflight::maas::ignored_constraint_warnings;
-use crate::problem::{plan_blockers, problems_to_error, refusal_to_error};
+use crate::problem::{plan_blocking_problems, problems_to_error, rejection_to_error};
 use crate::status::engine_input::{EngineInput, current_spec};
 use crate::{Change, DocumentRef, Look, Problem};
 
@@ -39,14 +39,14 @@ const MAX_PLANNING_ATTEMPTS: u32 = 3;
 
 pub(crate) struct UpdatePlan {
     pub(crate) diff: ClusterDiff,
-    /// The stages that run before `diff`, in order. See [`intermediate_documents`].
+    /// The stages that run before `diff`, in order. See [`update_stage_documents`].
     pub(crate) stages: Vec<ClusterDiff>,
     pub(crate) outcome: Result<UpdatePreview, Error>,
 }
 
 impl UpdatePlan {
     /// Returns the diff of a stage. The last stage is the document itself.
-    pub(crate) fn into_stage(self, stage: usize) -> ClusterDiff {
+    pub(crate) fn into_stage_diff(self, stage: usize) -> ClusterDiff {
         let mut stages = self.stages.into_iter();
         stages.nth(stage).unwrap_or(self.diff)
     }
@@ -73,7 +73,7 @@ pub(crate) async fn build_update_plan(
             attempts += 1;
             continue;
         }
-        let stages = intermediate_documents(document, &diff.changes).into_iter();
+        let stages = update_stage_documents(document, &diff.changes).into_iter();
         let stages = for_stages.map_or_else(Vec::new, |observed| {
             let stages = stages.map(|stage| diff_cluster(context, observed.clone(), &stage));
             stages.collect()
@@ -88,10 +88,10 @@ pub(crate) async fn build_update_plan(
 
 fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
     let located = |mut problem: Problem| {
-        if is_gateway(source.document) {
-            to_gateway_path(&mut problem);
+        if is_gateway_cluster(source.document) {
+            map_problem_path_to_gateway(&mut problem);
         }
-        source.locate(problem)
+        source.add_source_position(problem)
     };
     let problems = diff.changes.problems.iter().cloned();
     let (errors, mut warnings): (Vec<_>, Vec<_>) =
@@ -108,7 +108,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
         );
     }
     let request = Request::update(diff.target.clone());
-    let admission = admit(&request, &diff.world).map_err(refusal_to_error)?;
+    let admission = admit(&request, &diff.world).map_err(rejection_to_error)?;
     warnings.extend(admission.warnings.into_iter().map(|mut finding| {
         finding.path = document_path(&finding.path);
         located(finding.into())
@@ -122,7 +122,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
 }
 
 pub(crate) fn reject_blocked_plan(plan: &Plan) -> Result<(), Error> {
-    let blockers = plan_blockers(plan);
+    let blockers = plan_blocking_problems(plan);
     if blockers.is_empty() {
         return Ok(());
     }
@@ -151,12 +151,12 @@ pub(crate) struct ObservedCluster {
     guests: Guests,
 }
 
-pub(crate) async fn require_profile(
+pub(crate) async fn fetch_required_profile(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<ClusterProfile>, Error> {
     let observed = find_profile(&context.palette, document.cluster_profile.as_ref()).await?;
-    match split_profile_lookup(observed, document) {
+    match into_profile_or_problem(observed, document) {
         (profile, None) => Ok(profile),
         (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
     }
@@ -174,9 +174,9 @@ async fn observe_cluster(
         MaasInventory::fetch(&context.maas, document),
         list_gateways(&context.palette),
         list_backup_locations(&context.palette, document),
-        list_ids_in_maintenance(&context.maas, &context.policy),
+        system_ids_in_maintenance(&context.maas, &context.policy),
     )?;
-    let look = poll_once(context, &document.name, &stored).await?;
+    let look = poll_status_once(context, &document.name, &stored).await?;
     let repave_reasons = match look.repave_pending {
         true => context.palette.cluster(uid).repave().await?.spec.reasons,
         false => Vec::new(),
@@ -184,7 +184,7 @@ async fn observe_cluster(
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
-    let (profile, missing) = split_profile_lookup(profile, document);
+    let (profile, missing) = into_profile_or_problem(profile, document);
     Ok(ObservedCluster {
         stored,
         details,
@@ -225,7 +225,7 @@ fn diff_cluster(
     if look.repave_pending {
         let desired = scaled.cluster_profile.as_ref();
         let reasons = &observed.repave_reasons;
-        account_for_pending_repave(&mut changes, reasons, desired, profile.as_ref());
+        adjust_for_pending_repave(&mut changes, reasons, desired, profile.as_ref());
     }
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile.as_ref());
@@ -235,7 +235,8 @@ fn diff_cluster(
         .problems
         .extend(outgoing.check_vm_guests(&observed.guests, &scaled));
     let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
-    let allocatable = maintenance_allocation_warnings(context, document, &observed.machines);
+    let allocatable =
+        warn_if_maintenance_machines_allocatable(context, document, &observed.machines);
     pool_warnings.extend(allocatable);
     pool_warnings.retain(|problem| {
         let pool_name = problem.args.get("pool").and_then(serde_json::Value::as_str);
@@ -245,13 +246,13 @@ fn diff_cluster(
     let mut target = scaled.plan();
     for pool in &mut target.workers {
         // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
-        pool.skip_update &= !changes.replaces_pool(&pool.id);
+        pool.skip_update &= !changes.may_replace_pool(&pool.id);
     }
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.
     let mut subnets = observed.subnets;
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
-    let world = context.engine_world(EngineInput {
+    let world = context.build_engine_world(EngineInput {
         spec: Some(&spec),
         look: Some(&look),
         machines: Some(observed.machines),
@@ -281,7 +282,7 @@ fn diff_cluster(
     }
 }
 
-fn split_profile_lookup(
+fn into_profile_or_problem(
     observed: ProfileLookup,
     document: &ClusterDocument,
 ) -> (Option<ClusterProfile>, Option<Problem>) {
@@ -307,11 +308,11 @@ fn current_cluster_spec(
         .approved_version
         .or_else(|| stored.kubernetes_version());
     let workers = stored.to_cluster_spec().workers;
-    let is_replaced = |pool: &str| changes.replaces_pool(pool);
+    let is_replaced = |pool: &str| changes.may_replace_pool(pool);
     current_spec(target, workers, is_replaced, |pool| {
         if let Some(current) = stored.pool(&pool.id) {
             let before = pool.clone();
-            pool_from_palette(current).overlay(pool);
+            pool_from_palette(current).copy_palette_fields_to(pool);
             if (&before.labels, &before.taints, before.allow_workloads)
                 != (&pool.labels, &pool.taints, pool.allow_workloads)
             {
@@ -328,7 +329,7 @@ fn current_cluster_spec(
 ///
 /// Palette has no update order, but pools can skip updates, so each stage lets one more group of pools update. If an
 /// interrupted run left pools skipping, its last group may still be updating, and an extra stage waits for that first.
-fn intermediate_documents(document: &ClusterDocument, changes: &ChangeSet) -> Vec<ClusterDocument> {
+fn update_stage_documents(document: &ClusterDocument, changes: &ChangeSet) -> Vec<ClusterDocument> {
     let order = &document.update_order;
     let mut groups_by_rank = BTreeMap::<usize, BTreeSet<&str>>::new();
     let pools = document.workers.iter().filter(|pool| !pool.skip_update);
@@ -343,7 +344,7 @@ fn intermediate_documents(document: &ClusterDocument, changes: &ChangeSet) -> Ve
     let is_held_back = |group: &BTreeSet<&str>| {
         group
             .iter()
-            .any(|pool| changes.currently_skips_updates(pool))
+            .any(|pool| changes.pool_currently_skips_updates(pool))
     };
     let begins_at = usize::from(!groups.first().is_some_and(is_held_back));
     let stages = (begins_at..groups.len()).map(|at| {
@@ -356,11 +357,11 @@ fn intermediate_documents(document: &ClusterDocument, changes: &ChangeSet) -> Ve
     stages.collect()
 }
 
-pub(crate) async fn observe_world(
+pub(crate) async fn observe_engine_input(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<World, Error> {
-    let (scoped, observed) = locate_cluster(context, &document.name).await?;
+    let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
     if let Some(observed) = observed {
         let observed = observe_cluster(&scoped, document, &observed.uid).await?;
         return Ok(diff_cluster(&scoped, observed, document).world);
@@ -369,15 +370,15 @@ pub(crate) async fn observe_world(
         MaasInventory::fetch(&scoped.maas, document),
         PaletteInventory::fetch(&scoped.palette, document),
     )?;
-    world_before_creation(&scoped, maas, &palette)
+    engine_input_for_new_cluster(&scoped, maas, &palette)
 }
 
-pub(crate) fn world_before_creation(
+pub(crate) fn engine_input_for_new_cluster(
     context: &Context,
     maas: MaasInventory,
     palette: &PaletteInventory,
 ) -> Result<World, Error> {
-    Ok(context.engine_world(EngineInput {
+    Ok(context.build_engine_world(EngineInput {
         machines: Some(maas.machines?),
         subnets: maas.subnets?,
         gateways: palette.gateways.as_deref().unwrap_or_default(),
@@ -430,7 +431,7 @@ mod tests {
     use crate::palette::diff::{ChangeStep, ReplacedNodes, UpdateRequest};
 
     #[test]
-    fn new_pool_is_not_held_back_by_update_order() {
+    fn new_pool_does_not_get_skip_update_from_update_order() {
         let text = include_str!("../../../examples/cluster.yaml");
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         for name in ["canary", "late"] {
@@ -460,7 +461,7 @@ mod tests {
             ],
             ..ChangeSet::default()
         };
-        let stages = intermediate_documents(&document, &changes);
+        let stages = update_stage_documents(&document, &changes);
         let skipping = stages.iter().map(|stage| {
             let pools = stage.workers.iter().filter(|pool| pool.skip_update);
             pools.map(|pool| pool.name.as_str()).collect::<Vec<_>>()

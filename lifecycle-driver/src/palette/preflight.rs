@@ -6,22 +6,24 @@ use lifecycle_core::spec::tree::Positions;
 use palette_client::PackLayer;
 use sdk_transport::Error;
 
-use super::cluster::warning;
 use super::context::Context;
 use super::inventory::{
-    PaletteInventory, ProfileLookup, describe_palette_user, missing_location_problem,
+    PaletteInventory, ProfileLookup, describe_palette_user, missing_backup_location,
     missing_profile_problem,
 };
-use super::maintenance::maintenance_allocation_warnings;
-use super::project::locate_context_or_default;
-use super::sections::node_pools::unstored_field_warnings;
+use super::maintenance::warn_if_maintenance_machines_allocatable;
+use super::project::project_context_or_default;
+use super::sections::cluster_settings::check_managed_by_palette;
+use super::sections::node_pools::ignored_field_warnings;
 use super::sections::packs::{
-    describe_pack, find_pack_by_layer, pack_ubuntu_release, profile_mismatches, published_packs,
-    ubuntu_release,
+    describe_pack, find_pack_by_layer, pack_ubuntu_release, published_packs,
+    ubuntu_release_of_image, validate_against_profile,
 };
-use super::sections::settings::check_managed_by_palette;
+use super::stored_cluster::warning;
 use crate::inventory::MaasInventory;
-use crate::preflight::{Check, CheckName, Preflight, access_failure_checks, is_address_code, maas};
+use crate::preflight::{
+    Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, maas,
+};
 use crate::problem::{Problem, suggest_name};
 
 pub(crate) async fn preflight_cluster(
@@ -29,7 +31,7 @@ pub(crate) async fn preflight_cluster(
     document: &ClusterDocument,
     positions: &Positions,
 ) -> Preflight {
-    let scoped = locate_context_or_default(context, &document.name).await;
+    let scoped = project_context_or_default(context, &document.name).await;
     let (maas, palette) = fetch_inventories(&scoped, document).await;
     run_preflight_checks(&scoped, document, positions, &maas, &palette).await
 }
@@ -61,12 +63,12 @@ pub(crate) async fn run_preflight_checks(
     let mut checks = vec![check_cluster_document(document)];
     match maas {
         Ok(inventory) => checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user())),
-        Err(error) => checks.extend(maas_access_failure(error)),
+        Err(error) => checks.extend(failed_maas_login_checks(error)),
     }
     match palette {
         Ok(inventory) => checks.extend(run_palette_checks(context, document, inventory).await),
         Err(error) => {
-            checks.extend(palette_access_failure(error));
+            checks.extend(failed_palette_login_checks(error));
             let because = "Palette could not be asked";
             checks.extend(
                 [
@@ -82,10 +84,10 @@ pub(crate) async fn run_preflight_checks(
         }
     }
     if let Ok(inventory) = maas {
-        checks.extend(maas::check_named_resources(document, inventory));
+        checks.extend(maas::check_referenced_resources(document, inventory));
         let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
         let known = inventory.machines.as_deref().unwrap_or_default();
-        let warnings = maintenance_allocation_warnings(context, document, known);
+        let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
         let problems = [machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {
@@ -93,7 +95,7 @@ pub(crate) async fn run_preflight_checks(
     }
     let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &context.policy);
     checks.push(check);
-    Preflight::from_checks(checks, addresses).located(positions)
+    Preflight::from_checks(checks, addresses).with_positions(positions)
 }
 
 fn check_cluster_document(document: &ClusterDocument) -> Check {
@@ -101,9 +103,9 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
         .check()
         .into_iter()
         // `check_network` validates the addresses again, with the subnets from MAAS.
-        .filter(|finding| !is_address_code(finding.code))
+        .filter(|finding| !is_ip_address_error_code(finding.code))
         .map(Problem::from)
-        .chain(unstored_field_warnings(document))
+        .chain(ignored_field_warnings(document))
         .chain(check_managed_by_palette(document.managed_by))
         .collect();
     let nodes: u32 = document.plan().pools().map(|pool| pool.size).sum();
@@ -156,7 +158,7 @@ async fn run_palette_checks(
     checks
 }
 
-async fn unshared_account_warning(context: &Context, name: &str) -> Option<Problem> {
+async fn unshared_cloud_account_warning(context: &Context, name: &str) -> Option<Problem> {
     let accounts = context.palette.tenant().cloud_accounts();
     // There is no warning if the API key cannot read the tenant's accounts.
     accounts.find(name).await.ok()?;
@@ -226,12 +228,13 @@ async fn check_cloud_account(
     if let Err(error) = &inventory.accounts {
         return Check::from_error(NAME, "cannot be read", error);
     }
-    let Some(gateway) = inventory.gateway(&desired.gateway) else {
+    let Some(gateway) = inventory.find_gateway(&desired.gateway) else {
         return Check::skipped(NAME, "its gateway is not there");
     };
     let name = &desired.name;
-    if let Some(account) = inventory.account(name) {
-        let Some((field, theirs)) = context.account_mismatch(account, &gateway.metadata.uid) else {
+    if let Some(account) = inventory.find_cloud_account(name) {
+        let Some((field, theirs)) = context.cloud_account_mismatch(account, &gateway.metadata.uid)
+        else {
             return Check::passed(NAME, format!("{name} exists and is used"));
         };
         let message = format!("the account {name} exists and has another {field}: {theirs}");
@@ -251,7 +254,7 @@ async fn check_cloud_account(
         return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
     }
     let summary = format!("{name} will be created; the gateway reaches MAAS");
-    let unshared = unshared_account_warning(context, name).await;
+    let unshared = unshared_cloud_account_warning(context, name).await;
     Check::new(NAME, summary, Vec::from_iter(unshared))
 }
 
@@ -260,7 +263,7 @@ fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) 
     let name = &document.name;
     let taken = |message: String| Problem::new(Code::NameTaken, "/name", message);
     let problem = match &inventory.cluster {
-        Ok(None) if inventory.gateway(name).is_none() => {
+        Ok(None) if inventory.find_gateway(name).is_none() => {
             return Check::passed(NAME, format!("{name} is free"));
         }
         Ok(None) => taken(format!("there is a gateway named {name}"))
@@ -288,7 +291,7 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let (path, name) = ("/cloud_account/gateway", &account.gateway);
-    let Some(gateway) = inventory.gateway(name) else {
+    let Some(gateway) = inventory.find_gateway(name) else {
         let hint = suggest_name(name, gateways.iter().map(|it| it.metadata.name.as_str()));
         let message = format!("there is no gateway named {name}");
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
@@ -328,11 +331,12 @@ fn check_profile_packs(
         }
     };
     let packs = published_packs(profile);
-    let mut problems = profile_mismatches(document, profile);
+    let mut problems = validate_against_profile(document, profile);
     problems.extend(variables);
     let os = find_pack_by_layer(packs, &PackLayer::Os);
     if let (Some(image), Some(pack)) = (&document.image, os)
-        && let (Some(desired), Some(theirs)) = (ubuntu_release(image), pack_ubuntu_release(pack))
+        && let (Some(desired), Some(theirs)) =
+            (ubuntu_release_of_image(image), pack_ubuntu_release(pack))
         && desired != theirs
     {
         let message = format!(
@@ -355,20 +359,20 @@ fn check_backup_location(document: &ClusterDocument, inventory: &PaletteInventor
     };
     match &inventory.locations {
         Err(error) => Check::from_error(NAME, "cannot be read", error),
-        Ok(_) if inventory.location(&policy.location).is_some() => {
+        Ok(_) if inventory.find_backup_location(&policy.location).is_some() => {
             Check::passed(NAME, format!("to {}", policy.location))
         }
         Ok(locations) => {
-            let problem = missing_location_problem(policy, locations);
+            let problem = missing_backup_location(policy, locations);
             Check::failed(NAME, "not there", problem)
         }
     }
 }
 
-pub(crate) fn maas_access_failure(error: &Error) -> impl IntoIterator<Item = Check> {
-    access_failure_checks(CheckName::MaasServer, CheckName::MaasKey, error)
+pub(crate) fn failed_maas_login_checks(error: &Error) -> impl IntoIterator<Item = Check> {
+    failed_login_checks(CheckName::MaasServer, CheckName::MaasKey, error)
 }
 
-pub(crate) fn palette_access_failure(error: &Error) -> impl IntoIterator<Item = Check> {
-    access_failure_checks(CheckName::PaletteServer, CheckName::PaletteKey, error)
+pub(crate) fn failed_palette_login_checks(error: &Error) -> impl IntoIterator<Item = Check> {
+    failed_login_checks(CheckName::PaletteServer, CheckName::PaletteKey, error)
 }

@@ -4,17 +4,17 @@ use futures_util::future::BoxFuture;
 use lifecycle_core::{Code, PreviewOptions, preview};
 use sdk_transport::Error;
 
-use super::cluster::ClusterState;
 use super::context::Context;
 use super::create::plan_creation;
-use super::guard::{agreement_for_create, agreement_for_update};
+use super::guarded_requests::{saved_plan_for_create, saved_plan_for_update};
 use super::plan::build_update_plan;
-use super::project::{locate_cluster, locate_context_or_default};
+use super::project::{find_cluster_and_project, project_context_or_default};
 use super::reconciler::UpdateReconciler;
 use super::repave::{Approval, needs_user_approval};
+use super::stored_cluster::ClusterState;
 use crate::deletion::being_deleted_error;
-use crate::plan::located_blockers;
-use crate::plan::preview::worker_outage_s;
+use crate::plan::blockers_with_positions;
+use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
@@ -25,7 +25,7 @@ pub(crate) fn preview_apply<'a>(
 ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
     Box::pin(async move {
         let name = source.name();
-        let (scoped, found) = locate_cluster(context, name).await?;
+        let (scoped, found) = find_cluster_and_project(context, name).await?;
         let mut preview = match found {
             Some(found) if found.state() == ClusterState::Deleting => ClusterPreview {
                 blockers: vec![Problem::from_error(&being_deleted_error(name))],
@@ -37,7 +37,7 @@ pub(crate) fn preview_apply<'a>(
                 let mut preview = plan_creation(&scoped, &document, &positions)
                     .await
                     .preview(name)?;
-                preview.agreement = Some(agreement_for_create(&scoped, &document));
+                preview.agreement = Some(saved_plan_for_create(&scoped, &document));
                 preview
             }
         };
@@ -69,10 +69,10 @@ pub(crate) async fn preview_existing_cluster(
         Ok(update) => {
             // A replacement in progress may be using the spare machines, which is not a blocker.
             if !diff.resumes_approved_repave() {
-                result.blockers = located_blockers(source, &update.plan);
+                result.blockers = blockers_with_positions(source, &update.plan);
             }
             result.warnings = update.warnings;
-            if let Some(problem) = diff.maintenance_blocker() {
+            if let Some(problem) = diff.machine_in_maintenance_error() {
                 result.warnings.retain(|it| it.code != problem.code);
                 result.blockers.push(problem);
             }
@@ -93,15 +93,15 @@ pub(crate) async fn preview_existing_cluster(
         }
     }
     result.replaces = diff.replaced_nodes();
-    result.warn_of_reallocation(source.document(), &diff.look.nodes);
+    result.warn_of_machine_reuse(source.document(), &diff.look.nodes);
     result.in_use = diff.count_nodes_in_use();
-    result.agreement = Some(agreement_for_update(context, source.document(), &diff));
+    result.agreement = Some(saved_plan_for_update(context, source.document(), &diff));
     let limit = source.document().max_lost;
     let too_many = context
         .limits
         .limit_warning(result.agreement.as_ref(), result.in_use, limit);
     result.warnings.extend(too_many);
-    result.without_workers_s = worker_outage_s(source.document(), &result.plan);
+    result.without_workers_s = workload_downtime_s(source.document(), &result.plan);
     Ok(result)
 }
 
@@ -111,7 +111,7 @@ pub(crate) fn check_document<'a>(
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
         let (document, positions) = source.into_owned();
-        let scoped = locate_context_or_default(context, &document.name).await;
+        let scoped = project_context_or_default(context, &document.name).await;
         let creation = plan_creation(&scoped, &document, &positions).await;
         let preflight = creation.preflight.clone();
         let preview = match &creation.planned {
@@ -120,6 +120,6 @@ pub(crate) fn check_document<'a>(
             }
             _ => creation.preview(&document.name),
         };
-        preflight.with_plan(preview)
+        preflight.with_plan_check(preview)
     })
 }

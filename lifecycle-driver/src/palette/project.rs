@@ -6,30 +6,31 @@
 use palette_client::{Client, ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
 
-use super::cluster::ClusterMatch;
 use super::context::{Context, Project};
 use super::inventory::list_gateways;
-use crate::problem::tolerate;
+use super::stored_cluster::ClusterMatch;
+use crate::problem::ignore_error_kinds;
 
 fn empty_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
-    let allowed = tolerate(&[ErrorKind::Forbidden, ErrorKind::Scope], response)?;
+    let allowed = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::Scope], response)?;
     Ok(allowed.unwrap_or_default())
 }
 
 /// Finds a cluster and returns a context for its project or, if there is no cluster, for creating it. Fails if the name
 /// is ambiguous.
-pub(crate) async fn locate_cluster(
+pub(crate) async fn find_cluster_and_project(
     context: &Context,
     name: &str,
 ) -> Result<(Context, Option<ClusterMatch>), Error> {
     if context.palette.project_name_or_uid().is_some() {
-        let mut found = at_most_one_cluster(list_clusters_by_name(&context.palette, name).await?)?;
+        let mut found =
+            reject_ambiguous_clusters(list_clusters_by_name(&context.palette, name).await?)?;
         if found.is_none() {
             let mut outside = search_all_projects(context, name).await?;
             outside.retain(|cluster| project_uid_and_name(cluster).is_none());
-            found = at_most_one_cluster(outside)?;
+            found = reject_ambiguous_clusters(outside)?;
             if found.is_some() {
-                return Ok((context.outside_projects(), found.map(ClusterMatch::from)));
+                return Ok((context.without_project(), found.map(ClusterMatch::from)));
             }
         }
         let scoped = match found.as_ref().and_then(project_uid_and_name) {
@@ -38,21 +39,21 @@ pub(crate) async fn locate_cluster(
         };
         return Ok((scoped, found.map(ClusterMatch::from)));
     }
-    let found = at_most_one_cluster(search_all_projects(context, name).await?)?;
+    let found = reject_ambiguous_clusters(search_all_projects(context, name).await?)?;
     let scoped = match found.as_ref().map(project_uid_and_name) {
-        Some(Some((uid, name))) => context.in_project(uid, name),
-        Some(None) => context.outside_projects(),
+        Some(Some((uid, name))) => context.with_project_scope(uid, name),
+        Some(None) => context.without_project(),
         None => context_for_new_cluster(context).await?,
     };
     Ok((scoped, found.map(ClusterMatch::from)))
 }
 
-/// Calls [`locate_cluster`], and fails with `NotFound` if there is no such cluster.
-pub(crate) async fn require_cluster(
+/// Calls [`find_cluster_and_project`], and fails with `NotFound` if there is no such cluster.
+pub(crate) async fn find_cluster_or_fail(
     context: &Context,
     name: &str,
 ) -> Result<(Context, ClusterMatch), Error> {
-    let (scoped, found) = locate_cluster(context, name).await?;
+    let (scoped, found) = find_cluster_and_project(context, name).await?;
     let found = found.ok_or_else(|| {
         let place = scoped.project.describe_scope();
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
@@ -65,9 +66,9 @@ pub(crate) async fn require_cluster(
     Ok((scoped, found))
 }
 
-/// Returns the context from [`locate_cluster`], ignoring errors. Checks report Palette errors themselves.
-pub(crate) async fn locate_context_or_default(context: &Context, name: &str) -> Context {
-    let located = locate_cluster(context, name).await;
+/// Returns the context from [`find_cluster_and_project`], ignoring errors. Checks report Palette errors themselves.
+pub(crate) async fn project_context_or_default(context: &Context, name: &str) -> Context {
+    let located = find_cluster_and_project(context, name).await;
     located.map_or_else(|_| context.clone(), |(scoped, _)| scoped)
 }
 
@@ -75,7 +76,7 @@ pub(crate) async fn describe_cluster_project(
     context: &Context,
     cluster: &str,
 ) -> Result<Option<String>, Error> {
-    let (scoped, _) = require_cluster(context, cluster).await?;
+    let (scoped, _) = find_cluster_or_fail(context, cluster).await?;
     Ok(scoped.project.describe_scope())
 }
 
@@ -110,7 +111,7 @@ pub(crate) async fn context_for_new_cluster(context: &Context) -> Result<Context
         0 => context.clone(),
         1 => {
             let project = projects.remove(0).metadata;
-            context.in_project(project.uid, project.name)
+            context.with_project_scope(project.uid, project.name)
         }
         _ => {
             let names = projects.into_iter().map(|project| project.metadata.name);
@@ -132,7 +133,9 @@ async fn resolve_project_name(context: &Context, project: &str) -> String {
 }
 
 /// Fails with the location of each cluster if there are several.
-fn at_most_one_cluster(mut found: Vec<ClusterSummary>) -> Result<Option<ClusterSummary>, Error> {
+fn reject_ambiguous_clusters(
+    mut found: Vec<ClusterSummary>,
+) -> Result<Option<ClusterSummary>, Error> {
     if found.len() < 2 {
         return Ok(found.pop());
     }

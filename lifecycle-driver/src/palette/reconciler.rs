@@ -7,19 +7,21 @@ use std::iter::once;
 use lifecycle_core::{ClusterSpec, MachineStatus, Millis, Timings};
 use sdk_transport::Error;
 
-use super::cluster::{ClusterState, describe_unmet_conditions, is_cloud_config_missing};
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
-use super::guard::agreement_for_update;
+use super::guarded_requests::saved_plan_for_update;
 use super::plan::{UpdatePlan, build_update_plan};
-use super::repave::{Approval, handle_pending_repave, renew_approval, save_external_approval};
+use super::repave::{
+    Approval, handle_pending_repave, reapprove_if_nodes_changed, save_approval_given_in_palette,
+};
 use super::sections::node_pools::delete_removed_pools;
 use super::sections::send_update;
+use super::stored_cluster::{ClusterState, describe_unmet_conditions, is_cloud_config_missing};
 use super::watch::ClusterWatch;
-use crate::plan::comparison::FiguresRecorder;
 use crate::plan::diff::concurrent_change_error;
-use crate::plan::limits::{ClusterLosses, Permit};
-use crate::problem::{plan_blockers, problems_from_error};
+use crate::plan::planned_vs_actual::FiguresRecorder;
+use crate::plan::safety_limits::{ClusterLosses, Permit};
+use crate::problem::{plan_blocking_problems, problems_from_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{Look, count};
 use crate::{Change, DocumentRef};
@@ -82,20 +84,20 @@ impl<'a> UpdateReconciler<'a> {
     ) -> Self {
         let look = &diff.look;
         let mut goal = UpdateGoal::new(look);
-        goal.expect_sizes(&diff.target);
+        goal.set_pool_sizes(&diff.target);
         goal.autoscaled.clone_from(&diff.autoscaled);
         if diff.changes.steps.is_empty() {
             // An earlier change may still be in progress.
-            goal.expect_changes(diff);
+            goal.set_expected_changes(diff);
             if diff.stored.approved.is_some() {
-                goal.mark_possibly_outdated(look);
+                goal.mark_nodes_possibly_outdated(look);
             }
         }
         let mut watch = ClusterWatch::from_stored(context, source.name(), &diff.stored);
-        watch.track_pools(diff.target.pools().map(|pool| pool.id.clone()));
+        watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
         let document = source.document();
-        let planned = agreement_for_update(context, document, diff).machines_lost();
-        let limit = context.limits.loss_limit(document.max_lost);
+        let planned = saved_plan_for_update(context, document, diff).machines_lost();
+        let limit = context.limits.effective_max_lost(document.max_lost);
         let (in_use, pools) = (diff.count_nodes_in_use(), diff.pool_sizes());
         Self {
             approval,
@@ -104,13 +106,15 @@ impl<'a> UpdateReconciler<'a> {
         }
     }
 
-    pub(crate) fn until_created(
+    pub(crate) fn for_unfinished_creation(
         context: &'a Context,
         source: DocumentRef<'a>,
         diff: &ClusterDiff,
     ) -> Self {
         let mut reconciler = Self::new(context, source, diff, Approval::default());
-        reconciler.goal.expect_sizes(&diff.stored.to_cluster_spec());
+        reconciler
+            .goal
+            .set_pool_sizes(&diff.stored.to_cluster_spec());
         reconciler.ends_when_created = true;
         reconciler
     }
@@ -127,7 +131,7 @@ impl<'a> UpdateReconciler<'a> {
         let plan = source.document().plan();
         let pools: Vec<String> = plan.pools().map(|pool| pool.id.clone()).collect();
         let mut goal = UpdateGoal::new(&look);
-        goal.expect_sizes(&plan);
+        goal.set_pool_sizes(&plan);
         let watch = ClusterWatch::new(context, source.name(), uid, pools);
         Self {
             is_created: true,
@@ -167,7 +171,7 @@ impl<'a> UpdateReconciler<'a> {
         let context = self.context;
         // Do not report the initial state as changes.
         if !self.is_created {
-            self.watch.take_baseline().await?;
+            self.watch.poll_initial_status().await?;
         }
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
@@ -182,7 +186,7 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// Returns whether there are unsent changes, and the changes that were sent but still differ.
-    fn partition_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
+    fn partition_changes_by_sent(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
         let steps = diff.changes.steps.iter();
         let steps = steps.filter(|step| step.request != UpdateRequest::RemovePool);
         let (sent, new): (Vec<_>, Vec<_>) = steps.partition(|it| self.was_sent(&it.request, diff));
@@ -217,7 +221,7 @@ impl<'a> UpdateReconciler<'a> {
         let ignores_blockers = self.approval.options.despite_blockers || look.repave_pending;
         let blockers = match &plan.outcome {
             _ if ignores_blockers || !drifted.is_empty() => Vec::new(),
-            Ok(preview) => plan_blockers(&preview.plan),
+            Ok(preview) => plan_blocking_problems(&preview.plan),
             Err(error) => problems_from_error(error),
         };
         self.blocked_count = if blockers.is_empty() {
@@ -238,14 +242,14 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// Checks the remaining work against the saved plan and the loss limit.
-    fn permit(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
-        let required = agreement_for_update(self.context, self.source.document(), final_diff);
+    fn authorize_changes(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
+        let required = saved_plan_for_update(self.context, self.source.document(), final_diff);
         let has_started =
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
         let current = has_started.then(|| final_diff.pool_sizes());
-        self.context.limits.permit(&required, current)
+        self.context.limits.authorize_request(&required, current)
     }
 
     async fn send_changes(
@@ -254,13 +258,14 @@ impl<'a> UpdateReconciler<'a> {
         permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let renewed = renew_approval(self.context, current, &self.approval, report).await?;
+        let renewed =
+            reapprove_if_nodes_changed(self.context, current, &self.approval, report).await?;
         if let Some(approval) = renewed {
             self.approval = approval;
         }
-        self.goal.expect_changes(current);
+        self.goal.set_expected_changes(current);
         self.watch
-            .track_pools(current.target.pools().map(|pool| pool.id.clone()));
+            .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
         let sender = UpdateSender {
             context: self.context,
             document: self.source.document(),
@@ -302,7 +307,7 @@ impl Reconciler for UpdateReconciler<'_> {
 
     async fn observe(&mut self, report: &Reporter) -> Result<UpdateObservation, Error> {
         let look = self.watch.poll(Some(report)).await?;
-        self.recorder.record(&look);
+        self.recorder.record_machine_counts(&look);
         self.goal.track_node_changes(&look);
         Ok(UpdateObservation {
             is_drift_check_due: look.at_ms >= self.next_drift_check_ms,
@@ -320,7 +325,7 @@ impl Reconciler for UpdateReconciler<'_> {
     ) -> Result<UpdateObservation, Error> {
         let look = &observation.look;
         if self.is_repave_handled && !look.repave_pending {
-            save_external_approval(self.context, &self.watch.uid, &self.approval).await;
+            save_approval_given_in_palette(self.context, &self.watch.uid, &self.approval).await;
             // A change made during the repave needs its own approval.
             self.is_repave_handled = false;
             self.needs_replan = true;
@@ -370,21 +375,23 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(if self.is_repave_handled {
                 Next::Wait
             } else {
-                Next::Execute(UpdateStep::HandleRepave(self.permit(final_diff)?))
+                Next::Execute(UpdateStep::HandleRepave(
+                    self.authorize_changes(final_diff)?,
+                ))
             });
         }
         let is_reached = self.goal.is_reached(look);
         let mut drifted = Vec::new();
         for (stage, diff) in plan.stages.iter().chain(once(final_diff)).enumerate() {
-            let (has_new, sent) = self.partition_changes(diff);
+            let (has_new, sent) = self.partition_changes_by_sent(diff);
             if has_new {
                 // Palette cannot update a cluster during creation, and each stage must finish before the next.
                 let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
                 if !may_begin {
                     return Ok(Next::Wait);
                 }
-                let permit = self.permit(final_diff)?;
-                let changes = Box::new(plan.into_stage(stage));
+                let permit = self.authorize_changes(final_diff)?;
+                let changes = Box::new(plan.into_stage_diff(stage));
                 return Ok(Next::Execute(UpdateStep::SendChanges(changes, permit)));
             }
             drifted = sent;
@@ -399,7 +406,7 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Done);
         }
         // Pools are removed last, when their replacements are running.
-        let permit = self.permit(final_diff)?;
+        let permit = self.authorize_changes(final_diff)?;
         let final_diff = Box::new(plan.diff);
         Ok(Next::Execute(UpdateStep::RemovePools(final_diff, permit)))
     }
@@ -441,7 +448,7 @@ impl Reconciler for UpdateReconciler<'_> {
         }
         self.has_reported_waiting = true;
         let name = self.source.name();
-        report.step(match self.is_created {
+        report.report_step(match self.is_created {
             true => format!("waiting until {name} is running and healthy"),
             false => format!("waiting until {name} is as described"),
         });
@@ -479,16 +486,16 @@ impl UpdateGoal {
         }
     }
 
-    fn expect_sizes(&mut self, target: &ClusterSpec) {
+    fn set_pool_sizes(&mut self, target: &ClusterSpec) {
         let sizes = target.pools().map(|pool| (pool.id.clone(), pool.size));
         self.sizes = sizes.collect();
     }
 
-    fn expect_changes(&mut self, diff: &ClusterDiff) {
-        self.expect_sizes(&diff.target);
+    fn set_expected_changes(&mut self, diff: &ClusterDiff) {
+        self.set_pool_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
         for node in &diff.look.nodes {
-            if !diff.changes.replaces_pool(&node.pool) {
+            if !diff.changes.may_replace_pool(&node.pool) {
                 continue;
             }
             let is_certain = diff.changes.certainly_replaces_pool(&node.pool);
@@ -500,12 +507,12 @@ impl UpdateGoal {
             nodes.insert(node.uid.clone());
         }
         let pools = diff.target.pools().map(|pool| &pool.id);
-        let replaced = pools.filter(|pool| diff.changes.replaces_pool(pool));
+        let replaced = pools.filter(|pool| diff.changes.may_replace_pool(pool));
         self.replaced.extend(replaced.cloned());
     }
 
     /// An interrupted operation may have left any of the nodes outdated.
-    fn mark_possibly_outdated(&mut self, look: &Look) {
+    fn mark_nodes_possibly_outdated(&mut self, look: &Look) {
         let nodes = look.nodes.iter().map(|node| node.uid.clone());
         self.possibly_outdated.extend(nodes);
     }

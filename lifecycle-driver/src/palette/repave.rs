@@ -5,15 +5,15 @@ use palette_client::{RepaveCheck, RepaveState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
-use super::cluster::APPROVAL_ANNOTATION;
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave};
-use super::sections::profile::desired_profile_options;
+use super::sections::profile::desired_profile_request;
+use super::stored_cluster::APPROVAL_ANNOTATION;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
-    annotation_warning, approval_needed_error, describe_replacement,
+    annotation_write_warning, approval_needed_error, describe_replacement,
 };
-use crate::plan::limits::Permit;
+use crate::plan::safety_limits::Permit;
 use crate::reconcile::Reporter;
 use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 
@@ -29,7 +29,7 @@ pub(crate) struct Approval {
 impl Approval {
     /// Returns whether the approval is kept in a cluster annotation. This applies to `apply`, which asks before it
     /// starts.
-    pub(crate) fn needs_annotation(&self) -> bool {
+    pub(crate) fn is_stored_in_annotation(&self) -> bool {
         !self.replacement.is_empty() && self.options.unapproved != ApprovalPolicy::Proceed
     }
 }
@@ -38,11 +38,11 @@ pub(crate) async fn needs_user_approval(
     context: &Context,
     diff: &ClusterDiff,
 ) -> Result<bool, Error> {
-    let replacement = diff.replacement_targets();
+    let replacement = diff.replacement_to_approve();
     if replacement.is_empty() {
         return palette_requires_approval(context, diff).await;
     }
-    Ok(!diff.is_approved(&replacement))
+    Ok(!diff.is_replacement_approved(&replacement))
 }
 
 /// Returns whether Palette will ask for repave approval. Only Palette can determine that for a new change.
@@ -58,7 +58,7 @@ pub(crate) async fn palette_requires_approval(
     }
     let mut steps = changes.steps.iter();
     let differs = steps.any(|step| step.request.changes_profile());
-    let Some(profiles) = desired_profile_options(diff).filter(|_| differs) else {
+    let Some(profiles) = desired_profile_request(diff).filter(|_| differs) else {
         return Ok(false);
     };
     let check = RepaveCheck::default().profiles(profiles.profiles);
@@ -72,8 +72,8 @@ pub(crate) async fn resolve_approval(
     diff: &ClusterDiff,
     options: &UpdateOptions,
 ) -> Result<Approval, Error> {
-    let replacement = diff.replacement_targets();
-    let is_approved = options.approve_repave || diff.is_approved(&replacement);
+    let replacement = diff.replacement_to_approve();
+    let is_approved = options.approve_repave || diff.is_replacement_approved(&replacement);
     let approval = Approval {
         options: UpdateOptions {
             approve_repave: is_approved,
@@ -88,37 +88,37 @@ pub(crate) async fn resolve_approval(
     }
     let needs = ApprovalNeeds {
         replaces_nodes: !approval.replacement.is_empty(),
-        is_profile_change_only: diff.changes.is_profile_change_only(),
+        is_profile_change_only: diff.changes.only_profile_replaces_nodes(),
         palette_requires_approval: palette_requires_approval(context, diff).await?,
     };
-    match options.unapproved.allows(needs) {
+    match options.unapproved.allows_change(needs) {
         true => Ok(approval),
         false => {
-            let (name, hint) = (&diff.stored.name, options.unapproved.hint());
+            let (name, hint) = (&diff.stored.name, options.unapproved.how_to_approve_hint());
             Err(approval_needed_error(name, &approval.nodes, hint))
         }
     }
 }
 
 /// Returns a new approval if changes that were found later replace other nodes than those already approved.
-pub(crate) async fn renew_approval(
+pub(crate) async fn reapprove_if_nodes_changed(
     context: &Context,
     diff: &ClusterDiff,
     approval: &Approval,
     report: &Reporter,
 ) -> Result<Option<Approval>, Error> {
-    let replacement = diff.replacement_targets();
+    let replacement = diff.replacement_to_approve();
     let known = approval.replacement.to_string();
     if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
         return Ok(None);
     }
     let renewed = resolve_approval(context, diff, &approval.requested).await?;
-    announce_replacement(context, diff, &renewed, report).await;
+    report_and_save_approval(context, diff, &renewed, report).await;
     Ok(Some(renewed))
 }
 
 /// Reports the nodes to be replaced and saves the approval on the cluster, before any change.
-pub(crate) async fn announce_replacement(
+pub(crate) async fn report_and_save_approval(
     context: &Context,
     diff: &ClusterDiff,
     approval: &Approval,
@@ -130,11 +130,11 @@ pub(crate) async fn announce_replacement(
     report
         .announce(describe_replacement(&diff.stored.name, &approval.nodes))
         .await;
-    let is_saved = diff.is_approved(&approval.replacement);
-    if approval.needs_annotation() && approval.options.approve_repave && !is_saved {
+    let is_saved = diff.is_replacement_approved(&approval.replacement);
+    if approval.is_stored_in_annotation() && approval.options.approve_repave && !is_saved {
         let saved = save_approval(context, diff.uid(), approval).await;
         if let Err(error) = saved {
-            report.warn(annotation_warning(APPROVAL_NOT_SAVED, &error));
+            report.warn(annotation_write_warning(APPROVAL_NOT_SAVED, &error));
         }
     }
 }
@@ -158,14 +158,18 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
         }
     };
     if let Err(error) = cleared.await {
-        report.warn(annotation_warning(APPROVAL_NOT_CLEARED, &error));
+        report.warn(annotation_write_warning(APPROVAL_NOT_CLEARED, &error));
     }
 }
 
 /// Saves an approval that was given in Palette, because some changes may still be unsent. Errors are ignored: without
 /// the annotation, the next operation merely asks again.
-pub(crate) async fn save_external_approval(context: &Context, uid: &str, approval: &Approval) {
-    if approval.options.approve_repave || !approval.needs_annotation() {
+pub(crate) async fn save_approval_given_in_palette(
+    context: &Context,
+    uid: &str,
+    approval: &Approval,
+) {
+    if approval.options.approve_repave || !approval.is_stored_in_annotation() {
         return;
     }
     let response = context.palette.cluster(uid).repave().await;
@@ -201,7 +205,7 @@ pub(crate) async fn handle_pending_repave(
         ]));
     }
     if !options.approve_repave {
-        report.step(format!(
+        report.report_step(format!(
             "waiting until somebody approves it in Palette, or makes this call with {}",
             Suggestion::Option("approve_repave")
         ));

@@ -11,19 +11,19 @@ use palette_client::ProfilesOptions;
 use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
-use super::cluster::{ClusterMatch, ClusterState, find_cluster};
 use super::context::Context;
-use super::create::{submit_cluster, wait_for_creation};
-use super::guard::agreement_for_update;
-use super::plan::{UpdatePreview, build_update_plan, reject_blocked_plan, require_profile};
-use super::project::{locate_cluster, require_cluster};
+use super::create::{submit_new_cluster, wait_for_creation};
+use super::guarded_requests::saved_plan_for_update;
+use super::plan::{UpdatePreview, build_update_plan, fetch_required_profile, reject_blocked_plan};
+use super::project::{find_cluster_and_project, find_cluster_or_fail};
 use super::reconciler::UpdateReconciler;
 use super::repave::{
-    UpdateOptions, announce_replacement, clear_approval, palette_requires_approval,
+    UpdateOptions, clear_approval, palette_requires_approval, report_and_save_approval,
     resolve_approval,
 };
 use super::sections::packs::with_cidr_overrides;
-use super::sections::profile::profile_swap_options;
+use super::sections::profile::profile_swap_request;
+use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use crate::plan::approval::ApprovalPolicy;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
@@ -34,7 +34,7 @@ pub(crate) fn preview_cluster_update<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Result<UpdatePreview, Error>> {
     Box::pin(async move {
-        let (scoped, found) = require_cluster(context, &source.document.name).await?;
+        let (scoped, found) = find_cluster_or_fail(context, &source.document.name).await?;
         let plan = build_update_plan(&scoped, source, &found.uid).await?;
         Ok(UpdatePreview {
             needs_approval: palette_requires_approval(&scoped, &plan.diff).await?,
@@ -50,8 +50,8 @@ pub(crate) fn start_update(
 ) -> Operation<UpdatedCluster> {
     let context = context.clone();
     Operation::start(context.clock.clone(), |report| async move {
-        report.step(format!("looking at {}", document.name));
-        let (context, found) = require_cluster(&context, &document.name).await?;
+        report.report_step(format!("looking at {}", document.name));
+        let (context, found) = find_cluster_or_fail(&context, &document.name).await?;
         let source = (&document, &positions).into();
         update_cluster(&context, source, &found.uid, &options, &report).await
     })
@@ -73,15 +73,15 @@ pub(crate) async fn update_cluster(
     }
     let preview = outcome?;
     let document = source.document();
-    let required = agreement_for_update(context, document, &diff);
+    let required = saved_plan_for_update(context, document, &diff);
     let in_use = diff.count_nodes_in_use();
     context.limits.check(&required, in_use, document.max_lost)?;
     let options = &UpdateOptions {
-        approve_repave: options.approve_repave || context.limits.approves_replacement(),
+        approve_repave: options.approve_repave || context.limits.plan_approves_replacement(),
         ..options.clone()
     };
     if options.unapproved != ApprovalPolicy::Proceed
-        && let Some(problem) = diff.maintenance_blocker()
+        && let Some(problem) = diff.machine_in_maintenance_error()
     {
         return Err(problems_to_error(&[problem]));
     }
@@ -100,7 +100,7 @@ pub(crate) async fn update_cluster(
     let nothing_differs = preview.changes.is_empty();
     if !nothing_differs {
         let now = diff.resumes_approved_repave().then(|| diff.pool_sizes());
-        context.limits.permit(&required, now)?;
+        context.limits.authorize_request(&required, now)?;
     }
     let was_approved = diff.stored.approved.is_some();
     // A replacement in progress may be using the spare machines, which is not a blocker.
@@ -108,7 +108,7 @@ pub(crate) async fn update_cluster(
         reject_blocked_plan(&preview.plan)?;
     }
     let approval = resolve_approval(context, &diff, options).await?;
-    let needs_annotation = approval.needs_annotation();
+    let needs_annotation = approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
     if nothing_differs && reconciler.is_complete(&diff.look) {
         if was_approved {
@@ -116,13 +116,13 @@ pub(crate) async fn update_cluster(
         }
         return Ok(done(diff.look, Comparison::default()));
     }
-    announce_replacement(context, &diff, &reconciler.approval, report).await;
+    report_and_save_approval(context, &diff, &reconciler.approval, report).await;
     report.set_eta(preview.plan.duration_p50_s);
     reconciler.run(report).await?;
     if was_approved || needs_annotation {
         clear_approval(context, uid, report).await;
     }
-    let mut comparison = reconciler.recorder.compare(&preview.plan);
+    let mut comparison = reconciler.recorder.compare_with_plan(&preview.plan);
     if nothing_differs {
         // The run waited for an earlier operation, which this plan does not describe.
         comparison.differences.clear();
@@ -135,20 +135,20 @@ pub(crate) async fn update_cluster(
     Ok(done(reconciler.watch.last, comparison))
 }
 
-pub(crate) async fn profile_update_options(
+pub(crate) async fn build_profile_update_request(
     context: &Context,
     from: &ClusterDocument,
     to: &ClusterDocument,
 ) -> Result<ProfilesOptions, Error> {
-    let before = require_profile(context, from).await?;
-    let after = require_profile(context, to).await?;
+    let before = fetch_required_profile(context, from).await?;
+    let after = fetch_required_profile(context, to).await?;
     let to = match &after {
         Some(profile) => &with_cidr_overrides(to, profile),
         None => to,
     };
     let desired = to.cluster_profile.clone().unwrap_or_default();
     let before = before.map(|profile| profile.metadata.uid);
-    let options = profile_swap_options(&desired, after.as_ref(), before.as_deref());
+    let options = profile_swap_request(&desired, after.as_ref(), before.as_deref());
     Ok(options)
 }
 
@@ -160,7 +160,7 @@ pub(crate) fn start_apply(
     let context = context.clone();
     Operation::start(context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));
-        let (context, found) = locate_cluster(&context, source.name()).await?;
+        let (context, found) = find_cluster_and_project(&context, source.name()).await?;
         let mut applied = match found {
             Some(found) => apply_to_existing(&context, source, found, &options, &report).await?,
             None => create_or_update(&context, source, &options, &report).await?,
@@ -179,11 +179,11 @@ async fn create_or_update(
 ) -> Result<AppliedCluster, Error> {
     let (document, positions) = source.into_owned();
     let despite_blockers = options.despite_blockers;
-    let submitting = submit_cluster(context, &document, &positions, despite_blockers, report);
+    let submitting = submit_new_cluster(context, &document, &positions, despite_blockers, report);
     let error = match submitting.await {
         Ok(uid) => {
             let look = wait_for_creation(context, &document, &uid, report).await?;
-            return Ok(new_applied_cluster(&document.name, uid, look));
+            return Ok(build_apply_result(&document.name, uid, look));
         }
         Err(error) => error,
     };
@@ -201,7 +201,7 @@ async fn create_or_update(
     }
 }
 
-fn new_applied_cluster(name: &str, uid: String, look: Look) -> AppliedCluster {
+fn build_apply_result(name: &str, uid: String, look: Look) -> AppliedCluster {
     AppliedCluster {
         name: name.to_owned(),
         uid,
@@ -224,11 +224,11 @@ async fn apply_to_existing(
     if found.state() == ClusterState::Deleting {
         return Err(crate::deletion::being_deleted_error(name));
     }
-    report.step(format!("looking at {name}"));
+    report.report_step(format!("looking at {name}"));
     let mut changed = update_cluster(context, source, &found.uid, options, report).await;
     if matches!(&changed, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
         let diff = build_update_plan(context, source, &found.uid).await?.diff;
-        let mut reconciler = UpdateReconciler::until_created(context, source, &diff);
+        let mut reconciler = UpdateReconciler::for_unfinished_creation(context, source, &diff);
         reconciler.run(report).await?;
         changed = update_cluster(context, source, &found.uid, options, report).await;
     }
@@ -237,7 +237,7 @@ async fn apply_to_existing(
         is_new: false,
         changes: changed.changes,
         warnings: changed.warnings,
-        ..new_applied_cluster(name, changed.uid, changed.look)
+        ..build_apply_result(name, changed.uid, changed.look)
     })
 }
 

@@ -10,14 +10,16 @@ use maas_client::MachineFilter;
 use palette_client::{ClusterHandle, EventFilter, MachineState, NodePoolHandle};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 
-use super::cluster::{
-    ClusterState, StoredCluster, fetch_cluster, is_palette_not_found, status_from_record,
-};
 use super::context::Context;
-use super::project::require_cluster;
-use crate::inventory::{is_being_released, is_free, is_in_use, list_machines_by, to_engine_status};
+use super::project::find_cluster_or_fail;
+use super::stored_cluster::{
+    ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found,
+};
+use crate::inventory::{
+    is_being_released, is_free, is_in_use, list_machines_by_filter, to_engine_status,
+};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
-use crate::status::machines::{AllocationTracker, MachineFailures};
+use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
@@ -69,11 +71,11 @@ impl<'a> ClusterWatch<'a> {
         Self::new(context, name, &stored.uid, stored.pool_names())
     }
 
-    pub(crate) fn cluster(&self) -> ClusterHandle {
+    pub(crate) fn cluster_handle(&self) -> ClusterHandle {
         self.context.palette.cluster(&self.uid)
     }
 
-    pub(crate) fn track_pools(&mut self, pools: impl Iterator<Item = String>) {
+    pub(crate) fn add_watched_pools(&mut self, pools: impl Iterator<Item = String>) {
         for pool in pools {
             if !self.pools.contains(&pool) {
                 self.pools.push(pool);
@@ -83,12 +85,12 @@ impl<'a> ClusterWatch<'a> {
 
     pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
         let at_ms = self.context.now_ms();
-        let mut look = match self.cluster().get().await {
+        let mut look = match self.cluster_handle().get().await {
             Ok(cluster) => {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
                 }
-                status_from_record(&cluster, at_ms)
+                cluster_to_status(&cluster, at_ms)
             }
             Err(error) if is_palette_not_found(&error) => Look {
                 at_ms,
@@ -128,10 +130,11 @@ impl<'a> ClusterWatch<'a> {
         }
         if let Some(report) = report {
             self.emit_events(events, &look, report);
-            let changes = self.failures.explain_changes(&self.last, &look).await;
+            let changes = self.failures.explain_failures(&self.last, &look).await;
             changes.into_iter().for_each(|change| report.emit(change));
-            let resource_of = |machine: &MachineSeen| self.resource_for(machine);
-            self.allocations.record(&look, resource_of, report);
+            let resource_of = |machine: &MachineSeen| self.machine_resource(machine);
+            self.allocations
+                .track_allocations(&look, resource_of, report);
         }
         self.last = look.clone();
         Ok(look)
@@ -153,13 +156,13 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    pub(crate) fn resource_for(&self, machine: &MachineSeen) -> Resource {
+    pub(crate) fn machine_resource(&self, machine: &MachineSeen) -> Resource {
         let holder = self
             .ownership
             .get(&machine.system_id)
             .map(|ownership| ownership.holder.clone());
         Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
-            .with_holder(holder.unwrap_or_default())
+            .with_owner(holder.unwrap_or_default())
     }
 
     async fn fetch_health(&self, running: bool) -> Result<Option<String>, Error> {
@@ -167,7 +170,7 @@ impl<'a> ClusterWatch<'a> {
         if !running {
             return Ok(None);
         }
-        let overview = self.cluster().overview().await?;
+        let overview = self.cluster_handle().overview().await?;
         let health = overview.status.health.map(|health| health.state);
         Ok(health.filter(|state| !state.is_empty()))
     }
@@ -188,7 +191,7 @@ impl<'a> ClusterWatch<'a> {
             return Ok(Vec::new());
         }
         let mut fresh = Vec::new();
-        let mut events = self.cluster().events(&EventFilter::newest_first());
+        let mut events = self.cluster_handle().events(&EventFilter::newest_first());
         while let Some(event) = events.next().await {
             match event {
                 Ok(event) if self.reported_events.contains(&event.metadata.uid) => break,
@@ -205,7 +208,8 @@ impl<'a> ClusterWatch<'a> {
     async fn fetch_machines(&mut self, at_ms: Millis) -> Result<Vec<MachineSeen>, Error> {
         let names = self.pool_by_hostname.keys().filter(|name| !name.is_empty());
         let names: Vec<String> = names.cloned().collect();
-        let found = list_machines_by(MachineFilter::hostname, &names, &self.context.maas).await?;
+        let found =
+            list_machines_by_filter(MachineFilter::hostname, &names, &self.context.maas).await?;
         let ids = [self.uid.as_str(), self.name.as_str()];
         for machine in &found {
             let cluster_annotations = machine.workload_annotations.iter().flatten();
@@ -230,7 +234,7 @@ impl<'a> ClusterWatch<'a> {
                 self.foreign.insert(machine.system_id.clone());
             }
             let ownership = self.ownership.entry(machine.system_id.clone()).or_default();
-            let lost = foreign || ownership.holder.conflicts_with(owner, &annotations);
+            let lost = foreign || ownership.holder.has_owner_changed(owner, &annotations);
             if !lost {
                 ownership
                     .holder
@@ -275,7 +279,7 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Takes the initial status, so that existing events and machines are not reported as new.
-    pub(crate) async fn take_baseline(&mut self) -> Result<Look, Error> {
+    pub(crate) async fn poll_initial_status(&mut self) -> Result<Look, Error> {
         let events = self.fetch_new_events(false).await?;
         self.reported_events
             .extend(events.into_iter().map(|event| event.metadata.uid));
@@ -351,7 +355,7 @@ const POOL_REFRESH_POLLS: u32 = 10;
 pub(crate) fn start_follow(context: &Context, name: &str) -> Operation<()> {
     let (context, name) = (context.clone(), name.to_owned());
     Operation::start(context.clock.clone(), |report| async move {
-        let (context, found) = require_cluster(&context, &name).await?;
+        let (context, found) = find_cluster_or_fail(&context, &name).await?;
         follow_cluster(&context, &name, &found.uid, &report).await
     })
 }
@@ -372,7 +376,7 @@ async fn follow_cluster(
     report: &Reporter,
 ) -> Result<(), Error> {
     let mut watch = ClusterWatch::from_stored(context, name, &fetch_cluster(context, uid).await?);
-    watch.take_baseline().await?;
+    watch.poll_initial_status().await?;
     // Report the initial state as the first changes.
     watch.last = Look::default();
     let mut follower = StatusFollower {
@@ -401,7 +405,7 @@ impl Reconciler for StatusFollower<'_> {
         {
             let stored = fetch_cluster(self.watch.context, &self.watch.uid).await;
             self.watch
-                .track_pools(stored.into_iter().flat_map(|it| it.pool_names()));
+                .add_watched_pools(stored.into_iter().flat_map(|it| it.pool_names()));
         }
         let before = self.watch.last.clone();
         let look = self.watch.poll(Some(report)).await?;
@@ -431,13 +435,13 @@ impl Reconciler for StatusFollower<'_> {
     }
 }
 
-pub(crate) async fn poll_once(
+pub(crate) async fn poll_status_once(
     context: &Context,
     name: &str,
     stored: &StoredCluster,
 ) -> Result<Look, Error> {
     let mut watch = ClusterWatch::from_stored(context, name, stored);
-    watch.take_baseline().await
+    watch.poll_initial_status().await
 }
 
 #[cfg(test)]
@@ -465,7 +469,7 @@ mod tests {
             let (mut ownership, mut last) = (MachineOwnership::default(), false);
             let none = BTreeMap::new();
             for (owner, status) in history {
-                let lost = ownership.holder.conflicts_with(Some(owner), &none);
+                let lost = ownership.holder.has_owner_changed(Some(owner), &none);
                 ownership
                     .holder
                     .merge(Holder::from_machine(Some(owner), &none, &[]));

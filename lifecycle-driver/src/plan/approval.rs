@@ -75,7 +75,7 @@ pub(crate) struct ApprovalNeeds {
 }
 
 impl ApprovalPolicy {
-    pub(crate) const fn allows(self, needs: ApprovalNeeds) -> bool {
+    pub(crate) const fn allows_change(self, needs: ApprovalNeeds) -> bool {
         match self {
             Self::Proceed => true,
             // Palette must hold the change for approval before it replaces the first node.
@@ -88,7 +88,7 @@ impl ApprovalPolicy {
     }
 
     /// Returns the hint for a change that is not allowed.
-    pub(crate) fn hint(self) -> Message {
+    pub(crate) fn how_to_approve_hint(self) -> Message {
         match self {
             Self::WaitForPalette => {
                 message![
@@ -126,7 +126,7 @@ pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Messa
 }
 
 /// Returns the warning for an approval annotation that could not be written or removed. The change continues.
-pub(crate) fn annotation_warning(consequence: &str, error: &Error) -> Problem {
+pub(crate) fn annotation_write_warning(consequence: &str, error: &Error) -> Problem {
     let mut problem = Problem::from_error(error).into_warning();
     problem.message = format!("{consequence}: {}", problem.message);
     problem
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn policy_waits_only_when_palette_requires_approval() {
+    fn unapproved_replacement_starts_only_if_palette_will_ask_for_approval() {
         let needs =
             |replaces_nodes, is_profile_change_only, palette_requires_approval| ApprovalNeeds {
                 replaces_nodes,
@@ -171,17 +171,17 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                ApprovalPolicy::WaitForPalette.allows(needs),
+                ApprovalPolicy::WaitForPalette.allows_change(needs),
                 waits,
                 "{change}"
             );
-            assert_eq!(ApprovalPolicy::Fail.allows(needs), ends, "{change}");
-            assert!(ApprovalPolicy::Proceed.allows(needs), "{change}");
+            assert_eq!(ApprovalPolicy::Fail.allows_change(needs), ends, "{change}");
+            assert!(ApprovalPolicy::Proceed.allows_change(needs), "{change}");
         }
     }
 
     #[test]
-    fn approval_covers_remaining_pools_but_not_other_revisions() {
+    fn saved_approval_stays_valid_for_remaining_pools_but_not_for_a_changed_spec() {
         let all = |spec: &ClusterSpec| ReplacementTargets::new(spec, Some("profile-1"), |_| true);
         let annotation = all(&spec("a")).to_string();
         assert_eq!(annotation, "control-plane=cp-profile-1 workers=a-profile-1");

@@ -125,7 +125,7 @@ pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
 }
 
 /// A label or annotation with an empty value differs from an absent one.
-fn is_label(path: &str) -> bool {
+fn is_label_or_annotation(path: &str) -> bool {
     let group = path.rsplit('/').nth(1).unwrap_or_default();
     group.ends_with("labels") || group.ends_with("annotations")
 }
@@ -133,14 +133,14 @@ fn is_label(path: &str) -> bool {
 fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<FieldDiff>) {
     let is_empty = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
-        Value::String(text) => text.is_empty() && !is_label(&path),
+        Value::String(text) => text.is_empty() && !is_label_or_annotation(&path),
         Value::Array(items) => items.is_empty(),
         _ => false,
     };
     if now == wanted || (is_empty(now) && is_empty(wanted)) {
         return;
     }
-    match (children(now), children(wanted)) {
+    match (json_children(now), json_children(wanted)) {
         (Some(a), Some(b)) => {
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
             for name in names {
@@ -160,7 +160,7 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<Fiel
 }
 
 /// Returns the fields of an object or the items of a list of objects. A list of scalars is compared as one value.
-fn children(value: &Value) -> Option<BTreeMap<String, &Value>> {
+fn json_children(value: &Value) -> Option<BTreeMap<String, &Value>> {
     match value {
         Value::Null => Some(BTreeMap::new()),
         Value::Object(fields) => Some(fields.iter().map(|(k, v)| (k.clone(), v)).collect()),
@@ -182,7 +182,7 @@ impl FieldDiff {
         unescape_pointer(self.path.trim_start_matches('/'))
     }
 
-    fn format_values(&self) -> (String, String) {
+    fn format_old_and_new(&self) -> (String, String) {
         // Defaults that a document omits.
         let default = match self.path.rsplit('/').next() {
             Some("arch") => "amd64",
@@ -193,7 +193,7 @@ impl FieldDiff {
             _ => "none",
         };
         let display = |value: &Value| match value.as_str() {
-            Some("") if is_label(&self.path) => value.to_string(),
+            Some("") if is_label_or_annotation(&self.path) => value.to_string(),
             _ => format_value(value, default),
         };
         (display(&self.current), display(&self.desired))
@@ -201,7 +201,7 @@ impl FieldDiff {
 
     /// Formats the change as `2 → 3`. For long lists, shows only the added and removed items.
     pub(crate) fn describe_change(&self) -> String {
-        let (now, wanted) = self.format_values();
+        let (now, wanted) = self.format_old_and_new();
         let (Value::Array(before), Value::Array(after)) = (&self.current, &self.desired) else {
             return format!("{} → {}", elide_middle(&now), elide_middle(&wanted));
         };
@@ -224,7 +224,7 @@ const MAX_VALUE_CHARS: usize = 60;
 
 impl fmt::Display for FieldDiff {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (now, wanted) = self.format_values();
+        let (now, wanted) = self.format_old_and_new();
         write_escaped!(
             f,
             "{}: the cluster has {}, the document says {}",

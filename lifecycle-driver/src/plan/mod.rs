@@ -1,12 +1,12 @@
 //! Plans and previews that all back ends share, and the engine's plan for a cluster update.
 
-pub(crate) mod agreement;
 pub(crate) mod approval;
-pub(crate) mod comparison;
 pub(crate) mod diff;
-pub(crate) mod limits;
+pub(crate) mod planned_vs_actual;
 pub(crate) mod preview;
 pub(crate) mod render;
+pub(crate) mod safety_limits;
+pub(crate) mod saved_plan;
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use lifecycle_core::{
     ClusterSpec, Plan, PreviewOptions, Request, World, cluster_pool_key, preview,
 };
 
-use crate::problem::plan_blockers;
+use crate::problem::plan_blocking_problems;
 use crate::{DocumentRef, Problem};
 
 /// Plans the update of a cluster in the order that Palette and Cluster API use.
@@ -43,7 +43,7 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
 }
 
 /// Returns the blockers of a plan. A blocker for a pool gets the pool's position in the document.
-pub(crate) fn located_blockers(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
+pub(crate) fn blockers_with_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
     let document = source.document();
     let workers = document.workers.iter().enumerate();
     let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
@@ -52,11 +52,11 @@ pub(crate) fn located_blockers(source: DocumentRef<'_>, plan: &Plan) -> Vec<Prob
     let pointers =
         pointers.map(|(pool, pointer)| (cluster_pool_key(&document.name, pool), pointer));
     let pointers: BTreeMap<String, String> = pointers.collect();
-    let blockers = plan_blockers(plan).into_iter().map(|mut problem| {
+    let blockers = plan_blocking_problems(plan).into_iter().map(|mut problem| {
         if let Some(pointer) = pointers.get(&problem.path) {
             problem.path.clone_from(pointer);
         }
-        source.locate(problem)
+        source.add_source_position(problem)
     });
     blockers.collect()
 }

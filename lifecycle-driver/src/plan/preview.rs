@@ -9,7 +9,9 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Suggestion, write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
-use super::render::{Notice, Turnover, format_estimate, format_names, format_share, write_notices};
+use super::render::{
+    Notice, Turnover, format_duration_estimate, format_n_of_total, format_names, write_notices,
+};
 use crate::{Agreement, Change, Look, NodeSeen, Problem};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
@@ -54,7 +56,7 @@ pub struct ClusterPreview {
 impl ClusterPreview {
     /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of
     /// their pool.
-    pub(crate) fn warn_of_reallocation(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
+    pub(crate) fn warn_of_machine_reuse(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
         for (index, pool) in document.workers.iter().enumerate() {
             let pool_nodes: Vec<&str> = nodes
                 .iter()
@@ -131,7 +133,7 @@ impl ClusterPreview {
             // `replaces` also includes nodes that shrinking pools remove.
             planned => planned.min(self.replaces.len()),
         };
-        let (nodes, name) = (format_share(count, self.in_use, "node"), &self.name);
+        let (nodes, name) = (format_n_of_total(count, self.in_use, "node"), &self.name);
         format!(
             "{nodes} of {name} will be replaced{}",
             turnover.describe_parallelism()
@@ -145,12 +147,12 @@ impl ClusterPreview {
         let pools: Vec<String> = pools
             .map(|(pool, count)| format!("{count} of {pool}"))
             .collect();
-        let (nodes, name) = (format_share(count, self.in_use, "node"), &self.name);
+        let (nodes, name) = (format_n_of_total(count, self.in_use, "node"), &self.name);
         let pools = pools.join(", ");
         (count > 0).then(|| format!("{nodes} of {name} will be removed: {pools}"))
     }
 
-    fn write_replaced(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn write_replaced_nodes(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.feasible || self.replaces.is_empty() {
             return Ok(());
         }
@@ -192,10 +194,10 @@ impl fmt::Display for ClusterPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{}", self.headline())?;
         if self.feasible {
-            f.write_str(&format_estimate(&self.plan))?;
+            f.write_str(&format_duration_estimate(&self.plan))?;
         }
         writeln!(f)?;
-        self.write_replaced(f)?;
+        self.write_replaced_nodes(f)?;
         if let Some(place) = self.place() {
             write_line!(f, "  In Palette: {place}")?;
         }
@@ -228,7 +230,7 @@ pub(crate) fn describe_project(project: &str) -> String {
 }
 
 /// Returns the longest time in which no node can run workloads, which is at most the shortest outage of any such pool.
-pub(crate) fn worker_outage_s(document: &ClusterDocument, plan: &Plan) -> u32 {
+pub(crate) fn workload_downtime_s(document: &ClusterDocument, plan: &Plan) -> u32 {
     let control_plane = &document.control_plane;
     let workers = document.workers.iter().map(|pool| &pool.name);
     let takes_workloads =

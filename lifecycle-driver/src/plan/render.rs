@@ -8,7 +8,7 @@ use maas_client::{Client, MachineFilter};
 use sdk_transport::{Error, write_line};
 
 use crate::Problem;
-use crate::inventory::list_machines_by;
+use crate::inventory::list_machines_by_filter;
 
 const MAX_LISTED_NAMES: usize = 10;
 const MAX_SIMILAR_NOTICES: usize = 3;
@@ -19,11 +19,11 @@ const HOUR_S: u32 = 3600;
 pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
     match lists_all {
         true => names.join(", "),
-        false => join_at_most(names, MAX_LISTED_NAMES),
+        false => join_names_truncated(names, MAX_LISTED_NAMES),
     }
 }
 
-pub(crate) fn join_at_most(items: &[String], limit: usize) -> String {
+pub(crate) fn join_names_truncated(items: &[String], limit: usize) -> String {
     match items.split_at(limit.min(items.len())) {
         (all, []) => all.join(", "),
         (first, rest) => format!("{} and {} more", first.join(", "), rest.len()),
@@ -31,7 +31,7 @@ pub(crate) fn join_at_most(items: &[String], limit: usize) -> String {
 }
 
 /// Formats `3 of 5 nodes`, or `3 nodes` if the total is unknown.
-pub(crate) fn format_share(count: usize, all: u32, noun: &str) -> String {
+pub(crate) fn format_n_of_total(count: usize, all: u32, noun: &str) -> String {
     let all = usize::try_from(all).unwrap_or(usize::MAX);
     match all {
         _ if all < count => format_count(count, noun),
@@ -46,7 +46,7 @@ pub(crate) fn format_count(count: usize, noun: &str) -> String {
 }
 
 /// Formats `; it takes about 16 min, rarely more than 34 min`. Empty for a plan without duration.
-pub(crate) fn format_estimate(plan: &Plan) -> String {
+pub(crate) fn format_duration_estimate(plan: &Plan) -> String {
     match (plan.duration_p50_s, plan.duration_p90_s) {
         (_, 0) => String::new(),
         (usual, most) => {
@@ -164,7 +164,7 @@ impl PoolTurnover {
         self.released.min(self.deployed)
     }
 
-    fn parallelism(&self) -> usize {
+    fn max_parallel_replacements(&self) -> usize {
         self.released_at_once.min(self.deployed_at_once)
     }
 }
@@ -218,7 +218,7 @@ impl Turnover {
     /// Formats `, 1 at a time`. Empty if at most one machine is replaced.
     pub(crate) fn describe_parallelism(&self) -> String {
         let pools = self.0.values().filter(|pool| pool.replaced() > 0);
-        let counts: Vec<usize> = pools.map(PoolTurnover::parallelism).collect();
+        let counts: Vec<usize> = pools.map(PoolTurnover::max_parallel_replacements).collect();
         let most = counts.iter().max().copied().unwrap_or(0);
         match &*counts {
             _ if self.replaced() < 2 => String::new(),
@@ -233,14 +233,14 @@ impl Turnover {
     /// Suggests `max_parallel` if a worker pool replaces several machines one at a time.
     pub(crate) fn parallelism_hint(&self) -> Option<&'static str> {
         let is_slow = |pool: &PoolTurnover| {
-            pool.replaced() > 1 && pool.parallelism() == 1 && !pool.is_control_plane
+            pool.replaced() > 1 && pool.max_parallel_replacements() == 1 && !pool.is_control_plane
         };
         let hint = "`max_parallel` of a pool sets how many are replaced at a time";
         self.0.values().any(is_slow).then_some(hint)
     }
 }
 
-pub(crate) fn has_action(plan: &Plan, is_verb: fn(&Verb) -> bool, pool: &str) -> bool {
+pub(crate) fn plan_has_action(plan: &Plan, is_verb: fn(&Verb) -> bool, pool: &str) -> bool {
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     actions.any(|action| is_verb(&action.verb) && action.pool() == Some(pool))
 }
@@ -263,7 +263,7 @@ pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Er
         ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
     }
     let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
-    let machines = list_machines_by(MachineFilter::system_id, &ids, maas).await?;
+    let machines = list_machines_by_filter(MachineFilter::system_id, &ids, maas).await?;
     let hostnames = machines.into_iter().map(|it| (it.system_id, it.hostname));
     Ok(describe_actions(plan, &hostnames.collect()))
 }
@@ -312,11 +312,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn share_is_pluralized_and_omits_an_unknown_total() {
-        assert_eq!(format_share(3, 5, "node"), "3 of 5 nodes");
-        assert_eq!(format_share(1, 1, "machine"), "1 of 1 machine");
+    fn count_of_total_is_pluralized_and_omits_an_unknown_total() {
+        assert_eq!(format_n_of_total(3, 5, "node"), "3 of 5 nodes");
+        assert_eq!(format_n_of_total(1, 1, "machine"), "1 of 1 machine");
         // Previews from earlier releases have no total.
-        assert_eq!(format_share(2, 0, "machine"), "2 machines");
+        assert_eq!(format_n_of_total(2, 0, "machine"), "2 machines");
     }
 
     #[test]

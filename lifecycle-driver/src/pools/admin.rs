@@ -17,7 +17,7 @@ use super::status_queries::check_pools_exist;
 use super::store::annotations::{EXCLUSION_MS, PAUSED, READMITTED, REMOVED, RESUMED, pause_tag};
 use super::store::ownership::check_unlocked;
 use super::store::{annotate_machines, remove_from_tag, update_tag};
-use crate::problem::tolerate;
+use crate::problem::ignore_error_kinds;
 
 /// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
@@ -185,7 +185,7 @@ pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     let comment = "These pools are paused: nobody changes them";
     let tag = CreateTag::new().comment(comment);
     let created = ctx.maas.tags().create(&pause_tag(name), &tag).await;
-    tolerate(&[ErrorKind::AlreadyExists], created).map(drop)
+    ignore_error_kinds(&[ErrorKind::AlreadyExists], created).map(drop)
 }
 
 pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error> {
@@ -196,7 +196,7 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     let targets = snapshot.annotatable_members("nothing is resumed")?;
     let deleted = ctx.maas.tags().delete(&pause_tag(name)).await;
     // Only an administrator could have created the tag.
-    tolerate(&[ErrorKind::Forbidden], deleted)?;
+    ignore_error_kinds(&[ErrorKind::Forbidden], deleted)?;
     let now = ctx.now_ms();
     let updates = [(PAUSED, String::new()), (RESUMED, now.to_string())];
     annotate_machines(ctx, &targets, &updates).await.map(drop)

@@ -59,12 +59,14 @@ pub(super) async fn run_apply(
     check_user_data_size(file)?;
     let desired = DesiredState::from_file(file)?;
     let name = &desired.spec.id;
-    report.step(format!("looking at the machines of {name}"));
+    report.report_step(format!("looking at the machines of {name}"));
     // A controller that starts after this time with a different document takes precedence.
     let started = report.local_timestamp();
     let mut state = ReconcileState::default();
     let (preview, snapshot) = preflight_and_preview(ctx, file, report).await?;
-    state.lease.set_start_time(report.corrected_ms(started));
+    state
+        .lease
+        .set_start_time(report.to_server_time_ms(started));
     state.observer.set_initial_machines(&snapshot);
     let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
         return Err(problems_to_error(&preview.blockers));
@@ -74,7 +76,7 @@ pub(super) async fn run_apply(
     let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
     ctx.limits.check_saved_plan(needed)?;
     let counted = plan_without_repairs(needed, &snapshot);
-    ctx.limits.check_limit(&counted, preview.in_use, limit)?;
+    ctx.limits.check_max_lost(&counted, preview.in_use, limit)?;
     state.drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), needed, &snapshot);
     if purpose != Purpose::Apply {
         state.limiter.ignore_document_limit();

@@ -8,7 +8,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::hooks::Hooks;
 use super::store::ownership::Identity;
-use crate::plan::limits::OperationLimits;
+use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::{IN_MAINTENANCE, Place, Problem, WatchOptions};
 
@@ -109,7 +109,7 @@ impl ReportOnce {
     pub(super) fn report_step(&mut self, message: String, report: &Reporter) -> bool {
         let is_new = self.insert_if_new(message.clone());
         if is_new {
-            report.step(message);
+            report.report_step(message);
         }
         is_new
     }

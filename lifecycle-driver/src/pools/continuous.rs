@@ -169,14 +169,14 @@ impl ContinuousReconciler<'_> {
     ) -> Result<(), Error> {
         let (limits, document_limit) = (&self.ctx.limits, file.document.max_lost);
         let is_checked = self.within_limit.as_ref() == Some(&fingerprint);
-        if is_checked || limits.loss_limit(document_limit).is_none() {
+        if is_checked || limits.effective_max_lost(document_limit).is_none() {
             return Ok(());
         }
         let preview = preview_apply(self.ctx, file).await?;
         if let Some(needed) = &preview.agreement {
             limits.check_saved_plan(needed)?;
             let counted = plan_without_repairs(needed, snapshot);
-            limits.check_limit(&counted, preview.in_use, document_limit)?;
+            limits.check_max_lost(&counted, preview.in_use, document_limit)?;
         }
         self.within_limit = Some(fingerprint);
         Ok(())
@@ -209,7 +209,7 @@ impl ContinuousReconciler<'_> {
     fn reload_document(&mut self, report: &Reporter) {
         match self.source.load() {
             Ok(now) if now != self.loaded => {
-                report.step(format!("{} is described anew", now.0.document.name));
+                report.report_step(format!("{} is described anew", now.0.document.name));
                 // The state belongs to the pools with the previous name.
                 if now.0.document.name != self.loaded.0.document.name {
                     self.state = ReconcileState::with_repairs(self.state.repairs.clone_settings());
@@ -246,12 +246,12 @@ impl ContinuousReconciler<'_> {
         if !plan.is_done {
             for reason in self.state.waiting_reasons(&plan.decision) {
                 if self.reported.insert(reason.clone()) {
-                    report.step(format!("waiting: {reason}"));
+                    report.report_step(format!("waiting: {reason}"));
                 }
             }
         } else if self.reported.insert("done".to_owned()) {
             let machines = format_count(plan.status.nodes.len(), "machine");
-            report.step(format!("all is as described: {machines}"));
+            report.report_step(format!("all is as described: {machines}"));
             for problem in skipped_machine_warnings(&plan.decision) {
                 self.state.reported.warn(problem, report);
             }
@@ -341,7 +341,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             self.state.reported.warn(problem, report);
         }
         if self.failures > 0 {
-            report.step("the cause is gone, and it goes on");
+            report.report_step("the cause is gone, and it goes on");
             self.failures = 0;
             self.reported.clear();
         }

@@ -90,7 +90,7 @@ pub(super) async fn preview_delete(
     if let Some(file) = file.filter(|file| file.document.kubernetes.is_some()) {
         blockers.extend(preview_apply(ctx, &scaled_to_zero(file)).await?.blockers);
     }
-    let agreement = saved_plan_for_deletion(ctx, &snapshot).seal();
+    let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     Ok(DeletionPreview::new(agreement, blockers))
 }
 
@@ -107,12 +107,12 @@ pub(super) async fn release_all_machines(
 ) -> Result<ReleasedPools, Error> {
     let started = report.local_timestamp();
     let snapshot = read_snapshot(ctx, name, None).await?;
-    let started = report.corrected_ms(started);
+    let started = report.to_server_time_ms(started);
     let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
         return Ok(ReleasedPools::without_machines(name));
     };
     check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
-    let needed = saved_plan_for_deletion(ctx, &snapshot).seal();
+    let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
     let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
     let mut spec = snapshot.to_zero_size_spec();

@@ -77,7 +77,7 @@ impl PoolsFile {
             let text = pool.user_data.as_ref()?;
             Some((pool.name.clone(), text))
         });
-        let mut files = ReferencedFiles::in_folder(&self.folder);
+        let mut files = ReferencedFiles::relative_to(&self.folder);
         sources
             .map(|(pool, text)| {
                 if text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n') {

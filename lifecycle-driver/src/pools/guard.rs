@@ -18,7 +18,7 @@ use super::store::annotations::{
 };
 use super::store::ownership::{Identity, RELEASE_STATUSES};
 use crate::ResourceKind;
-use crate::plan::agreement::{Agreement, Lost, plan_changed_error};
+use crate::plan::saved_plan::{Agreement, Lost, plan_changed_error};
 
 /// The only way to make destructive MAAS calls. Clippy's `disallowed-methods` enforces this.
 #[derive(Clone, Copy)]
@@ -46,7 +46,7 @@ impl<'a> Guard<'a> {
             return true;
         };
         if has_been_ready {
-            return approved.allows_loss_of(&to_affected_resource(machine, None));
+            return approved.allows_releasing(&to_affected_resource(machine, None));
         }
         let annotations = &machine.workload_annotations;
         // The process that allocated it stopped before it wrote the annotations.
@@ -54,7 +54,7 @@ impl<'a> Guard<'a> {
             machine.status == NodeStatus::Allocated && !annotations.contains_key(NODE_ANNOTATION);
         is_unannotated
             || is_allocated_by_plan(machine, approved)
-            || approved.covers(&to_affected_resource(machine, None))
+            || approved.lists_resource(&to_affected_resource(machine, None))
     }
 
     async fn reload_and_check_owner(&self, machine: &Machine) -> Result<Machine, Error> {
@@ -76,7 +76,7 @@ impl<'a> Guard<'a> {
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.approved {
             Some(approved) if !self.plan_covers(machine, has_joined) => {
-                let excess = [to_affected_resource(machine, None).describe_loss()];
+                let excess = [to_affected_resource(machine, None).describe_removal()];
                 let consequence = "it stays as it is";
                 Err(plan_changed_error(&approved.name, &excess, consequence))
             }
@@ -275,7 +275,7 @@ impl SavedPlanDrift {
             *count += counts.get(pool).map_or(0, |it| it.allocated);
         }
         Self {
-            initial: approved.describe_excess(&with_earlier),
+            initial: approved.describe_unplanned_changes(&with_earlier),
             ..Self::default()
         }
     }
@@ -312,7 +312,7 @@ impl SavedPlanDrift {
                 (_, Some(machine))
                     if !guard.plan_covers(machine, has_been_ready(machine, snapshot)) =>
                 {
-                    to_affected_resource(machine, Some(&pool.to_owned())).describe_loss()
+                    to_affected_resource(machine, Some(&pool.to_owned())).describe_removal()
                 }
                 (Verb::Allocate { .. }, _) => {
                     count.allocated += 1;

@@ -189,7 +189,7 @@ impl HookRuns {
             Some(HookState::Failed { failures, .. }) => *failures,
             None => 0,
         };
-        report.detail(format!("calling {hook} for {}", machine.name));
+        report.report_detail(format!("calling {hook} for {}", machine.name));
         let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
         let running = HookState::Running { failures };
         self.runs.insert(key.clone(), running);

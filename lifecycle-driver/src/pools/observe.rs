@@ -121,7 +121,7 @@ pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<
         warn(&format!(
             "{}: {}",
             warning.message,
-            warning.typed(&warning.hint)
+            warning.to_message(&warning.hint)
         ));
     }
     Ok(snapshot)

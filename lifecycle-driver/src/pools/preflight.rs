@@ -83,7 +83,7 @@ pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Ve
         let message = format!("MAAS has no image {}", pool.image);
         let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
         let problem = problem.hint(format!("there is: {}", names.join(", ")));
-        problem.located(&file.positions)
+        problem.with_position(&file.positions)
     });
     Ok(problems.collect())
 }

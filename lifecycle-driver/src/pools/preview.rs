@@ -31,10 +31,10 @@ use super::store::lease::ControllerId;
 use super::store::ownership::RELEASE_STATUSES;
 use super::user_data::check_user_data;
 use crate::plan::render::{
-    Notice, Turnover, describe_actions, format_count, format_estimate, format_names, format_share,
-    write_notices,
+    Notice, Turnover, describe_actions, format_count, format_duration_estimate, format_n_of_total,
+    format_names, write_notices,
 };
-use crate::preflight::access_failure_checks;
+use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
 use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
@@ -84,7 +84,7 @@ impl PoolsPreview {
         let name = &self.name;
         let replaced = turnover.replaced().min(self.releases.len());
         let released = self.releases.len() - replaced;
-        let share = |count| format_share(count, self.in_use, "machine");
+        let share = |count| format_n_of_total(count, self.in_use, "machine");
         let mut parts = Vec::new();
         if replaced > 0 {
             let (machines, at_a_time) = (share(replaced), turnover.describe_parallelism());
@@ -111,7 +111,7 @@ impl fmt::Display for PoolsPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{}", self.headline())?;
         if self.feasible {
-            f.write_str(&format_estimate(&self.plan))?;
+            f.write_str(&format_duration_estimate(&self.plan))?;
         }
         writeln!(f)?;
         if self.feasible && !self.releases.is_empty() {
@@ -235,7 +235,7 @@ pub(super) fn preview_with_options<'a>(
             name: file.document.name.clone(),
             feasible,
             in_use,
-            agreement: feasible.then(|| agreement.seal()),
+            agreement: feasible.then(|| agreement.sort_and_compute_id()),
             releases,
             got_by: describe_existing_machines(&snapshot),
             blockers,
@@ -259,7 +259,7 @@ pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
             let problems = problems_from_error(&error);
             vec![Check::new(CheckName::Document, "cannot be used", problems)]
         }
-        Err(error) => access_failure_checks(CheckName::MaasServer, CheckName::MaasKey, &error),
+        Err(error) => failed_login_checks(CheckName::MaasServer, CheckName::MaasKey, &error),
     };
     Preflight::from_checks(checks, None)
 }

@@ -60,7 +60,7 @@ impl Readiness {
             let state = if let Some(reason) = failure {
                 if previous.is_none_or(|previous| previous.reason != reason) {
                     let (name, pool) = (&machine.name, &machine.pool);
-                    report.step(format!("{name} of {pool} is not ready: {reason}"));
+                    report.report_step(format!("{name} of {pool} is not ready: {reason}"));
                 }
                 let ready = &template.ready;
                 let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
@@ -113,7 +113,7 @@ pub(super) async fn run_hook(
             Ok(Some(_)) => {}
             Ok(None) => return false,
             Err(error) => {
-                report.poll_failed(&error);
+                report.report_poll_failure(&error);
                 return false;
             }
         }

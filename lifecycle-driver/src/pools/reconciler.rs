@@ -261,7 +261,7 @@ pub(super) async fn persist_tick(
     for (machine, owner) in plan.snapshot.members().filter(|_| !ctx.is_continuous()) {
         let id = Some(machine.system_id.clone());
         let resource =
-            Resource::machine(&machine.hostname, id).with_holder(to_resource_holder(owner));
+            Resource::machine(&machine.hostname, id).with_owner(to_resource_holder(owner));
         report.update_created(|created| created.put(resource.clone()));
     }
     state.observer.report_changes(&plan.status, report);
@@ -359,7 +359,7 @@ impl<'a> PoolsReconciler<'a> {
             let repairs = &mut self.state.repairs;
             let cleanup = release_own_allocations(ctx, desired, lease, releases, repairs, report);
             if let Err(error) = Box::pin(cleanup).await {
-                report.poll_failed(&error);
+                report.report_poll_failure(&error);
             }
         }
         outcome?;

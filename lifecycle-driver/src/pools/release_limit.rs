@@ -14,8 +14,8 @@ use super::guard::is_in_service;
 use super::snapshot::Snapshot;
 use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, parse_timestamp};
 use super::store::ownership::RELEASE_STATUSES;
-use crate::plan::agreement::Agreement;
-use crate::plan::limits::OperationLimits;
+use crate::plan::safety_limits::OperationLimits;
+use crate::plan::saved_plan::Agreement;
 use crate::status::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
@@ -168,7 +168,7 @@ impl ReleaseLimiter {
             self.count_pool_releases(&of_pool, size, &mut pending);
         }
         let max_lost = desired.document.as_ref().and_then(|it| it.max_lost);
-        let limit = limits.loss_limit(max_lost.filter(|_| !self.ignores_document_limit));
+        let limit = limits.effective_max_lost(max_lost.filter(|_| !self.ignores_document_limit));
         self.error = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
             // A change that created the pools began without any machine.

@@ -7,7 +7,7 @@ use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
 use super::desired::{DesiredState, PoolsFile};
-use crate::plan::render::has_action;
+use crate::plan::render::plan_has_action;
 use crate::problem::{Problem, problems_to_error};
 
 /// Returns the problems in each pool's user data. Unusable data is an error if a machine may be deployed with it.
@@ -23,8 +23,8 @@ pub(super) fn check_user_data(
             continue;
         };
         let deploys = |verb: &Verb| matches!(verb, Verb::Deploy { .. });
-        let may_deploy =
-            has_action(plan, deploys, &pool.name) || lacks_up_to_date_machines(world, &pool.name);
+        let may_deploy = plan_has_action(plan, deploys, &pool.name)
+            || lacks_up_to_date_machines(world, &pool.name);
         let is_fatal = may_deploy && user_data_error(text).is_some();
         problems.extend(
             user_data_problems(text)
@@ -88,7 +88,8 @@ pub(super) fn skip_bad_user_data_actions(
 }
 
 fn problem_with_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
-    user_data_problem(&file.document.pools[index].name, index, detail).located(&file.positions)
+    user_data_problem(&file.document.pools[index].name, index, detail)
+        .with_position(&file.positions)
 }
 
 fn user_data_problem(pool: &str, index: usize, detail: &str) -> Problem {

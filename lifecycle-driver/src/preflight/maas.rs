@@ -11,7 +11,7 @@ use maas_client::VmHost;
 
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
-use crate::inventory::vm_hosts::{is_virtual, matches_pool};
+use crate::inventory::vm_hosts::{host_matches_pool, is_vm_pool};
 use crate::problem::{Problem, suggest_name};
 use crate::status::engine_input::EngineInput;
 
@@ -20,7 +20,7 @@ pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, "MAAS could not be asked"))
 }
 
-pub(crate) fn check_named_resources(
+pub(crate) fn check_referenced_resources(
     document: &ClusterDocument,
     inventory: &MaasInventory,
 ) -> [Check; 3] {
@@ -84,7 +84,7 @@ pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInvent
     };
     let mut problems = Vec::new();
     let plan = document.plan();
-    for (path, pool) in pool_paths(&plan) {
+    for (path, pool) in pools_with_paths(&plan) {
         if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
             let message = format!("MAAS has no resource pool {}", pool.resource_pool);
             let hint = suggest_name(&pool.resource_pool, pools.iter().map(String::as_str));
@@ -107,7 +107,7 @@ pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInvent
     Check::passed(NAME, summary)
 }
 
-pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
+pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
     let control_plane = plan
         .control_plane
         .iter()
@@ -121,14 +121,14 @@ pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &Po
 }
 
 /// Explains why other machines do not qualify for a pool, and whether MAAS would compose VMs instead.
-pub(crate) fn shortage_hint(
+pub(crate) fn machine_shortage_hint(
     pool: &PoolSpec,
     found: &PoolCapacity,
     inventory: &MaasInventory,
 ) -> String {
     let excluded = found.excluded.iter();
     let excluded = excluded.map(|(reason, count)| format!("{count} {}", reason.text()));
-    let composition = inventory.composition_hint(pool).unwrap_or_default();
+    let composition = inventory.vm_composition_hint(pool).unwrap_or_default();
     match &*excluded.collect::<Vec<_>>().join(", ") {
         "" => format!("there are no other machines in these resource pools{composition}"),
         some => format!("the other machines of these resource pools are: {some}{composition}"),
@@ -154,7 +154,7 @@ pub(crate) fn check_machines(
     };
     let report = check_capacity(&plan, &parts.into_world(now_ms, policy));
     let mut problems = Vec::new();
-    for ((path, pool), found) in pool_paths(&plan).into_iter().zip(&report.pools) {
+    for ((path, pool), found) in pools_with_paths(&plan).into_iter().zip(&report.pools) {
         let kind = format!(
             "≥{} CPU/{} MiB/{} GB",
             pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb
@@ -164,7 +164,7 @@ pub(crate) fn check_machines(
         } else {
             format!("zones {}", pool.azs.join(", "))
         };
-        if is_virtual(pool) {
+        if is_vm_pool(pool) {
             problems.extend(check_vm_host_capacity(pool, found, inventory, &path));
         } else if found.missing() > 0 {
             let message = format!(
@@ -178,7 +178,7 @@ pub(crate) fn check_machines(
             );
             problems.push(
                 Problem::new(Code::Capacity, format!("{path}/size"), message)
-                    .hint(shortage_hint(pool, found, inventory))
+                    .hint(machine_shortage_hint(pool, found, inventory))
                     .arg("pool", pool.id.clone())
                     .arg("need", found.need)
                     .arg("available", found.available),
@@ -236,8 +236,8 @@ pub(crate) fn ignored_constraint_warnings(
                 .into_warning(),
         );
     };
-    let servers = pool_paths(&plan).into_iter();
-    for (path, pool) in servers.filter(|(_, pool)| !is_virtual(pool)) {
+    let servers = pools_with_paths(&plan).into_iter();
+    for (path, pool) in servers.filter(|(_, pool)| !is_vm_pool(pool)) {
         // The constraints that they do send.
         let mut sent_constraints = pool.clone();
         (sent_constraints.min_disk_gb, sent_constraints.arch) = (0, None);
@@ -338,7 +338,7 @@ fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -
     let reason = match server {
         None => "has a server that MAAS does not know".to_owned(),
         _ if !inventory.usable_vm_host_ids.contains(&host.id) => "is not in service".to_owned(),
-        _ if !matches_pool(host, pool) => {
+        _ if !host_matches_pool(host, pool) => {
             "is in another resource pool or zone, or lacks a tag".to_owned()
         }
         _ => {

@@ -172,9 +172,9 @@ impl Preflight {
     }
 
     /// Adds the line and column to each problem.
-    pub(crate) fn located(mut self, positions: &Positions) -> Self {
+    pub(crate) fn with_positions(mut self, positions: &Positions) -> Self {
         for problem in self.checks.iter_mut().flat_map(|check| &mut check.problems) {
-            *problem = problem.clone().located(positions);
+            *problem = problem.clone().with_position(positions);
         }
         self
     }
@@ -210,7 +210,7 @@ impl Preflight {
     }
 
     /// Adds the plan check, and downgrades to warnings all problems that do not block the plan.
-    pub(crate) fn with_plan(mut self, preview: Result<ClusterPreview, Error>) -> Self {
+    pub(crate) fn with_plan_check(mut self, preview: Result<ClusterPreview, Error>) -> Self {
         let preview = match preview {
             Ok(preview) => preview,
             Err(_) if !self.ok => {
@@ -227,7 +227,7 @@ impl Preflight {
         }
         for check in &mut self.checks {
             let problems = check.problems.iter_mut();
-            for problem in problems.filter(|it| !is_listed(it, &preview.blockers)) {
+            for problem in problems.filter(|it| !contains_problem(it, &preview.blockers)) {
                 problem.severity = Severity::Warning;
             }
             if check.outcome == CheckOutcome::Failed
@@ -240,7 +240,7 @@ impl Preflight {
         let headline = preview.headline();
         let mut problems = preview.blockers;
         problems.extend(preview.warnings);
-        problems.retain(|problem| !is_listed(problem, &known));
+        problems.retain(|problem| !contains_problem(problem, &known));
         let check = Check::new(CheckName::Plan, headline, problems);
         self.with_check(match check.outcome {
             CheckOutcome::Failed => check,
@@ -286,18 +286,14 @@ const CREATION_ONLY_CHECKS: [CheckName; 4] = [
 const SEE_ABOVE: &str = "what failed above has to be mended first";
 
 /// Returns whether `others` contains the problem with any severity.
-fn is_listed(problem: &Problem, others: &[Problem]) -> bool {
+fn contains_problem(problem: &Problem, others: &[Problem]) -> bool {
     others.iter().any(|it| {
         it.code == problem.code && it.path == problem.path && it.message == problem.message
     })
 }
 
 /// Returns the checks for a failed login. Blames the API key if the server rejected it, and otherwise the server.
-pub(crate) fn access_failure_checks(
-    server: CheckName,
-    key: CheckName,
-    error: &Error,
-) -> Vec<Check> {
+pub(crate) fn failed_login_checks(server: CheckName, key: CheckName, error: &Error) -> Vec<Check> {
     match error.kind() {
         ErrorKind::Unauthorized | ErrorKind::Forbidden | ErrorKind::ClockSkew => {
             vec![Check::from_error(key, "not accepted", error)]
@@ -309,7 +305,7 @@ pub(crate) fn access_failure_checks(
     }
 }
 
-pub(crate) fn is_address_code(code: Code) -> bool {
+pub(crate) fn is_ip_address_error_code(code: Code) -> bool {
     matches!(
         code,
         Code::IpShort

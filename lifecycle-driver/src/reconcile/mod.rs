@@ -145,7 +145,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                     Next::Done => 100,
                     Next::Execute(_) | Next::Wait => percent.min(99),
                 };
-                report.progress(&mut reported, (percent, done, total));
+                report.report_progress(&mut reported, (percent, done, total));
             }
         }
         match planned {
@@ -165,14 +165,15 @@ pub(crate) async fn reconcile<R: Reconciler>(
                     let timed_out =
                         error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
                     if timed_out
-                        || failures > allowed_failures(&error, reconciler.is_transient(&error))
+                        || failures
+                            > max_failures_for_error(&error, reconciler.is_transient(&error))
                     {
                         return Err(error);
                     }
-                    report.poll_failed(&error);
+                    report.report_poll_failure(&error);
                 }
             },
-            Err(error) if reconciler.is_transient(&error) => report.poll_failed(&error),
+            Err(error) if reconciler.is_transient(&error) => report.report_poll_failure(&error),
             Err(error) => return Err(error),
         }
         if report.is_timed_out(options) {
@@ -194,7 +195,7 @@ async fn observe_and_sync<R: Reconciler>(
 /// Returns how many consecutive times a step may fail with this error.
 ///
 /// A rejection can mean that another controller acted first. The next observation then shows what remains to be done.
-fn allowed_failures(error: &Error, is_transient: bool) -> u32 {
+fn max_failures_for_error(error: &Error, is_transient: bool) -> u32 {
     match error.kind() {
         _ if is_transient => MAX_CONSECUTIVE_FAILURES,
         _ if error.status().is_none() => 0,

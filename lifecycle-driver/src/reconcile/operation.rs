@@ -109,8 +109,10 @@ impl<T> Operation<T> {
             starter.started_ms();
             drop(starter);
             let outcome = work.await;
-            lock(&shared).goes_on = None;
-            outcome.map_err(|error| attach_created(error, &lock(&shared).created))
+            lock_remainder(&shared).goes_on = None;
+            outcome.map_err(|error| {
+                add_created_resources_to_error(error, &lock_remainder(&shared).created)
+            })
         };
         Self {
             work: Some(Box::pin(wrapped)),
@@ -129,13 +131,13 @@ impl<T> Operation<T> {
     /// Returns what the operation leaves behind if it is stopped now.
     #[must_use]
     pub fn remainder(&self) -> Remainder {
-        lock(&self.remainder).clone()
+        lock_remainder(&self.remainder).clone()
     }
 
     /// Returns a function that yields the current [`Operation::remainder`] without borrowing the operation.
     pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
         let remainder = Arc::clone(&self.remainder);
-        move || lock(&remainder).clone()
+        move || lock_remainder(&remainder).clone()
     }
 
     /// Former name of [`Operation::remainder`].
@@ -171,11 +173,11 @@ impl<T> Operation<T> {
     }
 }
 
-fn lock(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
+fn lock_remainder(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
     remainder.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn attach_created(error: Error, created: &Created) -> Error {
+fn add_created_resources_to_error(error: Error, created: &Created) -> Error {
     if created.is_empty() {
         return error;
     }
@@ -279,12 +281,12 @@ impl Reporter {
     }
 
     /// Converts a local timestamp with the skew that is known now.
-    pub(crate) fn corrected_ms(&self, timestamp: LocalTimestamp) -> Millis {
+    pub(crate) fn to_server_time_ms(&self, timestamp: LocalTimestamp) -> Millis {
         self.clock.put_right(timestamp.0).as_millisecond()
     }
 
     fn started_ms(&self) -> Millis {
-        self.corrected_ms(*self.started.get_or_init(|| self.local_timestamp()))
+        self.to_server_time_ms(*self.started.get_or_init(|| self.local_timestamp()))
     }
 
     fn elapsed_ms(&self) -> u64 {
@@ -322,10 +324,10 @@ impl Reporter {
     }
 
     pub(crate) fn emit(&self, kind: EventKind) {
-        self.send(kind, false);
+        self.send_event(kind, false);
     }
 
-    fn send(&self, kind: EventKind, is_detail: bool) {
+    fn send_event(&self, kind: EventKind, is_detail: bool) {
         let at_ms = self.now_ms();
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
@@ -342,7 +344,7 @@ impl Reporter {
     }
 
     /// Emits a progress event if it differs from `reported`. The percentage never decreases.
-    pub(crate) fn progress(
+    pub(crate) fn report_progress(
         &self,
         reported: &mut (u8, u32, u32),
         (percent, done, total): (u8, u32, u32),
@@ -363,14 +365,14 @@ impl Reporter {
     }
 
     /// Reports a failed read that is retried or skipped.
-    pub(crate) fn poll_failed(&self, error: &Error) {
+    pub(crate) fn report_poll_failure(&self, error: &Error) {
         self.emit(EventKind::LookFailed {
             code: error.code().to_owned(),
             message: error.to_string(),
         });
     }
 
-    pub(crate) fn step(&self, message: impl Into<String>) {
+    pub(crate) fn report_step(&self, message: impl Into<String>) {
         self.emit(EventKind::Step {
             message: message.into(),
         });
@@ -378,58 +380,58 @@ impl Reporter {
 
     /// Reports a step and yields, so that the consumer receives the event before the change is made.
     pub(crate) async fn announce(&self, message: impl Into<String>) {
-        self.step(message);
+        self.report_step(message);
         tokio::task::yield_now().await;
     }
 
-    /// Like [`Reporter::step`], for a step whose result gets its own event.
-    pub(crate) fn detail(&self, message: String) {
-        self.send(EventKind::Step { message }, true);
+    /// Like [`Reporter::report_step`], for a step whose result gets its own event.
+    pub(crate) fn report_detail(&self, message: String) {
+        self.send_event(EventKind::Step { message }, true);
     }
 
     /// Like [`Reporter::announce`], for a step whose result gets its own event.
     pub(crate) async fn announce_detail(&self, message: String) {
-        self.detail(message);
+        self.report_detail(message);
         tokio::task::yield_now().await;
     }
 
     /// Records that the servers now continue by themselves, and how to wait for them.
     pub(crate) fn set_resume_hint(&self, hint: impl Into<String>) {
-        lock(&self.remainder).goes_on = Some(hint.into());
+        lock_remainder(&self.remainder).goes_on = Some(hint.into());
     }
 
     /// Records a resource before the request that creates it is sent.
-    pub(crate) fn record_pending(&self, resource: &Resource) {
+    pub(crate) fn add_pending_resource(&self, resource: &Resource) {
         self.update_created(|created| created.put(resource.clone()));
     }
 
-    pub(crate) fn record_created(&self, resource: Resource) {
+    pub(crate) fn add_created_resource(&self, resource: Resource) {
         self.update_created(|created| created.put(resource.clone()));
         self.emit(EventKind::Created { resource });
     }
 
-    pub(crate) fn report_reused(&self, resource: Resource) {
+    pub(crate) fn report_reused_resource(&self, resource: Resource) {
         self.emit(EventKind::Reused { resource });
     }
 
-    pub(crate) fn record_removed(&self, resource: &Resource) {
-        self.discard_pending(resource);
+    pub(crate) fn mark_resource_removed(&self, resource: &Resource) {
+        self.drop_pending_resource(resource);
         self.emit(EventKind::Removed {
             resource: resource.clone(),
         });
     }
 
     /// Forgets a pending resource once its request is known to have created nothing.
-    pub(crate) fn discard_pending(&self, resource: &Resource) {
+    pub(crate) fn drop_pending_resource(&self, resource: &Resource) {
         self.update_created(|created| created.remove(resource));
     }
 
     pub(crate) fn created(&self) -> Created {
-        lock(&self.remainder).created.clone()
+        lock_remainder(&self.remainder).created.clone()
     }
 
     pub(crate) fn update_created(&self, change: impl FnOnce(&mut Created)) {
-        change(&mut lock(&self.remainder).created);
+        change(&mut lock_remainder(&self.remainder).created);
     }
 }
 
@@ -438,17 +440,17 @@ mod tests {
 
     use super::*;
 
-    fn clock() -> Clock {
+    fn test_clock() -> Clock {
         Clock::manual(jiff::Timestamp::from_second(1_770_000_000).unwrap())
     }
 
     #[tokio::test]
     async fn events_arrive_in_order_before_the_result() {
-        let clock = clock();
+        let clock = test_clock();
         let pace = clock.clone();
         let mut operation = Operation::start(clock, move |report| async move {
             for n in 0..3 {
-                report.step(n.to_string());
+                report.report_step(n.to_string());
                 pace.sleep(Duration::from_secs(1)).await;
                 tokio::task::yield_now().await;
             }
@@ -467,9 +469,9 @@ mod tests {
     async fn unfinished_operation_lists_pending_resources() {
         let resource = Resource::cluster("prod", None);
         let pending = resource.clone();
-        let mut operation = Operation::<()>::start(clock(), move |report| async move {
-            report.record_pending(&pending);
-            report.step("sending");
+        let mut operation = Operation::<()>::start(test_clock(), move |report| async move {
+            report.add_pending_resource(&pending);
+            report.report_step("sending");
             std::future::pending().await
         });
         operation.next().await;
@@ -478,8 +480,8 @@ mod tests {
 
     #[tokio::test]
     async fn awaiting_a_failed_operation_returns_its_error() {
-        let operation = Operation::<()>::start(clock(), |report| async move {
-            report.step("begin");
+        let operation = Operation::<()>::start(test_clock(), |report| async move {
+            report.report_step("begin");
             Err(Error::new(ErrorKind::Forbidden, "no"))
         });
         assert_eq!(operation.await.unwrap_err().kind(), ErrorKind::Forbidden);

@@ -85,7 +85,7 @@ where
 
     fn report_waiting(&mut self, report: &Reporter) {
         if !self.reason.is_empty() && self.reported_reason != self.reason {
-            report.step(self.reason.clone());
+            report.report_step(self.reason.clone());
             self.reported_reason.clone_from(&self.reason);
         }
     }
@@ -129,7 +129,7 @@ pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
             return outcome;
         }
         if let (Err(error), Some(report)) = (&outcome, report) {
-            report.poll_failed(error);
+            report.report_poll_failure(error);
         }
         clock.sleep(options.poll_interval()).await;
     }

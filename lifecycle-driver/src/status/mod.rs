@@ -1,8 +1,8 @@
 //! Status snapshots of a cluster or machine pools, the events between two snapshots, and progress estimates.
 
+pub(crate) mod created_resources;
 pub(crate) mod engine_input;
-pub(crate) mod machines;
-pub(crate) mod resources;
+pub(crate) mod machine_tracking;
 
 use std::collections::BTreeMap;
 
@@ -197,7 +197,7 @@ impl Look {
     }
 
     /// Estimates a node's progress in thousandths from its status and, while it is deploying, from the usual duration.
-    fn node_permille(&self, node: &NodeSeen, timings: &Timings) -> u32 {
+    fn node_progress_permille(&self, node: &NodeSeen, timings: &Timings) -> u32 {
         if node.ready {
             return 1000;
         }
@@ -227,7 +227,9 @@ impl Look {
     ) -> (u8, u32, u32) {
         let nodes = || self.nodes.iter().filter(|node| counts(node));
         let ready = count(nodes().filter(|node| node.ready)).min(total);
-        let permille: u32 = nodes().map(|node| self.node_permille(node, timings)).sum();
+        let permille: u32 = nodes()
+            .map(|node| self.node_progress_permille(node, timings))
+            .sum();
         let percent = permille.min(total * 1000) * 95 / (total.max(1) * 1000);
         (u8::try_from(percent).unwrap_or(100), ready, total)
     }

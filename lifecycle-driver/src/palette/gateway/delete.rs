@@ -3,16 +3,16 @@
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use crate::deletion::{DeletedCluster, leftover_machines};
-use crate::palette::cluster::fetch_cluster;
+use crate::deletion::{DeletedCluster, find_unreleased_machines};
 use crate::palette::context::Context;
 use crate::palette::delete::wait_for_deletion;
-use crate::palette::guard::permit_deletion;
+use crate::palette::guarded_requests::authorize_deletion;
 use crate::palette::maintenance::check_not_in_maintenance;
-use crate::palette::watch::{ClusterWatch, poll_once};
-use crate::problem::if_found;
+use crate::palette::stored_cluster::fetch_cluster;
+use crate::palette::watch::{ClusterWatch, poll_status_once};
+use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
-use crate::status::machines::AllocationTracker;
+use crate::status::machine_tracking::AllocationTracker;
 use crate::{Agreement, DeletionPreview, Operation, Problem, Resource, ResourceKind};
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
@@ -43,7 +43,7 @@ async fn plan_gateway_deletion(
     let mut required = Agreement::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
-        return Ok((required.seal(), None));
+        return Ok((required.sort_and_compute_id(), None));
     }
     let clusters = context.palette.gateway(uid).clusters().await?.into_iter();
     let clusters: Vec<String> = clusters.map(|cluster| cluster.metadata.name).collect();
@@ -54,16 +54,16 @@ async fn plan_gateway_deletion(
             Suggestion::call("migrate"),
             "; once no cluster needs it, it can go"
         ]);
-        return Ok((required.seal(), Some(error)));
+        return Ok((required.sort_and_compute_id(), Some(error)));
     }
     let stored = fetch_cluster(context, cluster_uid).await?;
-    let before = poll_once(context, name, &stored).await?;
-    required.add_lost_nodes(&before.nodes);
+    let before = poll_status_once(context, name, &stored).await?;
+    required.add_removed_nodes(&before.nodes);
     let consequence = format!("{name} is not deleted");
     let blocker = check_not_in_maintenance(context, &before, &consequence)
         .await
         .err();
-    Ok((required.seal(), blocker))
+    Ok((required.sort_and_compute_id(), blocker))
 }
 
 async fn run_gateway_deletion(
@@ -71,13 +71,13 @@ async fn run_gateway_deletion(
     name: &str,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    report.step(format!("looking at the gateway {name}"));
+    report.report_step(format!("looking at the gateway {name}"));
     let gateway = context.palette.gateways().find(name).await?;
     let (required, blocker) = plan_gateway_deletion(context, &gateway).await?;
     if let Some(error) = blocker {
         return Err(error);
     }
-    let permit = permit_deletion(context, &required)?;
+    let permit = authorize_deletion(context, &required)?;
     let uid = gateway.metadata.uid;
     let handle = context.palette.gateway(&uid);
     let resource = Resource::gateway(name, Some(uid.clone()));
@@ -88,9 +88,13 @@ async fn run_gateway_deletion(
         let stored = fetch_cluster(context, &cluster_uid).await?;
         let mut watch = ClusterWatch::from_stored(context, name, &stored);
         hosts = stored.api_hosts;
-        let before = watch.take_baseline().await?;
+        let before = watch.poll_initial_status().await?;
         report.update_created(|created| created.put(resource.clone()));
-        AllocationTracker::default().record(&before, |machine| watch.resource_for(machine), report);
+        AllocationTracker::default().track_allocations(
+            &before,
+            |machine| watch.machine_resource(machine),
+            report,
+        );
         report
             .announce(format!("giving back the machines of {name}"))
             .await;
@@ -100,14 +104,14 @@ async fn run_gateway_deletion(
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
         let look = wait_for_deletion(context, &mut watch, report).await?;
-        leftovers = leftover_machines(&look, |machine| watch.resource_for(machine));
+        leftovers = find_unreleased_machines(&look, |machine| watch.machine_resource(machine));
         machines = look.machines;
     }
     report
         .announce(format!("deleting the gateway {name}"))
         .await;
-    if_found(permit.delete_gateway(&handle).await)?;
-    report.record_removed(&resource);
+    none_if_not_found(permit.delete_gateway(&handle).await)?;
+    report.mark_resource_removed(&resource);
     let dns_names = match &*hosts {
         [] => Vec::new(),
         hosts => crate::deletion::leftover_dns_names(&context.maas, name, hosts, report).await,

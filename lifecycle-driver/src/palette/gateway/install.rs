@@ -18,19 +18,19 @@ use sdk_transport::{
 
 use super::preflight::{gateway_node_count, preflight_gateway};
 use super::{
-    MIN_DISK_GIB, gateway_maas_credentials, require_gateway_context, to_cluster_document,
-    to_installed_cluster_document,
+    MIN_DISK_GIB, gateway_maas_credentials, installed_gateway_to_cluster_document,
+    require_gateway_context, to_cluster_document,
 };
-use crate::palette::cluster::{fetch_cluster, find_gateway, warning};
 use crate::palette::context::Context;
 use crate::palette::create::wait_for_creation;
-use crate::palette::guard::{agreement_for_create, with_agreement_for_cluster};
+use crate::palette::guarded_requests::{bind_saved_plan_to_cluster, saved_plan_for_create};
 use crate::palette::repave::UpdateOptions;
 use crate::palette::sections::node_pool_spec::gb_to_gib;
 use crate::palette::sections::packs::{
-    cidr_pack_values, has_value_line, published_packs, replace_value_lines,
+    cidr_pack_values, has_yaml_key_line, published_packs, replace_yaml_value_lines,
 };
 use crate::palette::sections::schedules::to_os_patch_policy;
+use crate::palette::stored_cluster::{fetch_cluster, find_gateway, warning};
 use crate::palette::update::update_cluster;
 use crate::palette::watch::ClusterWatch;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
@@ -100,7 +100,7 @@ async fn run_gateway_install(
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<(Gateway, Vec<Change>), Error> {
-    report.step("looking at what MAAS and Palette hold");
+    report.report_step("looking at what MAAS and Palette hold");
     let found = find_gateway(&context.palette, &document.name).await?;
     let size = match &found {
         Some(found) => gateway_node_count(context, found).await?,
@@ -114,19 +114,19 @@ async fn run_gateway_install(
         preflight.into_result()?;
     }
     let document_fingerprint = fingerprint(document);
-    let required = agreement_for_create(context, &to_cluster_document(document))
-        .with_document(document_fingerprint);
+    let required = saved_plan_for_create(context, &to_cluster_document(document))
+        .with_document_hash(document_fingerprint);
     context.limits.check(&required, 0, None)?;
     let mut gateway = match found {
         Some(gateway) => {
             let uid = Some(gateway.metadata.uid.clone());
-            report.report_reused(Resource::gateway(&document.name, uid));
+            report.report_reused_resource(Resource::gateway(&document.name, uid));
             gateway
         }
         None => {
             let gateway = register_gateway(context, document, manifest, report).await?;
             let uid = Some(gateway.metadata.uid.clone());
-            report.record_created(Resource::gateway(&gateway.metadata.name, uid));
+            report.add_created_resource(Resource::gateway(&gateway.metadata.name, uid));
             gateway
         }
     };
@@ -145,17 +145,17 @@ async fn run_gateway_install(
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 let other = find_gateway(&context.palette, &document.name).await?;
                 gateway = other.ok_or(error)?;
-                let permit = context.limits.permit(&required, None)?;
+                let permit = context.limits.authorize_request(&required, None)?;
                 // A concurrent installation created the account first, so this registration is redundant.
                 permit.delete_gateway(&handle).await?;
-                report.record_removed(&Resource::gateway(&own, Some(own_uid)));
+                report.mark_resource_removed(&Resource::gateway(&own, Some(own_uid)));
                 let uid = Some(gateway.metadata.uid.clone());
-                report.report_reused(Resource::gateway(&document.name, uid));
+                report.report_reused_resource(Resource::gateway(&document.name, uid));
                 handle = context.palette.gateway(&gateway.metadata.uid);
             }
             created => {
                 let uid = Some(created?);
-                report.record_created(Resource::cloud_account(&document.name, uid));
+                report.add_created_resource(Resource::cloud_account(&document.name, uid));
                 gateway = handle.get().await?;
             }
         }
@@ -167,7 +167,7 @@ async fn run_gateway_install(
             report.warn(problem);
         }
         // Registration allocates no machines, so the permit is needed only from here on.
-        let permit = context.limits.permit(&required, None)?;
+        let permit = context.limits.authorize_request(&required, None)?;
         report.announce("creating the gateway's cluster").await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
         let config = gateway_config_options(document, profile);
@@ -184,16 +184,16 @@ async fn run_gateway_install(
     }
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     let mut stored = fetch_cluster(context, cluster_uid).await?;
-    let mut cluster = to_installed_cluster_document(document, stored.pools.pop());
+    let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
     let current_size = cluster.control_plane.size;
     let pool = vec![cluster.control_plane.name.clone()];
     let mut watch = ClusterWatch::new(context, &document.name, cluster_uid, pool);
-    let ready = watch.take_baseline().await?.nodes.into_iter();
+    let ready = watch.poll_initial_status().await?.nodes.into_iter();
     if !gateway.is_running() || ready.filter(|node| node.ready).count() < current_size as usize {
         wait_for_creation(context, &cluster, cluster_uid, report).await?;
     }
     cluster.control_plane.size = document.size;
-    let scoped = with_agreement_for_cluster(context, &cluster);
+    let scoped = bind_saved_plan_to_cluster(context, &cluster);
     let source = (&cluster, positions).into();
     let updated = update_cluster(&scoped, source, cluster_uid, options, report).await?;
     let gateway = wait_until_gateway_running(context, &gateway.metadata.uid, report).await?;
@@ -259,11 +259,11 @@ fn network_pack_overrides(
             ("noProxy", proxy.no_proxy.join(",")),
         ]);
     }
-    let has_place = |name: &str| packs.iter().any(|it| has_value_line(&it.values, name));
+    let has_place = |name: &str| packs.iter().any(|it| has_yaml_key_line(&it.values, name));
     let names = desired.iter().map(|(name, _)| *name);
     let unset: Vec<&str> = names.filter(|name| !has_place(name)).collect();
     let changed = packs.iter().filter_map(|pack| {
-        let values = replace_value_lines(&pack.values, &desired);
+        let values = replace_yaml_value_lines(&pack.values, &desired);
         (values != pack.values).then(|| PackOptions::new(&pack.name, values))
     });
     let changed = changed.collect();
@@ -291,9 +291,9 @@ async fn register_gateway(
     report: &Reporter,
 ) -> Result<Gateway, Error> {
     let (gateways, name) = (context.palette.gateways(), &document.name);
-    let mut waiting = gateways_without_account(gateways.list().await?.complete()?);
+    let mut waiting = gateways_without_cloud_account(gateways.list().await?.complete()?);
     let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
-    let earlier = Some(earlier).filter(|text| is_manifest_for(name, text));
+    let earlier = Some(earlier).filter(|text| is_manifest_for_gateway(name, text));
     let mut own = Vec::from_iter(earlier.as_deref().and_then(parse_gateway_uid));
     if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
         return Ok(waiting.remove(at));
@@ -302,7 +302,7 @@ async fn register_gateway(
         return Err(ambiguous_gateway_error(name, &waiting));
     }
     for other in &waiting {
-        report.warn(foreign_gateway_warning(name, other));
+        report.warn(unrelated_gateway_warning(name, other));
     }
     report.announce("asking Palette for a pairing code").await;
     let code = gateways.pairing_code().await?;
@@ -323,9 +323,9 @@ async fn register_gateway(
         let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
         let taken = all.iter().find(is_new);
         if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
-            return Err(gateway_claimed_error(name, taken));
+            return Err(gateway_already_claimed_error(name, taken));
         }
-        let mut waiting = gateways_without_account(all);
+        let mut waiting = gateways_without_cloud_account(all);
         if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
             return Ok(ControlFlow::Break(Ok(waiting.remove(at))));
         }
@@ -348,7 +348,7 @@ async fn register_gateway(
 }
 
 /// Returns whether a manifest belongs to this gateway, rather than to another one installed from the same folder.
-fn is_manifest_for(name: &str, manifest: &str) -> bool {
+fn is_manifest_for_gateway(name: &str, manifest: &str) -> bool {
     let first = manifest.lines().next().unwrap_or_default();
     let named = first.strip_prefix(MANIFEST_HEADER);
     !manifest.is_empty() && named.is_none_or(|named| named == name)
@@ -362,7 +362,7 @@ fn parse_gateway_uid(manifest: &str) -> Option<String> {
     (!uid.is_empty()).then(|| uid.to_owned())
 }
 
-fn gateways_without_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
+fn gateways_without_cloud_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
     gateways.retain(|gateway| {
         let spec = &gateway.spec;
         spec.cloud_account_uid.is_empty() && !spec.is_system && !spec.is_self_hosted
@@ -382,7 +382,7 @@ fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     Error::new(ErrorKind::StateConflict, message).with_hint(hint)
 }
 
-fn gateway_claimed_error(name: &str, gateway: &Gateway) -> Error {
+fn gateway_already_claimed_error(name: &str, gateway: &Gateway) -> Error {
     let (uid, other) = (&gateway.metadata.uid, &gateway.metadata.name);
     let message = format!(
         "the gateway {uid} was installed for {name}, and somebody else has made it {other}"
@@ -391,7 +391,7 @@ fn gateway_claimed_error(name: &str, gateway: &Gateway) -> Error {
         .with_hint("repeat the call to install another one")
 }
 
-fn foreign_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
+fn unrelated_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let uid = &gateway.metadata.uid;
     let message = format!(
         "the gateway {uid} has registered and has no account yet; it is not of this manifest, and stays as it is"
@@ -415,18 +415,18 @@ mod tests {
             "config: '{\\\"overlordUid\\\":\\\"6942a1b2c3d4e5f6a7b8c9d0\\\"}'",
         ] {
             assert_eq!(parse_gateway_uid(yaml), uid, "{yaml}");
-            assert!(is_manifest_for("edge", yaml));
-            assert!(is_manifest_for(
+            assert!(is_manifest_for_gateway("edge", yaml));
+            assert!(is_manifest_for_gateway(
                 "edge",
                 &format!("{MANIFEST_HEADER}edge\n{yaml}")
             ));
-            assert!(!is_manifest_for(
+            assert!(!is_manifest_for_gateway(
                 "edge",
                 &format!("{MANIFEST_HEADER}other\n{yaml}")
             ));
         }
         assert_eq!(parse_gateway_uid("data: {}"), None);
         assert_eq!(parse_gateway_uid("data:\n  overlordUid:\n"), None);
-        assert!(!is_manifest_for("edge", ""));
+        assert!(!is_manifest_for_gateway("edge", ""));
     }
 }

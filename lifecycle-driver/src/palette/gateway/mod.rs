@@ -28,12 +28,12 @@ use crate::problem::{Problem, problems_to_error};
 pub(crate) const MIN_DISK_GIB: u32 = 60;
 
 /// Returns whether a cluster document was derived from a gateway. Palette chooses a gateway's profile itself.
-pub(crate) const fn is_gateway(cluster: &ClusterDocument) -> bool {
+pub(crate) const fn is_gateway_cluster(cluster: &ClusterDocument) -> bool {
     cluster.cluster_profile.is_none()
 }
 
 /// Maps a problem's path from the derived cluster document to the gateway document, which has no pool level.
-pub(crate) fn to_gateway_path(problem: &mut Problem) {
+pub(crate) fn map_problem_path_to_gateway(problem: &mut Problem) {
     if let Some(path) = problem.path.strip_prefix("/control_plane") {
         problem.path = path.to_owned();
     } else if let Some(path) = problem.path.strip_prefix("/features") {
@@ -63,7 +63,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
 }
 
 /// Returns whether `source` means the key that the driver already has, which need not have come from `variable`.
-fn refers_to_driver_key(source: &SecretSource, variable: &str) -> bool {
+fn refers_to_current_api_key(source: &SecretSource, variable: &str) -> bool {
     match source {
         SecretSource::Env(name) => name == variable,
         SecretSource::File(_) => false,
@@ -81,9 +81,10 @@ pub(crate) fn context_for_gateway(
         return Ok(context.clone());
     };
     let ours = context.palette.base_url();
-    let is_ours = Url::parse(&access.url).is_ok_and(|theirs| is_same_palette(&theirs, ours));
+    let is_ours =
+        Url::parse(&access.url).is_ok_and(|theirs| is_same_palette_instance(&theirs, ours));
     let key = access.api_key.as_ref();
-    let Some(key) = key.filter(|key| !refers_to_driver_key(key, "PALETTE_API_KEY")) else {
+    let Some(key) = key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY")) else {
         if is_ours {
             return Ok(context.clone());
         }
@@ -118,7 +119,7 @@ pub(crate) fn require_gateway_context(
 }
 
 /// Returns whether two URLs belong to one Palette. The vendor's service has separate API and console hosts.
-fn is_same_palette(one: &Url, other: &Url) -> bool {
+fn is_same_palette_instance(one: &Url, other: &Url) -> bool {
     let is_vendors = |url: &Url| {
         let hosts = ["api.spectrocloud.com", "console.spectrocloud.com"];
         url.host_str().is_some_and(|host| hosts.contains(&host))
@@ -142,7 +143,7 @@ pub(crate) fn gateway_maas_credentials(
         return context.maas_credentials();
     };
     let own = context.account.as_ref();
-    let key = match own.filter(|_| refers_to_driver_key(&maas.api_key, "MAAS_API_KEY")) {
+    let key = match own.filter(|_| refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY")) {
         Some((_, key)) => key.clone(),
         None => read_secret("maas/api_key", &maas.api_key)?,
     };
@@ -194,7 +195,7 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
 }
 
 /// Converts an installed gateway to a cluster document. Keeps the values that Palette chose, so they cause no diff.
-pub(crate) fn to_installed_cluster_document(
+pub(crate) fn installed_gateway_to_cluster_document(
     gateway: &GatewayDocument,
     pool: Option<NodePool>,
 ) -> ClusterDocument {

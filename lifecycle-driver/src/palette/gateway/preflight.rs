@@ -13,20 +13,20 @@ use tokio::net::lookup_host;
 use url::Url;
 
 use super::{
-    MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_cluster_document,
-    to_gateway_path, to_installed_cluster_document,
+    MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials,
+    installed_gateway_to_cluster_document, map_problem_path_to_gateway, to_cluster_document,
 };
 use crate::inventory::MaasInventory;
-use crate::palette::cluster::{fetch_cluster, find_gateway, warning};
 use crate::palette::context::Context;
-use crate::palette::guard::agreement_for_create;
+use crate::palette::guarded_requests::saved_plan_for_create;
 use crate::palette::inventory::describe_palette_user;
-use crate::palette::preflight::{maas_access_failure, palette_access_failure};
+use crate::palette::preflight::{failed_maas_login_checks, failed_palette_login_checks};
 use crate::palette::preview::preview_existing_cluster;
+use crate::palette::sections::cluster_settings::check_managed_by_palette;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
-use crate::palette::sections::settings::check_managed_by_palette;
-use crate::palette::watch::poll_once;
-use crate::preflight::{is_address_code, maas};
+use crate::palette::stored_cluster::{fetch_cluster, find_gateway, warning};
+use crate::palette::watch::poll_status_once;
+use crate::preflight::{is_ip_address_error_code, maas};
 use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinished};
 
 /// With a larger clock skew, certificates and signed requests start to be rejected.
@@ -69,7 +69,7 @@ pub(crate) async fn preflight_gateway(
                 }
             }
         }
-        Err(error) => checks.extend(maas_access_failure(error)),
+        Err(error) => checks.extend(failed_maas_login_checks(error)),
     }
     match &palette {
         Ok((user, existing)) => {
@@ -77,7 +77,7 @@ pub(crate) async fn preflight_gateway(
             checks.push(check_gateway_name(gateway, *existing));
         }
         Err(error) => {
-            checks.extend(palette_access_failure(error));
+            checks.extend(failed_palette_login_checks(error));
             checks.push(Check::skipped(
                 CheckName::Name,
                 "Palette could not be asked",
@@ -102,8 +102,8 @@ pub(crate) async fn preflight_gateway(
     let (network, addresses) = maas::check_network(&cluster, maas.as_ref().ok(), &context.policy);
     checks.push(network);
     let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
-    problems.for_each(to_gateway_path);
-    Preflight::from_checks(checks, addresses).located(positions)
+    problems.for_each(map_problem_path_to_gateway);
+    Preflight::from_checks(checks, addresses).with_positions(positions)
 }
 
 async fn fetch_user_and_gateway(
@@ -216,7 +216,7 @@ struct ExistingGateway {
 fn check_gateway_document(gateway: &GatewayDocument) -> Check {
     let findings = gateway.check().into_iter();
     let problems = findings
-        .filter(|finding| !is_address_code(finding.code))
+        .filter(|finding| !is_ip_address_error_code(finding.code))
         .map(Problem::from);
     // The document's own validation already rejects Cluster API.
     let is_for_engine = gateway.managed_by == ManagedBy::Engine;
@@ -288,7 +288,7 @@ pub(crate) async fn preview_gateway(
         Ok(scoped) => scoped.for_tenant(),
         Err(problem) => {
             return Ok(ClusterPreview {
-                blockers: vec![problem.located(positions)],
+                blockers: vec![problem.with_position(positions)],
                 ..ClusterPreview::empty(&gateway.name)
             });
         }
@@ -301,12 +301,12 @@ pub(crate) async fn preview_gateway(
     if !cluster_uid.is_empty() {
         let mut stored = fetch_cluster(&scoped, cluster_uid).await?;
         size = stored.pools.iter().map(|pool| pool.size).sum();
-        let mut cluster = to_installed_cluster_document(gateway, stored.pools.pop());
+        let mut cluster = installed_gateway_to_cluster_document(gateway, stored.pools.pop());
         cluster.control_plane.size = gateway.size;
         let source = (&cluster, positions).into();
         preview = preview_existing_cluster(&scoped, source, cluster_uid).await?;
         let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
-        problems.for_each(to_gateway_path);
+        problems.for_each(map_problem_path_to_gateway);
     }
     if size != gateway.size {
         let preflight = Box::pin(preflight_gateway(&scoped, gateway, positions)).await;
@@ -317,7 +317,10 @@ pub(crate) async fn preview_gateway(
     }
     // A gateway without a cluster is still to be installed.
     let required = match cluster_uid {
-        "" => Some(agreement_for_create(&scoped, &to_cluster_document(gateway))),
+        "" => Some(saved_plan_for_create(
+            &scoped,
+            &to_cluster_document(gateway),
+        )),
         _ => preview.agreement.take(),
     };
     preview.is_new = found.is_none();
@@ -326,7 +329,7 @@ pub(crate) async fn preview_gateway(
     }
     preview.feasible = preview.blockers.is_empty();
     let required = required.filter(|_| preview.feasible);
-    preview.agreement = required.map(|required| required.with_document(fingerprint(gateway)));
+    preview.agreement = required.map(|required| required.with_document_hash(fingerprint(gateway)));
     Ok(preview)
 }
 
@@ -342,5 +345,5 @@ pub(crate) async fn fetch_gateway_status(context: &Context, name: &str) -> Resul
         });
     }
     let stored = fetch_cluster(&scoped, cluster_uid).await?;
-    poll_once(&scoped, name, &stored).await
+    poll_status_once(&scoped, name, &stored).await
 }

@@ -36,10 +36,10 @@ impl fmt::Display for VendorInstaller {
 /// Returns instructions for both vendor installers: the current Palette CLI and the container from 2021.
 #[must_use]
 pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
-    [cli_installer(gateway), container_installer(gateway)]
+    [cli_install_guide(gateway), container_install_guide(gateway)]
 }
 
-fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
+fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     let maas = gateway.maas.as_ref();
     let registry = gateway.image_registry.as_ref();
     let patching = gateway.machine_management.as_ref();
@@ -47,7 +47,7 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
         ("Management Plane Type", "Palette".to_owned()),
         (
             "Enable Ubuntu Pro",
-            yes_or_no(gateway.ubuntu_pro_token.is_some()),
+            format_yes_no(gateway.ubuntu_pro_token.is_some()),
         ),
         (
             "Image Registry Type",
@@ -60,9 +60,9 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
             ("Registry Endpoint", registry.url.clone()),
             (
                 "Registry Base Content Path",
-                or_blank(registry.base_path.as_deref()),
+                format_answer(registry.base_path.as_deref()),
             ),
-            ("Registry Username", or_blank(registry.user.as_deref())),
+            ("Registry Username", format_answer(registry.user.as_deref())),
             (
                 "Registry Password",
                 format_secret_source(registry.password.as_ref()),
@@ -72,26 +72,26 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
     answers.extend([
         (
             "Share PCG Cloud Account across platform Projects",
-            yes_or_no(maas.is_some_and(|maas| maas.share_with_projects)),
+            format_yes_no(maas.is_some_and(|maas| maas.share_with_projects)),
         ),
         ("Cloud Type", "MAAS".to_owned()),
         ("Private Cloud Gateway Name", gateway.name.clone()),
     ]);
-    answers.extend(network_answers(gateway));
-    answers.extend(account_answers(gateway));
+    answers.extend(network_prompt_answers(gateway));
+    answers.extend(account_prompt_answers(gateway));
     answers.extend([
         ("MAAS Domain", gateway.domain.clone()),
         (
             "Patch OS on boot",
-            yes_or_no(patching.is_some_and(|patching| patching.patch_on_boot)),
+            format_yes_no(patching.is_some_and(|patching| patching.patch_on_boot)),
         ),
         (
             "Reboot nodes once OS patch is applied",
-            yes_or_no(patching.is_some_and(|patching| patching.reboot_if_required)),
+            format_yes_no(patching.is_some_and(|patching| patching.reboot_if_required)),
         ),
     ]);
-    answers.extend(placement_answers(gateway));
-    answers.push(("Node Affinity", yes_or_no(gateway.node_affinity)));
+    answers.extend(placement_prompt_answers(gateway));
+    answers.push(("Node Affinity", format_yes_no(gateway.node_affinity)));
     VendorInstaller {
         title: "With Palette's command line, on Linux with Docker:",
         commands: vec!["palette login".to_owned(), "palette pcg install".to_owned()],
@@ -99,7 +99,7 @@ fn cli_installer(gateway: &GatewayDocument) -> VendorInstaller {
     }
 }
 
-fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
+fn container_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     const RUN: &str = "docker run -it --rm --net=host -v /var/run/docker.sock:/var/run/docker.sock -v /tmp:/opt/spectrocloud gcr.io/spectro-images-public/release/spectro-installer:1.0.9";
     let palette = gateway.palette.as_ref();
     let mut answers = vec![
@@ -108,11 +108,11 @@ fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
         ("Name", gateway.name.clone()),
         (
             "Endpoint",
-            or_blank(palette.map(|palette| palette.url.as_str())),
+            format_answer(palette.map(|palette| palette.url.as_str())),
         ),
         (
             "Username",
-            or_blank(palette.and_then(|palette| palette.user.as_deref())),
+            format_answer(palette.and_then(|palette| palette.user.as_deref())),
         ),
         (
             "Password",
@@ -123,9 +123,9 @@ fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
             "the pairing code that Palette gives".to_owned(),
         ),
     ];
-    answers.extend(network_answers(gateway));
-    answers.extend(account_answers(gateway));
-    answers.extend(placement_answers(gateway));
+    answers.extend(network_prompt_answers(gateway));
+    answers.extend(account_prompt_answers(gateway));
+    answers.extend(placement_prompt_answers(gateway));
     VendorInstaller {
         title: "With the installer of 2021, on a machine with Docker:",
         commands: vec![
@@ -136,35 +136,35 @@ fn container_installer(gateway: &GatewayDocument) -> VendorInstaller {
     }
 }
 
-fn network_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
+fn network_prompt_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let proxy = gateway.proxy.as_ref();
     let range = |range: Option<ipnet::IpNet>| {
-        range.map_or_else(|| or_blank(None), |range| range.to_string())
+        range.map_or_else(|| format_answer(None), |range| range.to_string())
     };
     vec![
         (
             "HTTPS Proxy",
-            or_blank(proxy.map(|proxy| proxy.https_proxy.as_str())),
+            format_answer(proxy.map(|proxy| proxy.https_proxy.as_str())),
         ),
         (
             "HTTP Proxy",
-            or_blank(proxy.map(|proxy| proxy.http_proxy.as_str())),
+            format_answer(proxy.map(|proxy| proxy.http_proxy.as_str())),
         ),
         (
             "No Proxy",
-            or_blank(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
+            format_answer(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
         ),
         ("Pod CIDR", range(gateway.network.pod_cidr)),
         ("Service IP Range", range(gateway.network.service_cidr)),
     ]
 }
 
-fn account_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
+fn account_prompt_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let maas = gateway.maas.as_ref();
     vec![
         (
             "MAAS API Endpoint",
-            or_blank(maas.map(|maas| maas.url.as_str())),
+            format_answer(maas.map(|maas| maas.url.as_str())),
         ),
         (
             "MAAS API Key",
@@ -173,20 +173,20 @@ fn account_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     ]
 }
 
-fn placement_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
+fn placement_prompt_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
     let zones = gateway.machines.availability_zones.join(", ");
     vec![
-        ("Availability Zones", or_blank(Some(&zones))),
+        ("Availability Zones", format_answer(Some(&zones))),
         ("Resource Pool", gateway.machines.resource_pool.clone()),
         ("Number of Nodes", gateway.size.to_string()),
     ]
 }
 
-fn yes_or_no(value: bool) -> String {
+fn format_yes_no(value: bool) -> String {
     if value { "y" } else { "n" }.to_owned()
 }
 
-fn or_blank(text: Option<&str>) -> String {
+fn format_answer(text: Option<&str>) -> String {
     match text {
         None | Some("") => "(leave it blank)".to_owned(),
         Some(text) => text.to_owned(),
@@ -195,7 +195,7 @@ fn or_blank(text: Option<&str>) -> String {
 
 fn format_secret_source(source: Option<&SecretSource>) -> String {
     match source {
-        None => or_blank(None),
+        None => format_answer(None),
         Some(SecretSource::Env(name)) => format!("what {name} holds"),
         Some(SecretSource::File(path)) => format!("what the file {path} holds"),
         Some(SecretSource::Prompt) => "(type it)".to_owned(),

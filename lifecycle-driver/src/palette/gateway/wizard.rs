@@ -12,14 +12,14 @@ use serde_json::{Map, Value, json};
 
 use super::MIN_DISK_GIB;
 use crate::Problem;
-use crate::document::collect_findings;
+use crate::document::collect_validation_findings;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::context::Context;
 use crate::palette::diff::is_within_path;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 
 /// Returns the fields that the wizard does not ask for, including the minimum machine size.
-fn initial_draft(palette: &str) -> Value {
+fn initial_draft_document(palette: &str) -> Value {
     json!({
         "schema_version": 1,
         "palette": { "url": palette, "api_key": { "env": "PALETTE_API_KEY" } },
@@ -31,24 +31,25 @@ pub(crate) async fn next_wizard_step(
     context: &Context,
     answers: &GatewayAnswers,
 ) -> Result<GatewayStep, Error> {
-    let mut document = initial_draft(context.palette.base_url().as_str().trim_end_matches('/'));
+    let mut document =
+        initial_draft_document(context.palette.base_url().as_str().trim_end_matches('/'));
     let mut answered: Vec<&QuestionTemplate> = Vec::new();
     for entry in QUESTIONS {
         let applies = entry
             .requires
-            .is_none_or(|path| is_filled(document.pointer(path)));
+            .is_none_or(|path| has_non_empty_value(document.pointer(path)));
         if !applies {
             continue;
         }
         let Some(answer) = answers.get(entry.path) else {
             return build_question(context, entry, &document, &answered, Vec::new()).await;
         };
-        if is_filled(Some(answer)) || *answer == json!(false) {
+        if has_non_empty_value(Some(answer)) || *answer == json!(false) {
             set_at_path(&mut document, entry.path, answer.clone());
         }
         answered.push(entry);
         // A later answer can invalidate an earlier one. For example, the pod CIDR must be in `no_proxy`.
-        let findings = validate_draft(&document);
+        let findings = validate_draft_document(&document);
         let invalid = answered.iter().find_map(|entry| {
             let own: Vec<Problem> = findings
                 .iter()
@@ -175,7 +176,7 @@ async fn choices_and_default(
                     .iter()
                     .filter(|machine| machine.zone == zone)
                     .count();
-                one(json!(zone), format_matching_count(fit))
+                one(json!(zone), format_matching_machine_count(fit))
             });
             (choices.collect(), json!([]))
         }
@@ -195,7 +196,7 @@ async fn choices_and_default(
             let default = choices.first().map_or(Value::Null, |(_, pool)| json!(pool));
             let choices = choices
                 .into_iter()
-                .map(|(fit, pool)| one(json!(pool), format_matching_count(fit)));
+                .map(|(fit, pool)| one(json!(pool), format_matching_machine_count(fit)));
             (choices.collect(), default)
         }
         "/size" => {
@@ -281,7 +282,7 @@ const POD_CIDR_CANDIDATES: &[&str] = &[
 ];
 const SERVICE_CIDR_CANDIDATES: &[&str] = &["10.96.0.0/12", "172.24.0.0/16", "100.96.0.0/16"];
 
-fn format_matching_count(count: usize) -> String {
+fn format_matching_machine_count(count: usize) -> String {
     match count {
         1 => "1 machine fits".to_owned(),
         count => format!("{count} machines fit"),
@@ -289,7 +290,7 @@ fn format_matching_count(count: usize) -> String {
 }
 
 /// Returns false for a missing value, `null`, `false`, a blank string or an empty list.
-fn is_filled(value: Option<&Value>) -> bool {
+fn has_non_empty_value(value: Option<&Value>) -> bool {
     match value {
         None | Some(Value::Null | Value::Bool(false)) => false,
         Some(Value::String(text)) => !text.trim().is_empty(),
@@ -307,9 +308,10 @@ fn set_at_path(document: &mut Value, path: &str, value: Value) {
     *place = value;
 }
 
-fn validate_draft(document: &Value) -> Vec<Finding> {
+fn validate_draft_document(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
-    let findings = collect_findings(&root, GatewayDocument::read, GatewayDocument::check);
+    let findings =
+        collect_validation_findings(&root, GatewayDocument::read, GatewayDocument::check);
     findings
         .into_iter()
         .filter(|finding| finding.severity == Severity::Error)
@@ -415,7 +417,7 @@ const fn question_template(
 }
 
 impl QuestionTemplate {
-    const fn only_if_set(mut self, path: &'static str) -> Self {
+    const fn ask_only_if_field_set(mut self, path: &'static str) -> Self {
         self.requires = Some(path);
         self
     }
@@ -441,28 +443,28 @@ const QUESTIONS: &[QuestionTemplate] = &[
         "Name of the registry",
         "How Palette lists it.",
     )
-    .only_if_set("/image_registry/url"),
+    .ask_only_if_field_set("/image_registry/url"),
     question_template(
         "/image_registry/base_path",
         AnswerKind::Text,
         "Path of the images in the registry",
         "Empty if they lie at its root.",
     )
-    .only_if_set("/image_registry/url"),
+    .ask_only_if_field_set("/image_registry/url"),
     question_template(
         "/image_registry/user",
         AnswerKind::Text,
         "User of the registry",
         "Empty if it asks for none.",
     )
-    .only_if_set("/image_registry/url"),
+    .ask_only_if_field_set("/image_registry/url"),
     question_template(
         "/image_registry/password",
         AnswerKind::Secret,
         "Password of that user",
         "Where it is read from; the document does not hold it.",
     )
-    .only_if_set("/image_registry/user"),
+    .ask_only_if_field_set("/image_registry/user"),
     question_template(
         "/maas/share_with_projects",
         AnswerKind::YesNo,
@@ -487,21 +489,21 @@ const QUESTIONS: &[QuestionTemplate] = &[
         "Proxy for HTTP",
         "Both are needed, and often are the same.",
     )
-    .only_if_set("/proxy/https_proxy"),
+    .ask_only_if_field_set("/proxy/https_proxy"),
     question_template(
         "/proxy/no_proxy",
         AnswerKind::Texts,
         "What is reached without the proxy",
         "MAAS, the machines, pods and services must be among it: hosts, domains or ranges.",
     )
-    .only_if_set("/proxy/https_proxy"),
+    .ask_only_if_field_set("/proxy/https_proxy"),
     question_template(
         "/proxy/ca_certificate",
         AnswerKind::Text,
         "File with the proxy's certificate authority",
         "Empty if the proxy does not look into encrypted connections.",
     )
-    .only_if_set("/proxy/https_proxy"),
+    .ask_only_if_field_set("/proxy/https_proxy"),
     question_template(
         "/network/pod_cidr",
         AnswerKind::Text,
@@ -544,7 +546,7 @@ const QUESTIONS: &[QuestionTemplate] = &[
         "Reboot after patching if a patch needs it",
         "Otherwise such patches wait for the next reboot.",
     )
-    .only_if_set("/machine_management/patch_on_boot"),
+    .ask_only_if_field_set("/machine_management/patch_on_boot"),
     question_template(
         "/machines/availability_zones",
         AnswerKind::Several,

@@ -2,12 +2,12 @@
 //!
 //! Each section has functions to `describe` the current state, `compare` it with the document, and `send` the changes.
 
+pub(crate) mod cluster_settings;
 pub(crate) mod node_pool_spec;
 pub(crate) mod node_pools;
 pub(crate) mod packs;
 pub(crate) mod profile;
 pub(crate) mod schedules;
-pub(crate) mod settings;
 
 use std::collections::BTreeSet;
 
@@ -16,30 +16,31 @@ use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, r
 use palette_client::{Client, ClusterProfile, RepaveReason};
 use sdk_transport::{Error, Suggestion, message};
 
+use self::cluster_settings::{
+    GATEWAY_ACCESS_PATHS, GATEWAY_NETWORK_PATHS, check_managed_by_palette, compare_metadata,
+    compare_ssh_and_ntp, export_metadata, export_network, export_ssh_and_ntp, send_metadata_update,
+    send_ssh_and_ntp_update,
+};
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
-    GATEWAY_POOL_PATHS, compare_pools_skipping_updates, compare_removed_pools,
-    compare_updating_pools, describe_pools, send_pool,
+    GATEWAY_POOL_PATHS, compare_removed_pools, compare_skipped_pools, compare_unskipped_pools,
+    export_pools, send_pool,
 };
 use self::packs::{kubernetes_version, published_packs};
 use self::profile::{
-    compare_profile, describe_image, pending_repave_effect, read_variables, reverts_pending_repave,
-    send_profile, send_variables,
+    compare_profile, export_os_image, nodes_in_pending_repave, read_variables,
+    reverts_pending_repave, send_profile_update, send_profile_variables,
 };
 use self::schedules::{
-    GATEWAY_SCHEDULE_PATHS, compare_schedules, describe_schedules, read_schedules, send_schedule,
+    GATEWAY_SCHEDULE_PATHS, compare_schedules, export_schedules, read_schedules,
+    send_schedule_update,
 };
-use self::settings::{
-    GATEWAY_ACCESS_PATHS, GATEWAY_NETWORK_PATHS, check_managed_by_palette, compare_metadata,
-    compare_node_access, describe_metadata, describe_network, describe_node_access, send_metadata,
-    send_node_access,
-};
-use super::cluster::{ClusterDetails, StoredCluster};
 use super::diff::{
     ChangeSet, DiffSources, FieldComparison, PendingRepave, ReplacedNodes, UpdateRequest,
     UpdateSender,
 };
-use super::gateway::is_gateway;
+use super::gateway::is_gateway_cluster;
+use super::stored_cluster::{ClusterDetails, StoredCluster};
 use crate::plan::diff::diff_fields;
 use crate::{Change, Edit, Problem};
 
@@ -50,15 +51,15 @@ use crate::{Change, Edit, Problem};
 const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
     compare_metadata,
     compare_schedules,
-    compare_pools_skipping_updates,
+    compare_skipped_pools,
     compare_profile,
-    compare_node_access,
-    compare_updating_pools,
+    compare_ssh_and_ntp,
+    compare_unskipped_pools,
     compare_removed_pools,
 ];
 
 /// Returns whether a gateway document controls this cluster field. Palette controls all other fields.
-fn is_gateway_field(path: &str) -> bool {
+fn is_field_managed_for_gateways(path: &str) -> bool {
     let mut places = [
         GATEWAY_ACCESS_PATHS,
         GATEWAY_SCHEDULE_PATHS,
@@ -72,16 +73,16 @@ fn is_gateway_field(path: &str) -> bool {
 
 /// Describes the cluster in the shape of `desired`: lists keep its order, and fields that it leaves open are omitted.
 /// The cluster profile and the schedules are compared separately.
-pub(crate) fn describe_current_cluster(
+pub(crate) fn export_current_cluster(
     sources: &DiffSources<'_>,
     desired: &ClusterDocument,
 ) -> ClusterDocument {
     let mut current = desired.clone();
-    describe_metadata(sources, &mut current);
-    describe_node_access(sources, &mut current);
-    describe_image(sources, &mut current);
-    describe_network(sources, &mut current);
-    describe_pools(sources, &mut current);
+    export_metadata(sources, &mut current);
+    export_ssh_and_ntp(sources, &mut current);
+    export_os_image(sources, &mut current);
+    export_network(sources, &mut current);
+    export_pools(sources, &mut current);
     current.features = lifecycle_core::spec::Features::default();
     current
 }
@@ -106,14 +107,14 @@ pub(crate) async fn send_update(
     request: &UpdateRequest,
 ) -> Result<(), Error> {
     match request {
-        UpdateRequest::Metadata => send_metadata(sender).await,
+        UpdateRequest::Metadata => send_metadata_update(sender).await,
         UpdateRequest::Patching | UpdateRequest::Scans | UpdateRequest::Backups => {
-            send_schedule(sender, request).await
+            send_schedule_update(sender, request).await
         }
-        UpdateRequest::Access => send_node_access(sender).await,
+        UpdateRequest::Access => send_ssh_and_ntp_update(sender).await,
         UpdateRequest::Pool(pool) => send_pool(sender, pool).await,
-        UpdateRequest::Profile => send_profile(sender).await,
-        UpdateRequest::Variables => send_variables(sender).await,
+        UpdateRequest::Profile => send_profile_update(sender).await,
+        UpdateRequest::Variables => send_profile_variables(sender).await,
         UpdateRequest::RemovePool => Ok(()),
     }
 }
@@ -137,20 +138,21 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         skipping_after: skipping(&mut pools_from_document(document).into_iter()),
         ..ChangeSet::default()
     };
-    let described = describe_current_cluster(sources, document);
+    let described = export_current_cluster(sources, document);
     let mut current = serde_json::to_value(&described).unwrap_or_default();
-    current["features"] = describe_schedules(sources);
+    current["features"] = export_schedules(sources);
     let desired = serde_json::to_value(document).unwrap_or_default();
     let mut supported = Vec::new();
     for field in diff_fields(&current, &desired) {
-        let is_mentioned = !is_gateway(document) || is_gateway_field(&field.path);
-        if sources.details.is_unreadable(&field.path) || !is_mentioned {
+        let is_mentioned =
+            !is_gateway_cluster(document) || is_field_managed_for_gateways(&field.path);
+        if sources.details.is_field_unreadable(&field.path) || !is_mentioned {
             continue;
         }
         match Edit::of(&field.path) {
             Some(Edit::CarriedOut) => supported.push(field),
             Some(Edit::OnlyRead(reason)) => changes.problems.push(field.no_effect_warning(reason)),
-            Some(Edit::Refused(_)) | None => changes.refuse(&field.path, &field.to_string()),
+            Some(Edit::Refused(_)) | None => changes.reject_change(&field.path, &field.to_string()),
         }
     }
     let comparison = FieldComparison {
@@ -176,13 +178,13 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
 }
 
 /// Adjusts `changes` for a repave that is waiting for approval. `desired` is the document's profile.
-pub(crate) fn account_for_pending_repave(
+pub(crate) fn adjust_for_pending_repave(
     changes: &mut ChangeSet,
     reasons: &[RepaveReason],
     desired: Option<&ProfileDocument>,
     profile: Option<&ClusterProfile>,
 ) {
-    let (replaces, version) = pending_repave_effect(reasons);
+    let (replaces, version) = nodes_in_pending_repave(reasons);
     changes.approved_version = version;
     changes.pending_repave = PendingRepave::AwaitsApproval(replaces);
     let profile_step = changes

@@ -93,12 +93,12 @@ pub(crate) fn desired_autoscaling_bounds(
 
 pub(crate) fn pool_from_palette(pool: &NodePool) -> NodePoolSpec {
     let machines = MachineRequirements::new("", 0, 0);
-    describe_pool(pool, &WorkerPoolDocument::new("", 0, machines))
+    export_pool(pool, &WorkerPoolDocument::new("", 0, machines))
 }
 
-/// Builds a minimal pool for [`describe_pool`] to complete. Includes the optional fields, which it would otherwise
+/// Builds a minimal pool for [`export_pool`] to complete. Includes the optional fields, which it would otherwise
 /// omit.
-pub(crate) fn skeleton_pool(pool: &NodePool) -> Value {
+pub(crate) fn minimal_pool_document(pool: &NodePool) -> Value {
     let machines = json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
     let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
     if let Some((min, max)) = autoscaling_bounds(pool) {
@@ -113,7 +113,7 @@ pub(crate) fn skeleton_pool(pool: &NodePool) -> Value {
 }
 
 /// Converts a Palette pool. Other fields come from `desired`, as do list order and disk size if they are equivalent.
-pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> NodePoolSpec {
+pub(crate) fn export_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> NodePoolSpec {
     let strategy = pool.update_strategy.clone().unwrap_or_default();
     let share = |text: &Option<String>| {
         let share = text.as_deref().and_then(|text| text.parse().ok());
@@ -124,7 +124,7 @@ pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> No
     let is_arm = properties.and_then(|it| it.arch_type.as_ref()) == Some(&Architecture::Arm64);
     let machines = MachineRequirements {
         resource_pool: pool.resource_pool.clone(),
-        availability_zones: prefer_order(
+        availability_zones: desired_order_if_same_items(
             &desired.machines.availability_zones,
             &sorted_unique(&pool.azs),
         ),
@@ -137,7 +137,7 @@ pub(crate) fn describe_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> No
             (false, gib) => equivalent_disk_gb(desired.machines.min_disk_gb, gib),
         },
         arch: if is_arm { Arch::Arm64 } else { Arch::Amd64 },
-        tags: prefer_order(&desired.machines.tags, &pool.tags),
+        tags: desired_order_if_same_items(&desired.machines.tags, &pool.tags),
         ..desired.machines.clone()
     };
     let (min_size, max_size) = match autoscaling_bounds(pool) {
@@ -210,7 +210,7 @@ fn equivalent_disk_gb(desired: u32, gib: u32) -> u32 {
 }
 
 /// Returns `desired` if both lists have the same items in any order, and otherwise `current`.
-pub(crate) fn prefer_order(desired: &[String], current: &[String]) -> Vec<String> {
+pub(crate) fn desired_order_if_same_items(desired: &[String], current: &[String]) -> Vec<String> {
     match sorted_unique(desired) == sorted_unique(current) {
         true => desired.to_vec(),
         false => current.to_vec(),
@@ -218,7 +218,7 @@ pub(crate) fn prefer_order(desired: &[String], current: &[String]) -> Vec<String
 }
 
 /// Resets the pool fields that Palette does not store to their defaults, according to `CLUSTER_FIELDS`.
-pub(crate) fn reset_unstored_fields(document: &ClusterDocument) -> ClusterDocument {
+pub(crate) fn reset_fields_palette_ignores(document: &ClusterDocument) -> ClusterDocument {
     let mut fields = serde_json::to_value(document).unwrap_or_default();
     let unstored = CLUSTER_FIELDS
         .iter()
@@ -254,18 +254,18 @@ fn remove_field(pool: &mut Value, field: &str) {
 }
 
 impl NodePoolSpec {
-    pub(crate) fn to_spec(&self) -> PoolSpec {
+    pub(crate) fn to_engine_spec(&self) -> PoolSpec {
         let role = match self.is_control_plane {
             true => PoolRole::ControlPlane,
             false => PoolRole::Worker,
         };
         let mut spec = PoolSpec::new(&self.document.name, role, self.document.size);
-        self.overlay(&mut spec);
+        self.copy_palette_fields_to(&mut spec);
         spec
     }
 
     /// Overwrites the fields of `spec` that Palette stores.
-    pub(crate) fn overlay(&self, spec: &mut PoolSpec) {
+    pub(crate) fn copy_palette_fields_to(&self, spec: &mut PoolSpec) {
         let pool = &self.document;
         *spec = PoolSpec {
             size: pool.size,

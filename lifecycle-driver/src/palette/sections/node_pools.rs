@@ -6,18 +6,18 @@ use palette_client::NodePoolOptions;
 use sdk_transport::{Error, ErrorKind};
 
 use super::node_pool_spec::{
-    NodePoolSpec, describe_pool, desired_autoscaling_bounds, pool_from_control_plane,
-    pool_from_palette, pools_from_document, prefer_order, reset_unstored_fields,
+    NodePoolSpec, desired_autoscaling_bounds, desired_order_if_same_items, export_pool,
+    pool_from_control_plane, pool_from_palette, pools_from_document, reset_fields_palette_ignores,
 };
-use crate::palette::cluster::{StoredCluster, warning};
 use crate::palette::context::Context;
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
     UpdateSender,
 };
+use crate::palette::stored_cluster::{StoredCluster, warning};
 use crate::plan::diff::{diff_fields, unescape_pointer};
-use crate::plan::limits::Permit;
-use crate::problem::if_found;
+use crate::plan::safety_limits::Permit;
+use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
 use crate::{Change, Edit, Look, NodeSeen, Problem};
 
@@ -25,11 +25,11 @@ pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/contro
 
 /// Describes the current pools. Fields that Palette does not store get their defaults, and new pools are left
 /// unchanged.
-pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
-    let normalized = reset_unstored_fields(current);
+pub(crate) fn export_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+    let normalized = reset_fields_palette_ignores(current);
     let stored = &sources.stored.pools;
     if let Some(actual) = stored.iter().find(|actual| actual.is_control_plane) {
-        let found = describe_pool(
+        let found = export_pool(
             actual,
             &pool_from_control_plane(&normalized.control_plane).document,
         );
@@ -47,19 +47,16 @@ pub(crate) fn describe_pools(sources: &DiffSources<'_>, current: &mut ClusterDoc
     }
     for (pool, normalized) in current.workers.iter_mut().zip(&normalized.workers) {
         if let Some(actual) = stored.iter().find(|actual| actual.name == pool.name) {
-            *pool = describe_pool(actual, normalized).document;
+            *pool = export_pool(actual, normalized).document;
         }
     }
 }
 
-pub(crate) fn compare_pools_skipping_updates(
-    comparison: &FieldComparison<'_>,
-    changes: &mut ChangeSet,
-) {
+pub(crate) fn compare_skipped_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     compare_pools(comparison, true, changes);
 }
 
-pub(crate) fn compare_updating_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+pub(crate) fn compare_unskipped_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     compare_pools(comparison, false, changes);
 }
 
@@ -125,7 +122,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
                 unknown.join(", ")
             );
             let hint = "name nodes of this pool by their host names";
-            changes.warn(&format!("{place}remove_first"), message, hint);
+            changes.add_warning(&format!("{place}remove_first"), message, hint);
         }
         let changes_machines =
             comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
@@ -220,8 +217,8 @@ pub(crate) fn compare_removed_pools(comparison: &FieldComparison<'_>, changes: &
 }
 
 /// Warns about pool fields in the document that Palette does not store, and that therefore have no effect.
-pub(crate) fn unstored_field_warnings(document: &ClusterDocument) -> Vec<Problem> {
-    let mut normalized = reset_unstored_fields(document);
+pub(crate) fn ignored_field_warnings(document: &ClusterDocument) -> Vec<Problem> {
+    let mut normalized = reset_fields_palette_ignores(document);
     normalized.addons.clear();
     let json = |document| serde_json::to_value(document).unwrap_or_default();
     diff_fields(&json(&normalized), &json(document))
@@ -254,16 +251,16 @@ pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) ->
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
         // The autoscaler may have resized the pool since it was read.
-        pool.size = clamp_to_bounds(bounds, handle.get().await?.size);
+        pool.size = clamp_pool_size(bounds, handle.get().await?.size);
     }
     // This PUT of the whole pool is idempotent, so the client retries it.
     let mut options = pool.to_options(current.to_options());
     // Reordering the same items would replace the nodes.
-    options.zones = prefer_order(&current.azs, &options.zones);
-    options.tags = prefer_order(&current.tags, &options.tags);
+    options.zones = desired_order_if_same_items(&current.azs, &options.zones);
+    options.tags = desired_order_if_same_items(&current.tags, &options.tags);
     // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
-        if_found(sender.permit.delete_node(&handle, &node.uid).await)?;
+        none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
     }
     sender.permit.update_pool(&handle, &options).await
 }
@@ -297,7 +294,7 @@ pub(crate) fn with_autoscaled_sizes(
         let Some(bounds) = desired_autoscaling_bounds(pool, current) else {
             continue;
         };
-        let desired = std::mem::replace(&mut pool.size, clamp_to_bounds(bounds, current.size));
+        let desired = std::mem::replace(&mut pool.size, clamp_pool_size(bounds, current.size));
         if desired == pool.size && pool.bounds().is_some() {
             continue;
         }
@@ -312,7 +309,7 @@ pub(crate) fn with_autoscaled_sizes(
     (scaled, warnings)
 }
 
-fn clamp_to_bounds((min, max): (u32, u32), size: u32) -> u32 {
+fn clamp_pool_size((min, max): (u32, u32), size: u32) -> u32 {
     size.max(min).min(max)
 }
 

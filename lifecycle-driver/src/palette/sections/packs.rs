@@ -18,7 +18,7 @@ pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
 }
 
 /// Validates the profile, and the document's pack overrides and Kubernetes version against it.
-pub(crate) fn profile_mismatches(
+pub(crate) fn validate_against_profile(
     document: &ClusterDocument,
     profile: &ClusterProfile,
 ) -> Vec<Problem> {
@@ -36,7 +36,7 @@ pub(crate) fn profile_mismatches(
     let kubernetes = find_pack_by_layer(packs, &PackLayer::Kubernetes);
     let published = profile.spec.published.as_ref();
     match published.map_or("", |published| published.cloud_type.as_str()) {
-        _ if packs.is_empty() => problems.push(unusable_profile(
+        _ if packs.is_empty() => problems.push(unusable_profile_problem(
             "the profile has no published packs",
             message![
                 "publish it in Palette, or with ",
@@ -44,11 +44,11 @@ pub(crate) fn profile_mismatches(
             ],
         )),
         "" | "all" | "maas" if kubernetes.is_some() => {}
-        "" | "all" | "maas" => problems.push(unusable_profile(
+        "" | "all" | "maas" => problems.push(unusable_profile_problem(
             "the profile brings no Kubernetes: it only adds to others",
             "name one of the type cluster or infra",
         )),
-        cloud => problems.push(unusable_profile(
+        cloud => problems.push(unusable_profile_problem(
             &format!("the profile is for the cloud {cloud}, not for MAAS"),
             "name one for maas",
         )),
@@ -67,18 +67,18 @@ pub(crate) fn profile_mismatches(
     problems
 }
 
-fn unusable_profile(message: &str, hint: impl Into<Message>) -> Problem {
+fn unusable_profile_problem(message: &str, hint: impl Into<Message>) -> Problem {
     Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
 }
 
 /// Returns true only if the OS pack is known to provide the image.
 pub(crate) fn os_pack_provides_image(pack: &Pack, image: &str) -> bool {
-    let release = ubuntu_release(image);
+    let release = ubuntu_release_of_image(image);
     release.is_some() && release == pack_ubuntu_release(pack)
 }
 
 /// Maps a MAAS image name to its release: `ubuntu/jammy` is 22.04.
-pub(crate) fn ubuntu_release(image: &str) -> Option<&'static str> {
+pub(crate) fn ubuntu_release_of_image(image: &str) -> Option<&'static str> {
     match image {
         "ubuntu/focal" => Some("20.04"),
         "ubuntu/jammy" => Some("22.04"),
@@ -146,7 +146,7 @@ pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, 
 }
 
 /// Rewrites each `key: value` line whose key is in `desired` and whose value differs.
-pub(crate) fn replace_value_lines(text: &str, desired: &[(&str, String)]) -> String {
+pub(crate) fn replace_yaml_value_lines(text: &str, desired: &[(&str, String)]) -> String {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
         let (name, value) = line.split_once(':').unwrap_or((line, ""));
@@ -163,14 +163,14 @@ pub(crate) fn replace_value_lines(text: &str, desired: &[(&str, String)]) -> Str
     lines.join("\n") + if text.ends_with('\n') { "\n" } else { "" }
 }
 
-pub(crate) fn has_value_line(text: &str, name: &str) -> bool {
+pub(crate) fn has_yaml_key_line(text: &str, name: &str) -> bool {
     text.lines()
         .filter_map(|line| line.split_once(':'))
         .any(|(known, _)| known.trim_start() == name)
 }
 
 /// Returns whether each key occurs at least once, and always with the desired value.
-fn contains_values(text: &str, desired: &[(&str, String)]) -> bool {
+fn yaml_has_values(text: &str, desired: &[(&str, String)]) -> bool {
     let tree = read_tree(text).map(|tree| tree.to_json());
     let tree = tree.unwrap_or_default();
     desired.iter().all(|(name, value)| {
@@ -200,10 +200,10 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
     let text = text.trim_start_matches('\u{feff}');
     let tree = read_tree(text).map(|tree| tree.to_json());
     let mut tree = tree.unwrap_or_default();
-    let mut values = replace_value_lines(text, desired);
+    let mut values = replace_yaml_value_lines(text, desired);
     for (name, range) in desired
         .iter()
-        .filter(|(name, _)| !has_value_line(text, name))
+        .filter(|(name, _)| !has_yaml_key_line(text, name))
     {
         let line = format!("pack:\n  {name}: \"{range}\"\n");
         match values.find("pack:\n") {
@@ -213,7 +213,7 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
             None => {}
         }
     }
-    if contains_values(&values, desired) || tree.is_null() {
+    if yaml_has_values(&values, desired) || tree.is_null() {
         return values;
     }
     for (name, value) in desired {
@@ -263,7 +263,7 @@ pub(crate) fn with_cidr_overrides(
     let current = own.as_ref().map_or(&pack.values, |own| &own.values);
     let ranges = cidr_pack_values(&document.network);
     // Keep the existing text if it already has these values, in any style.
-    if contains_values(current, &ranges) {
+    if yaml_has_values(current, &ranges) {
         return document;
     }
     let values = set_pack_values(current, &ranges);
@@ -295,7 +295,7 @@ mod tests {
         let text = "pack:\n  # pods\n  podCIDR: \"10.1.0.0/16\"\n  other: 1\n";
         let desired = [("podCIDR", "10.2.0.0/16".to_owned())];
         assert_eq!(
-            replace_value_lines(text, &desired),
+            replace_yaml_value_lines(text, &desired),
             text.replace("10.1.0.0", "10.2.0.0")
         );
         for (yaml, is_as_before) in [
@@ -307,13 +307,13 @@ mod tests {
             ("a: 1\n", false),
             ("", false),
         ] {
-            assert_eq!(contains_values(yaml, &desired), is_as_before, "{yaml}");
+            assert_eq!(yaml_has_values(yaml, &desired), is_as_before, "{yaml}");
             let current = set_pack_values(yaml, &desired);
-            assert!(contains_values(&current, &desired), "{yaml} → {current}");
+            assert!(yaml_has_values(&current, &desired), "{yaml} → {current}");
             assert_eq!(current.matches("pack").count(), 1, "{current}");
             assert_eq!(current.contains("a: 1"), yaml.contains("a: 1"), "{current}");
         }
         let same = "pack:\n  podCIDR: 10.2.0.0/16";
-        assert_eq!(replace_value_lines(same, &desired), same);
+        assert_eq!(replace_yaml_value_lines(same, &desired), same);
     }
 }

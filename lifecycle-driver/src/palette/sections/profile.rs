@@ -14,15 +14,15 @@ use serde_json::Value;
 
 use super::packs::{
     describe_pack, desired_pack_values, find_pack_by_layer, os_pack_provides_image,
-    override_values, pack_version, profile_mismatches, published_packs,
-};
-use crate::palette::cluster::{
-    ClusterState, StoredCluster, Variable, fetch_cluster, fetch_optional_field, status_from_record,
-    string_or_empty,
+    override_values, pack_version, published_packs, validate_against_profile,
 };
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
-    UpdateSender, nodes_replaced_by_pack, nodes_replaced_by_values,
+    UpdateSender, nodes_replaced_by_pack_version, nodes_replaced_by_values,
+};
+use crate::palette::stored_cluster::{
+    ClusterState, StoredCluster, Variable, cluster_to_status, fetch_cluster,
+    fetch_optional_cluster_field, string_or_empty,
 };
 use crate::problem::suggest_name;
 use crate::reconcile::{poll_until, without_timeout};
@@ -32,7 +32,7 @@ use crate::{Change, Problem};
 const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
 
 /// Keeps the desired image only if the OS pack provides it. The profile and Kubernetes version are compared per pack.
-pub(crate) fn describe_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn export_os_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let os = find_pack_by_layer(
         sources.profile.into_iter().flat_map(published_packs),
         &PackLayer::Os,
@@ -49,7 +49,7 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
     if let Some(profile) = sources.profile {
         changes
             .problems
-            .extend(profile_mismatches(document, profile));
+            .extend(validate_against_profile(document, profile));
         check_pack_overrides(sources.stored, document, profile, changes);
         profile_diff = diff_profile(sources.stored, document, profile);
         // A profile change is applied immediately, and discards a deferred change.
@@ -59,13 +59,13 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
                 "apply it in Palette, or with ",
                 Suggestion::ClusterCall("apply_changes")
             ];
-            changes.warn("/cluster_profile", message.to_owned(), hint);
+            changes.add_warning("/cluster_profile", message.to_owned(), hint);
         }
     }
     let variables = changed_variables(comparison, profile_diff.is_some(), changes);
     let in_nodes = variables
         .iter()
-        .any(|name| variable_affects_nodes(comparison, name));
+        .any(|name| variable_triggers_repave(comparison, name));
     let by_variable = match in_nodes {
         true => ReplacedNodes::Updated,
         false => ReplacedNodes::Nothing,
@@ -106,7 +106,7 @@ fn diff_profile(
     let to = format!("{} {}", desired.metadata.name, desired.spec.version);
     let packs = published_packs(desired);
     let Some(current) = find_attached_profile(stored, desired) else {
-        let replaces = packs.iter().map(nodes_replaced_by_pack).max();
+        let replaces = packs.iter().map(nodes_replaced_by_pack_version).max();
         return Some(ProfileDiff {
             from: "none".to_owned(),
             to,
@@ -121,11 +121,11 @@ fn diff_profile(
         let (difference, nodes) = match current.packs.iter().find(|other| other.name == pack.name) {
             None => (
                 format!("new {}", describe_pack(pack)),
-                nodes_replaced_by_pack(pack),
+                nodes_replaced_by_pack_version(pack),
             ),
             Some(other) if pack_version(other) != pack_version(pack) => (
                 format!("{} → {}", describe_pack(other), pack_version(pack)),
-                nodes_replaced_by_pack(pack),
+                nodes_replaced_by_pack_version(pack),
             ),
             // Some responses omit the values, which is not a difference.
             Some(other)
@@ -144,7 +144,7 @@ fn diff_profile(
     let is_gone = |other: &&Pack| !packs.iter().any(|pack| pack.name == other.name);
     for other in current.packs.iter().filter(is_gone) {
         differing.push(format!("without {}", other.name));
-        replaces = replaces.max(nodes_replaced_by_pack(other));
+        replaces = replaces.max(nodes_replaced_by_pack_version(other));
     }
     if current.uid == desired.metadata.uid && differing.is_empty() {
         return None;
@@ -181,7 +181,7 @@ fn check_pack_overrides(
                 over.name,
                 pack_version(theirs)
             );
-            changes.refuse(&format!("{place}/tag"), &message);
+            changes.reject_change(&format!("{place}/tag"), &message);
         }
         if is_same && other.is_some_and(|other| other.values.is_empty()) {
             let message = format!(
@@ -189,7 +189,7 @@ fn check_pack_overrides(
                 over.name
             );
             let hint = "compare them in Palette, at the cluster's profile";
-            changes.warn(&format!("{place}/values"), message, hint);
+            changes.add_warning(&format!("{place}/values"), message, hint);
         }
     }
 }
@@ -212,7 +212,8 @@ pub(crate) fn reverts_pending_repave(
         };
         let values = desired_pack_values(pack, desired);
         let is_by_variable = after.is_some_and(|after| {
-            pack_version(before) == pack_version(after) && !differs_only_in_values(before, after)
+            pack_version(before) == pack_version(after)
+                && !packs_differ_only_in_values(before, after)
         });
         !is_by_variable
             && pack_version(before) == pack_version(pack)
@@ -222,18 +223,20 @@ pub(crate) fn reverts_pending_repave(
 }
 
 /// Returns whether two packs differ in their values text, rather than in a version or a variable.
-fn differs_only_in_values(before: &Pack, after: &Pack) -> bool {
+fn packs_differ_only_in_values(before: &Pack, after: &Pack) -> bool {
     pack_version(before) == pack_version(after)
         && pack_values(&before.values) != pack_values(&after.values)
 }
 
 /// Returns the nodes that the pending repave replaces, and the Kubernetes version that they run until then.
-pub(crate) fn pending_repave_effect(reasons: &[RepaveReason]) -> (ReplacedNodes, Option<Version>) {
+pub(crate) fn nodes_in_pending_repave(
+    reasons: &[RepaveReason],
+) -> (ReplacedNodes, Option<Version>) {
     let packs = reasons.iter().filter_map(|reason| reason.pack.as_ref());
     let replaces = packs
         .clone()
         .map(|pack| match (&pack.current, &pack.target) {
-            (Some(before), Some(after)) if differs_only_in_values(before, after) => {
+            (Some(before), Some(after)) if packs_differ_only_in_values(before, after) => {
                 nodes_replaced_by_values(after, &before.values, &after.values)
             }
             _ => ReplacedNodes::Updated,
@@ -246,9 +249,9 @@ pub(crate) fn pending_repave_effect(reasons: &[RepaveReason]) -> (ReplacedNodes,
     )
 }
 
-pub(crate) async fn send_profile(sender: &UpdateSender<'_>) -> Result<(), Error> {
+pub(crate) async fn send_profile_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let diff = sender.diff;
-    let (Some(options), Some(profile)) = (desired_profile_options(diff), &diff.profile) else {
+    let (Some(options), Some(profile)) = (desired_profile_request(diff), &diff.profile) else {
         return Ok(());
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
@@ -286,7 +289,7 @@ async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Erro
         let may_request_repave = replaces_nodes && waited_ms < REPAVE_REQUEST_DELAY_MS;
         let status = cluster.status.as_ref();
         let apply = status.and_then(|status| status.spc_apply.as_ref());
-        let look = status_from_record(&cluster, start_ms);
+        let look = cluster_to_status(&cluster, start_ms);
         let is_downloaded = apply.is_none_or(|apply| apply.can_be_applied);
         if ClusterState::from_status(&look) != ClusterState::Running
             || look.repave_pending
@@ -351,7 +354,7 @@ fn normalize_pack_overrides(
     desired
 }
 
-pub(crate) fn to_profile_options(desired: &ProfileDocument, uid: &str) -> ProfileOptions {
+pub(crate) fn to_profile_request(desired: &ProfileDocument, uid: &str) -> ProfileOptions {
     let packs = desired.packs.iter().map(|pack| {
         let options = PackOptions::new(&pack.name, &pack.values);
         match &pack.tag {
@@ -367,13 +370,13 @@ pub(crate) fn to_profile_options(desired: &ProfileDocument, uid: &str) -> Profil
 }
 
 /// Builds the request that swaps the attached profile for `profile`, or changes its values.
-pub(crate) fn profile_swap_options(
+pub(crate) fn profile_swap_request(
     desired: &ProfileDocument,
     profile: Option<&ClusterProfile>,
     attached: Option<&str>,
 ) -> ProfilesOptions {
     let uid = profile.map_or("", |profile| profile.metadata.uid.as_str());
-    let mut options = to_profile_options(desired, uid);
+    let mut options = to_profile_request(desired, uid);
     for pack in &mut options.packs {
         // Palette's own clients also identify a pack by tag and type.
         let mut theirs = profile.into_iter().flat_map(published_packs);
@@ -391,11 +394,11 @@ pub(crate) fn profile_swap_options(
         .resolve_notification(true)
 }
 
-pub(crate) fn desired_profile_options(diff: &ClusterDiff) -> Option<ProfilesOptions> {
+pub(crate) fn desired_profile_request(diff: &ClusterDiff) -> Option<ProfilesOptions> {
     let (desired, profile) = (diff.desired.as_ref()?, diff.profile.as_ref()?);
     let attached = find_attached_profile(&diff.stored, profile).map(|current| current.uid.as_str());
     let desired = normalize_pack_overrides(&diff.stored, desired, profile);
-    Some(profile_swap_options(&desired, Some(profile), attached))
+    Some(profile_swap_request(&desired, Some(profile), attached))
 }
 
 const VARIABLES: &str = "/cluster_profile/variables";
@@ -406,7 +409,7 @@ pub(crate) async fn read_variables(
     uid: &str,
 ) -> Result<(Vec<Variable>, Vec<Problem>), Error> {
     let path = format!("/v1/spectroclusters/{uid}/variables");
-    let profiles = match fetch_optional_field(palette, VARIABLES, &path).await? {
+    let profiles = match fetch_optional_cluster_field(palette, VARIABLES, &path).await? {
         Ok(profiles) => profiles,
         Err(problem) => return Ok((Vec::new(), vec![problem])),
     };
@@ -426,11 +429,12 @@ pub(crate) async fn read_variables(
 }
 
 /// Returns whether a pack that is part of the node image uses the variable.
-fn variable_affects_nodes(comparison: &FieldComparison<'_>, name: &str) -> bool {
+fn variable_triggers_repave(comparison: &FieldComparison<'_>, name: &str) -> bool {
     let desired = comparison.document.cluster_profile.as_ref();
     let profile = comparison.sources.profile;
     let packs = profile.into_iter().flat_map(published_packs);
-    let mut packs = packs.filter(|pack| nodes_replaced_by_pack(pack) != ReplacedNodes::Nothing);
+    let mut packs =
+        packs.filter(|pack| nodes_replaced_by_pack_version(pack) != ReplacedNodes::Nothing);
     packs.any(|pack| references_variable(desired_pack_values(pack, desired), name))
 }
 
@@ -451,7 +455,7 @@ fn changed_variables(
 ) -> Vec<String> {
     let details = comparison.sources.details;
     let desired = comparison.document.cluster_profile.as_ref();
-    let Some(desired) = desired.filter(|_| !details.is_unreadable(VARIABLES)) else {
+    let Some(desired) = desired.filter(|_| !details.is_field_unreadable(VARIABLES)) else {
         return Vec::new();
     };
     let desired = &desired.variables;
@@ -464,7 +468,7 @@ fn changed_variables(
                     "Palette does not tell the value of {name}, so that an edit is not seen"
                 );
                 let hint = "set it in Palette, at the cluster's profile";
-                changes.warn(VARIABLES, message, hint);
+                changes.add_warning(VARIABLES, message, hint);
             }
             Some(current) if current.value == *value => {}
             None if !has_new_profile => {
@@ -488,7 +492,7 @@ fn changed_variables(
     differing
 }
 
-pub(crate) async fn send_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
+pub(crate) async fn send_profile_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
     sender.announce("changing the profile's variables").await;
     let profile = sender.document.cluster_profile.as_ref();
     let desired = profile.map(|profile| &profile.variables);

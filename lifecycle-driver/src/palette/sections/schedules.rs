@@ -11,11 +11,11 @@ use sdk_transport::Error;
 use serde_json::{Map, Value, json};
 
 use crate::Problem;
-use crate::palette::cluster::{Schedules, fetch_optional_field, string_or_empty};
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };
-use crate::palette::inventory::{BackupLocation, missing_location_problem};
+use crate::palette::inventory::{BackupLocation, missing_backup_location};
+use crate::palette::stored_cluster::{Schedules, fetch_optional_cluster_field, string_or_empty};
 
 const PATCHING: &str = "/features/machine_management";
 const SCANS: &str = "/features/scan_policy";
@@ -30,9 +30,9 @@ pub(crate) async fn read_schedules(
     let path = |part: &str| format!("/v1/spectroclusters/{uid}/features/{part}");
     let (backup, scans) = (path("backup"), path("complianceScan"));
     let (backup, scans, locations) = tokio::try_join!(
-        fetch_optional_field(palette, BACKUPS, &backup),
-        fetch_optional_field(palette, SCANS, &scans),
-        fetch_optional_field(
+        fetch_optional_cluster_field(palette, BACKUPS, &backup),
+        fetch_optional_cluster_field(palette, SCANS, &scans),
+        fetch_optional_cluster_field(
             palette,
             "/features/backup_policy/location",
             "/v1/users/assets/locations"
@@ -92,7 +92,7 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
     Value::Object(scans)
 }
 
-pub(crate) fn describe_schedules(sources: &DiffSources<'_>) -> Value {
+pub(crate) fn export_schedules(sources: &DiffSources<'_>) -> Value {
     let schedules = &sources.details.schedules;
     let patching = sources.stored.settings.os_patch_config();
     let patching = patching.map(|patching| {
@@ -113,7 +113,7 @@ pub(crate) fn compare_schedules(comparison: &FieldComparison<'_>, changes: &mut 
         && !backups.is_empty()
         && find_backup_location(desired, comparison.sources.locations).is_none()
     {
-        let problem = missing_location_problem(desired, comparison.sources.locations);
+        let problem = missing_backup_location(desired, comparison.sources.locations);
         changes.problems.push(problem);
     }
     let patching = comparison.describe_changes(&[PATCHING]);
@@ -143,7 +143,7 @@ pub(crate) fn with_schedules(
     options
 }
 
-pub(crate) async fn send_schedule(
+pub(crate) async fn send_schedule_update(
     sender: &UpdateSender<'_>,
     request: &UpdateRequest,
 ) -> Result<(), Error> {

@@ -9,7 +9,7 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 
 use crate::Problem;
-use crate::plan::render::has_action;
+use crate::plan::render::plan_has_action;
 use crate::pools::context::Context;
 use crate::pools::desired::Template;
 use crate::pools::error_codes::TESTED_FIRST;
@@ -32,7 +32,7 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
     let mut pools = document.pools.iter().enumerate();
     let allocates = |verb: &Verb| matches!(verb, Verb::Allocate { .. });
     let is_tested =
-        |pool: &MachinePool| !pool.tests.is_empty() && has_action(plan, allocates, &pool.name);
+        |pool: &MachinePool| !pool.tests.is_empty() && plan_has_action(plan, allocates, &pool.name);
     let (index, pool) = pools.find(|(_, pool)| is_tested(pool))?;
     let tests = pool.tests.join(", ");
     let message = format!("new machines first pass {tests}: the times leave that out");

@@ -61,7 +61,7 @@ impl Drains {
                 workers.is_cordoned_by_user(&machine.system_id),
             );
             if is_cordoned && reported.insert_if_new(format!("{name} is cordoned")) {
-                report.step(format!(
+                report.report_step(format!(
                     "{name} is left alone: somebody has cordoned it; `kubectl uncordon` ends that"
                 ));
             }
@@ -128,14 +128,17 @@ impl Drains {
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
                 if reported.insert_if_new(format!("{name}: {waiting}")) {
-                    report.step(format!("{name} is drained, and {waiting}"));
+                    report.report_step(format!("{name} is drained, and {waiting}"));
                 }
             }
             match workers.evict_pods(worker, is_forced).await? {
                 None => drop(self.blocked.remove(id)),
                 Some(blocker) => {
                     if reported.insert_if_new(format!("{name}: {}", blocker.cause)) {
-                        report.step(format!("{name} is not drained yet: {}", blocker.describe()));
+                        report.report_step(format!(
+                            "{name} is not drained yet: {}",
+                            blocker.describe()
+                        ));
                     }
                     self.blocked.insert(id.clone(), blocker);
                 }
@@ -155,7 +158,7 @@ async fn load_drain_rules(
     workers: &Workers,
     system_id: &str,
 ) -> Result<PodRules, Error> {
-    let worker = snapshot.cluster.worker(system_id);
+    let worker = snapshot.cluster.find_worker(system_id);
     PodRules::load(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
 }
 
@@ -179,7 +182,7 @@ pub(crate) async fn drain_for_servicing(
         return Ok(None);
     };
     let is_forced = forces_drain(desired.document.as_ref(), owner);
-    let pods = workers.api.list_pods_on(&worker.node).await?;
+    let pods = workers.api.list_pods_on_node(&worker.node).await?;
     let rules = load_drain_rules(snapshot, workers, system_id).await?;
     let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
     let initial_pods = initial_pods.get_or_insert_with(uids);
@@ -236,12 +239,12 @@ pub(crate) async fn unmanaged_pods_warning(
         is_departing.then_some((system_id, worker))
     });
     let departing = departing.map(|(system_id, worker)| async move {
-        let mut pods = workers.api.list_pods_on(&worker.node).await?;
+        let mut pods = workers.api.list_pods_on_node(&worker.node).await?;
         let rules = load_drain_rules(snapshot, workers, system_id).await?;
         pods.retain(|pod| {
             let mut owners = pod.metadata.owner_references.iter();
             rules.blocks_drain(pod, true, snapshot.at_ms)
-                && matches!(rules.action_for(pod), PodAction::Evict(_))
+                && matches!(rules.action_for_pod(pod), PodAction::Evict(_))
                 && !owners.any(|owner| owner.controller)
         });
         Ok::<_, Error>(pods)

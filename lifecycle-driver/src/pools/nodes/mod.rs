@@ -96,7 +96,7 @@ pub(super) async fn read_worker_nodes(
             let since = parse_timestamp(&machine.workload_annotations, LEAVING);
             let is_leaving = since.is_some() && !to_engine_status(machine.status).is_returning();
             let pods = match is_leaving {
-                true => api.list_pods_on(&node).await?,
+                true => api.list_pods_on_node(&node).await?,
                 false => Vec::new(),
             };
             // An unreachable kubelet never confirms that a pod has terminated.
@@ -176,7 +176,7 @@ pub(super) async fn check_cluster_access(
         Error::new(ErrorKind::Forbidden, message).with_hint(GRANT_HINT)
     };
     let problem = Problem::from_error(&error).at("/kubernetes/kubeconfig");
-    Ok(Some(problem.located(&file.positions)))
+    Ok(Some(problem.with_position(&file.positions)))
 }
 
 /// Returns the system ID in a Node's provider ID. IDs of other providers are ignored.

@@ -13,7 +13,7 @@ use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
 use crate::pools::store::annotations::{LEAVING, NODE_ANNOTATION};
-use crate::problem::tolerate;
+use crate::problem::ignore_error_kinds;
 
 /// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -74,7 +74,7 @@ impl Workers {
             return None;
         }
         let name = &worker.node.metadata.name;
-        Some(match worker.node.ready() {
+        Some(match worker.node.ready_condition() {
             Some(ready) if !ready.message.is_empty() => {
                 format!("the node {name} is not Ready: {}", ready.message)
             }
@@ -153,7 +153,7 @@ impl Workers {
         worker: &Worker,
         is_forced: bool,
     ) -> Result<Option<DrainBlocker>, Error> {
-        let next = worker.rules.next_batch(&worker.pods).into_iter();
+        let next = worker.rules.next_eviction_batch(&worker.pods).into_iter();
         let outcomes = next.map(|(pod, action)| async move {
             let outcome = match action {
                 _ if is_forced => self.api.delete_pod(pod).await,
@@ -171,7 +171,7 @@ impl Workers {
             if error.kind() == ErrorKind::Unauthorized {
                 return Err(error);
             }
-            let cause = match core_v1::blocking_budget(&error) {
+            let cause = match core_v1::blocking_pdb_name(&error) {
                 Some(name) => format!("pdb {}/{name}", pod.metadata.namespace),
                 None => error.message().to_owned(),
             };
@@ -188,7 +188,7 @@ impl Workers {
     }
 
     pub(crate) async fn blocking_pdbs(&self) -> Result<Vec<String>, Error> {
-        self.api.list_blocking_budgets().await
+        self.api.list_blocking_pdbs().await
     }
 
     pub(crate) fn boot_id(&self, system_id: &str) -> Option<String> {
@@ -294,7 +294,7 @@ impl Workers {
             EVENTS_PATH,
             Some(&event),
         )?;
-        tolerate(&[ErrorKind::Forbidden], self.api.execute(&call).await).map(drop)
+        ignore_error_kinds(&[ErrorKind::Forbidden], self.api.execute(&call).await).map(drop)
     }
 }
 

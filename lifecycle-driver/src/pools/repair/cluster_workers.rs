@@ -12,7 +12,7 @@ use super::state::Repairs;
 use crate::cluster_manager::ClusterManager;
 use crate::pools::admin::mark_free_machine_broken;
 use crate::pools::context::Context;
-use crate::problem::{if_found, tolerate};
+use crate::problem::{ignore_error_kinds, none_if_not_found};
 
 /// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
 const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
@@ -31,7 +31,7 @@ pub(super) async fn replace_cluster_worker(
         let quarantine = format!("{QUARANTINE_PREFIX}{}", resource_pool_name(machine));
         let pools = ctx.maas.resource_pools();
         let created = pools.create(&quarantine, &CreateResourcePool::new()).await;
-        tolerate(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], created)?;
+        ignore_error_kinds(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], created)?;
         move_to_resource_pool(ctx, machine, quarantine).await?;
     }
     manager.replace_machine(cluster, &machine.system_id).await
@@ -71,7 +71,7 @@ pub(super) async fn mark_broken_once_released(
     repairs: &mut Repairs,
 ) -> Result<(), Error> {
     for (system_id, reason) in repairs.to_mark_broken.clone() {
-        let Some(machine) = if_found(ctx.maas.machine(&system_id).get().await)? else {
+        let Some(machine) = none_if_not_found(ctx.maas.machine(&system_id).get().await)? else {
             repairs.to_mark_broken.remove(&system_id);
             continue;
         };

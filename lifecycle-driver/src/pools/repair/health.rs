@@ -13,7 +13,7 @@ use crate::pools::servicing::repair_step::find_interrupted_repair;
 use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_event_comment};
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_event_by_caller};
-use crate::problem::{Problem, tolerate};
+use crate::problem::{Problem, ignore_error_kinds};
 use crate::status::count;
 
 /// A machine that fails its ready checks, was requested by hostname, or has an interrupted repair.
@@ -120,7 +120,7 @@ pub(super) async fn find_unhealthy_machines<'s>(
         let Some(reason) = reason else {
             repairs.given_up.remove(&machine.hostname);
             if history.since_ms.take().is_some() {
-                report.step(format!("{} answers again", machine.hostname));
+                report.report_step(format!("{} answers again", machine.hostname));
                 // A step of this operation worked, although only after its timeout.
                 if history.tried.values().max() >= repairs.started_ms.as_ref() {
                     repairs.recovered.insert(machine.hostname.clone());
@@ -198,5 +198,5 @@ pub(super) async fn save_repair_annotation(
     }
     let marked = tick.ctx.annotate(&machine.system_id, annotations).await;
     // The cluster may have released the machine in the meantime.
-    tolerate(&[ErrorKind::StateConflict], marked).map(drop)
+    ignore_error_kinds(&[ErrorKind::StateConflict], marked).map(drop)
 }

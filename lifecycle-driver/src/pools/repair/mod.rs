@@ -65,7 +65,7 @@ async fn repair_once(
     report: &Reporter,
 ) -> Result<RepairedServers, Error> {
     let name = &desired.spec.id;
-    report.step(format!("looking at the servers of {name}"));
+    report.report_step(format!("looking at the servers of {name}"));
     let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
     snapshot.check_owner("nothing is repaired")?;
     let preview = preview_repairs(ctx, desired, &snapshot, options).await?;
@@ -76,7 +76,9 @@ async fn repair_once(
     }
     let machines = preview.machines.into_iter();
     let (repairable, skipped): (Vec<_>, Vec<_>) = machines.partition(|it| it.next.is_some());
-    skipped.iter().for_each(|it| report.step(it.to_string()));
+    skipped
+        .iter()
+        .for_each(|it| report.report_step(it.to_string()));
     let mut repairs = Repairs::from_options(options);
     // Node labels can request a repair even if all machines are healthy.
     if !repairable.is_empty() || desired.kubernetes.is_some() {

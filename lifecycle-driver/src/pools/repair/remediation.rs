@@ -24,7 +24,7 @@ use crate::pools::servicing::repair_step::{
 };
 use crate::pools::store::annotations::{BROKEN, REMOVED};
 use crate::pools::store::{annotate_if_owned, remove_annotations};
-use crate::problem::{Problem, tolerate};
+use crate::problem::{Problem, ignore_error_kinds};
 
 pub(crate) struct Remediator<'a> {
     tick: Tick<'a>,
@@ -174,7 +174,7 @@ impl<'a> Remediator<'a> {
             self.repairs.abandon_manual_repair(hostname, &reason);
             return Ok(false);
         }
-        report.step(format!("{hostname} of {}: {reason}", policy.pool));
+        report.report_step(format!("{hostname} of {}: {reason}", policy.pool));
         history.tried.insert(step, now_ms);
         save_repair_annotation(self.tick, machine, &history).await?;
         let target = RepairTarget {
@@ -233,7 +233,7 @@ impl<'a> Remediator<'a> {
                     None
                 }
                 StepOutcome::ClaimedByOther => {
-                    report.step(format!("another program looks after {hostname}"));
+                    report.report_step(format!("another program looks after {hostname}"));
                     continue;
                 }
                 StepOutcome::Failed(error) => Some(error),
@@ -317,7 +317,7 @@ impl<'a> Remediator<'a> {
                     .await?;
                 continue;
             }
-            report.step(format!("the label {key} asks for a restart of {hostname}"));
+            report.report_step(format!("the label {key} asks for a restart of {hostname}"));
             history.restart_request = Some((snapshot.at_ms, boot_id));
             save_repair_annotation(self.tick, machine, &history).await?;
             let target = RepairTarget {
@@ -417,7 +417,7 @@ pub(crate) async fn mark_broken_if_replaced(
     Guard::new(tick.ctx).mark_broken(machine, reason).await?;
     // MAAS may already have cleared the owner, and the annotations with it.
     let removed = remove_annotations(tick.ctx, machine).await;
-    tolerate(&[ErrorKind::StateConflict], removed)?;
+    ignore_error_kinds(&[ErrorKind::StateConflict], removed)?;
     Ok(true)
 }
 

@@ -21,7 +21,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{POOL_COMMENT, REVISION, annotated_pool, pool_tag};
 use super::store::{read_tag_comment, remove_from_tag, update_tag};
 use crate::inventory::to_engine_status;
-use crate::problem::{Problem, tolerate};
+use crate::problem::{Problem, ignore_error_kinds};
 
 /// Reserves tagged machines for their pool, and restricts the pool to them if it has enough. With `prefer_free`, one
 /// free tagged machine is enough. Also sets the document's limit on concurrent deployments.
@@ -136,7 +136,7 @@ pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, 
             failed => failed,
         };
         // Only an administrator could have created the tag.
-        has_any |= tolerate(&[ErrorKind::Forbidden], deleted)?.is_some();
+        has_any |= ignore_error_kinds(&[ErrorKind::Forbidden], deleted)?.is_some();
     }
     Ok(has_any)
 }
@@ -206,7 +206,7 @@ pub(super) async fn check_preserved_disks(
                 Err(error) => Some(Problem::from_error(&error).at(&path)),
             }
         });
-        problems.extend(lost.map(|problem| problem.located(&file.positions)));
+        problems.extend(lost.map(|problem| problem.with_position(&file.positions)));
     }
     Ok(problems)
 }

@@ -21,7 +21,7 @@ use crate::pools::context::Context;
 use crate::pools::desired::PreservedDisks;
 use crate::pools::store::annotations::{NOTHING_KEPT, POOL_COMMENT};
 use crate::pools::store::read_tag_comment;
-use crate::problem::{if_found, tolerate};
+use crate::problem::{ignore_error_kinds, none_if_not_found};
 
 const DISK_LIST_PREFIX: &str = "{\"machine\":";
 const MAX_WRITE_ATTEMPTS: u32 = 10;
@@ -360,7 +360,7 @@ pub(super) async fn copy_disk_lists_to_machines(ctx: &Context, tag: &str) -> Res
     let lists = parse_disk_lists(&comment);
     for record in lists.iter().filter(|record| record.pool == tag) {
         let handle = ctx.maas.machine(&record.machine);
-        let Some(machine) = if_found(handle.get().await)? else {
+        let Some(machine) = none_if_not_found(handle.get().await)? else {
             continue;
         };
         let description = upsert_disk_list(&machine.description, record);
@@ -379,7 +379,7 @@ async fn save_disk_list_to_tag(ctx: &Context, record: &DiskList) -> Result<(), E
         let Some(comment) = read_tag_comment(ctx, &record.pool).await? else {
             let options = CreateTag::new().comment(upsert_disk_list(POOL_COMMENT, record));
             let created = tags.create(&record.pool, &options).await;
-            tolerate(&[ErrorKind::AlreadyExists], created)?;
+            ignore_error_kinds(&[ErrorKind::AlreadyExists], created)?;
             continue;
         };
         if find_disk_list(&comment, &record.pool, &record.machine).as_ref() == Some(record) {

@@ -23,7 +23,7 @@ use crate::pools::nodes::drain::drain_for_servicing;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::readiness::{has_readiness_check, unready_reason_for};
 use crate::pools::store::lease::{ControllerId, LEASE_MS, RENEW_INTERVAL_MS};
-use crate::problem::{Problem, tolerate};
+use crate::problem::{Problem, ignore_error_kinds};
 use crate::reconcile::{Reporter, is_transient};
 
 /// Boot time to allow if no node, port or hook signals readiness. MAAS reports Deployed before the machine has booted.
@@ -107,7 +107,8 @@ impl<'a> ServiceJob<'a> {
         self.service.set_out_of_service(name, false);
         self.call_hook(Hook::AfterService).await?;
         self.save_phase(Phase::Done, None).await?;
-        self.report.step(format!("{name} is in service again"));
+        self.report
+            .report_step(format!("{name} is in service again"));
         Ok(())
     }
 
@@ -340,7 +341,7 @@ impl<'a> ServiceJob<'a> {
             if !has_readiness_check(ctx, desired, &snapshot, &self.system_id) {
                 let time = duration_text(BOOT_GRACE_S);
                 let message = format!("giving {name} {time} to start: nothing says when it has");
-                report.step(message);
+                report.report_step(message);
                 let grace = Duration::from_secs(BOOT_GRACE_S.into());
                 ctx.clock.sleep(grace).await;
             }
@@ -465,7 +466,7 @@ impl<'a> ServiceJob<'a> {
     /// Waits until the test system has powered off, so that it is not mistaken for the installed system.
     async fn wait_for_post_test_power_off(&self) -> Result<(), Error> {
         let off = self.wait_until_off(TEST_SYSTEM_OFF_S).await;
-        tolerate(&[ErrorKind::Timeout], off).map(drop)
+        ignore_error_kinds(&[ErrorKind::Timeout], off).map(drop)
     }
 
     /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.

@@ -190,7 +190,7 @@ pub(super) async fn plan_servicing(
             name: name.clone(),
             machines: pending.iter().map(|job| job.hostname.clone()).collect(),
             done,
-            agreement: blockers.is_empty().then(|| agreement.seal()),
+            agreement: blockers.is_empty().then(|| agreement.sort_and_compute_id()),
             blockers,
             warnings,
             most_s: rounds.saturating_mul(job_s),
@@ -381,7 +381,7 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
 }
 
 pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
-    let worker = snapshot.cluster.worker(&machine.system_id);
+    let worker = snapshot.cluster.find_worker(&machine.system_id);
     if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(reason.clone())
     } else if ["", "manual"].contains(&&*machine.power_type) {

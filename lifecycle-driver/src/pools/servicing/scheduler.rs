@@ -18,7 +18,7 @@ use super::options::{ServiceOptions, ServicedPools};
 use super::preflight::{PendingJob, describe_unavailable, plan_servicing, unavailable_reason};
 use super::{ServiceRun, clear_job_annotation, resume_hint};
 use crate::WatchOptions;
-use crate::plan::agreement::plan_changed_error;
+use crate::plan::saved_plan::plan_changed_error;
 use crate::pools::context::Context;
 use crate::pools::desired::DesiredState;
 use crate::pools::error_codes::NOT_SERVICED;
@@ -37,16 +37,18 @@ pub(super) async fn run_servicing(
     report: &Reporter,
 ) -> Result<ServicedPools, Error> {
     let name = desired.spec.id.clone();
-    report.step(format!("looking at the servers of {name}"));
+    report.report_step(format!("looking at the servers of {name}"));
     let started = report.local_timestamp();
     let mut plan = plan_servicing(ctx, desired, options).await?;
-    let started = report.corrected_ms(started);
+    let started = report.to_server_time_ms(started);
     let Some(needed) = plan.preview.agreement.take() else {
         return Err(problems_to_error(&plan.preview.blockers));
     };
     ctx.limits.check(&needed, 0, None)?;
     let approved = ctx.limits.agreement.as_ref();
-    let excess = approved.map_or_else(Vec::new, |approved| approved.describe_excess(&needed));
+    let excess = approved.map_or_else(Vec::new, |approved| {
+        approved.describe_unplanned_changes(&needed)
+    });
     if !excess.is_empty() {
         // The plan exceeds the approved plan, so only finish the machines that are already out of service.
         plan.pending.retain(|pending| pending.previous.is_some());
@@ -162,7 +164,7 @@ async fn schedule_jobs(
                     continue;
                 }
                 done += 1;
-                service.report.progress(&mut last_progress, to_progress(done, total));
+                service.report.report_progress(&mut last_progress, to_progress(done, total));
                 paused_until_ms = service.report.now_ms() + ms_of(service.options.between_s);
             }
             slot = wait_for_slot(service, next, &running_ids, paused_until_ms) => {
@@ -173,7 +175,7 @@ async fn schedule_jobs(
                         jobs.push(async move { (job.system_id.clone(), job.run(previous).await) });
                     }
                     (Ok(Some(reason)), Some(PendingJob { hostname, .. })) => {
-                        service.report.step(format!("{hostname} is left out: {reason}"));
+                        service.report.report_step(format!("{hostname} is left out: {reason}"));
                         skipped.push(hostname);
                         total -= 1;
                     }

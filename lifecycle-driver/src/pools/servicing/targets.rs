@@ -13,7 +13,7 @@ use super::preflight::plan_servicing;
 use super::scheduler::run_servicing;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
-use crate::plan::limits::OperationLimits;
+use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
 use crate::pools::desired::{DesiredState, PoolsFile};
 use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};

@@ -6,9 +6,9 @@ use lifecycle_core::{Millis, Owner};
 use maas_client::Machine;
 
 use crate::pools::servicing::annotation::masked_service_annotation;
-use crate::status::resources::Holder;
+use crate::status::created_resources::Holder;
 
-pub(crate) use crate::status::resources::NODE_ANNOTATION;
+pub(crate) use crate::status::created_resources::NODE_ANNOTATION;
 
 pub(super) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.

@@ -12,7 +12,7 @@ use self::annotations::{NODE_ANNOTATION, PREFIX, agent_name};
 use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use super::snapshot::Snapshot;
-use crate::problem::{if_found, tolerate};
+use crate::problem::{ignore_error_kinds, none_if_not_found};
 
 pub(super) const RELEASE_EVENT: &str = "User releasing node";
 /// The type of the MAAS event that contains the comment of a deployment.
@@ -25,7 +25,7 @@ pub(super) async fn reload_if_owned(
     machine: &Machine,
 ) -> Result<Option<Machine>, Error> {
     let system_id = &machine.system_id;
-    let now = if_found(ctx.maas.machine(system_id).get().await)?;
+    let now = none_if_not_found(ctx.maas.machine(system_id).get().await)?;
     let Some(now) = now.filter(|now| is_same_allocation(machine, now)) else {
         return Ok(None);
     };
@@ -73,7 +73,7 @@ pub(super) async fn annotate_machines(
     for machine in machines {
         let result = ctx.annotate(&machine.system_id, updates.to_vec()).await;
         // The machine may have been released since the snapshot.
-        let is_written = tolerate(&[ErrorKind::StateConflict], result)?.is_some();
+        let is_written = ignore_error_kinds(&[ErrorKind::StateConflict], result)?.is_some();
         is_stored |= is_written && !RELEASE_STATUSES.contains(&machine.status);
     }
     Ok(is_stored)
@@ -87,9 +87,9 @@ pub(super) async fn update_tag(
     options: &UpdateTagNodes,
 ) -> Result<(), Error> {
     let tags = ctx.maas.tags();
-    if if_found(tags.update_nodes(tag, options).await)?.is_none() {
+    if none_if_not_found(tags.update_nodes(tag, options).await)?.is_none() {
         let created = tags.create(tag, &CreateTag::new().comment(comment)).await;
-        tolerate(&[ErrorKind::AlreadyExists], created)?;
+        ignore_error_kinds(&[ErrorKind::AlreadyExists], created)?;
         tags.update_nodes(tag, options).await?;
     }
     Ok(())
@@ -106,7 +106,7 @@ pub(super) async fn remove_from_tag(
 }
 
 pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<String>, Error> {
-    let found = if_found(ctx.maas.tags().get(tag).await)?;
+    let found = none_if_not_found(ctx.maas.tags().get(tag).await)?;
     Ok(found.map(|tag| tag.comment))
 }
 

@@ -8,7 +8,7 @@ use lifecycle_core::{Code, ManagedBy};
 use palette_client::{ClusterOptions, Metadata, PackLayer, labels_from_tags};
 use sdk_transport::Error;
 
-use super::node_pool_spec::prefer_order;
+use super::node_pool_spec::desired_order_if_same_items;
 use super::packs::find_pack_by_layer;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
@@ -30,7 +30,7 @@ pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem>
     Some(Problem::new(Code::Unsupported, "/managed_by", message).hint(hint))
 }
 
-pub(crate) fn describe_metadata(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn export_metadata(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.name.clone_from(&stored.name);
     current.description = Some(stored.description.clone());
@@ -61,7 +61,7 @@ pub(crate) fn with_metadata(document: &ClusterDocument, options: ClusterOptions)
     options
 }
 
-pub(crate) async fn send_metadata(sender: &UpdateSender<'_>) -> Result<(), Error> {
+pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
     sender.announce("changing tags and description").await;
     let cluster = sender.cluster();
@@ -74,7 +74,7 @@ const ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers", "/vm_hosts"];
 
 pub(crate) const GATEWAY_ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers"];
 
-pub(crate) fn describe_node_access(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn export_ssh_and_ntp(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     let normalized =
         |keys: &[String]| -> BTreeSet<String> { keys.iter().map(|key| ssh_key(key)).collect() };
@@ -82,11 +82,12 @@ pub(crate) fn describe_node_access(sources: &DiffSources<'_>, current: &mut Clus
     if normalized(&current.ssh_keys) != normalized(&stored.config.ssh_keys) {
         current.ssh_keys.clone_from(&stored.config.ssh_keys);
     }
-    current.ntp_servers = prefer_order(&current.ntp_servers, &stored.config.ntp_servers);
+    current.ntp_servers =
+        desired_order_if_same_items(&current.ntp_servers, &stored.config.ntp_servers);
     current.vm_hosts = stored.config.enable_lxd_vm;
 }
 
-pub(crate) fn compare_node_access(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+pub(crate) fn compare_ssh_and_ntp(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let replaces = match comparison.replaces_nodes(|_| true, ACCESS_PATHS) {
         true => ReplacedNodes::All,
         false => ReplacedNodes::Nothing,
@@ -95,7 +96,7 @@ pub(crate) fn compare_node_access(comparison: &FieldComparison<'_>, changes: &mu
     changes.add_settings_change(UpdateRequest::Access, fields, replaces);
 }
 
-pub(crate) fn with_node_access(
+pub(crate) fn with_ssh_and_ntp(
     document: &ClusterDocument,
     options: ClusterOptions,
 ) -> ClusterOptions {
@@ -106,7 +107,7 @@ pub(crate) fn with_node_access(
 }
 
 /// Uses one request, because changing SSH keys or NTP servers replaces every node.
-pub(crate) async fn send_node_access(sender: &UpdateSender<'_>) -> Result<(), Error> {
+pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
     let palette = &sender.context.palette;
     let config = palette.cloud_config(&sender.diff.stored.config_uid);
@@ -127,7 +128,7 @@ pub(crate) async fn send_node_access(sender: &UpdateSender<'_>) -> Result<(), Er
 
 pub(crate) const GATEWAY_NETWORK_PATHS: &[&str] = &["/domain", "/network"];
 
-pub(crate) fn describe_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn export_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.domain.clone_from(&stored.config.domain);
     let uid = stored.gateway_uid.clone().unwrap_or_default();

@@ -19,7 +19,7 @@ pub(super) struct Limits {
 }
 
 impl Limits {
-    pub(super) fn too_many_documents(&self, at: Option<Position>) -> SyntaxError {
+    pub(super) fn too_many_documents_error(&self, at: Option<Position>) -> SyntaxError {
         match self.documents {
             1 => syntax_error(
                 at,
@@ -34,7 +34,7 @@ impl Limits {
         }
     }
 
-    pub(super) fn too_deep(&self, at: Option<Position>) -> SyntaxError {
+    pub(super) fn nesting_too_deep_error(&self, at: Option<Position>) -> SyntaxError {
         let message = format!("values are nested more than {} deep", self.depth);
         syntax_error(at, message, "look for brackets that are not closed")
     }
@@ -78,7 +78,7 @@ struct ExpandedSize {
 ///
 /// # Errors
 /// The first alias that exceeds a limit. Syntax errors are left to the caller.
-pub(super) fn count_alias_copies(
+pub(super) fn measure_alias_expansion(
     text: &str,
     limits: Limits,
 ) -> Result<HashMap<usize, usize>, SyntaxError> {
@@ -119,7 +119,7 @@ pub(super) fn count_alias_copies(
                     return Err(syntax_error(at, message, hint));
                 }
                 if open.len() + size.depth > limits.depth {
-                    return Err(limits.too_deep(at));
+                    return Err(limits.nesting_too_deep_error(at));
                 }
                 copies.insert(anchor, size.values);
                 (0, size)

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use lifecycle_core::Pct;
 use sdk_transport::{Error, Suggestion, message};
 
-use super::agreement::{Agreement, Lost, plan_changed_error};
+use super::saved_plan::{Agreement, Lost, plan_changed_error};
 use crate::Problem;
 
 /// The code of the error for a change that exceeds `max_lost`.
@@ -22,7 +22,7 @@ pub(crate) struct PoolSize {
 }
 
 impl PoolSize {
-    fn describe_excess(&self, agreed: &Agreement) -> Option<String> {
+    fn describe_overrun(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
         let is_in_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
         let named =
@@ -153,7 +153,7 @@ impl OperationLimits {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`], and the errors of
-    /// [`Agreement::check_matches`].
+    /// [`Agreement::check_same_operation`].
     pub(crate) fn check(
         &self,
         needed: &Agreement,
@@ -161,15 +161,15 @@ impl OperationLimits {
         document_limit: Option<Pct>,
     ) -> Result<(), Error> {
         self.check_saved_plan(needed)?;
-        self.check_limit(needed, in_use, document_limit)
+        self.check_max_lost(needed, in_use, document_limit)
     }
 
     pub(crate) fn check_saved_plan(&self, needed: &Agreement) -> Result<(), Error> {
         let agreed = self.agreement.as_ref();
-        agreed.map_or(Ok(()), |agreed| agreed.check_matches(needed))
+        agreed.map_or(Ok(()), |agreed| agreed.check_same_operation(needed))
     }
 
-    pub(crate) fn check_limit(
+    pub(crate) fn check_max_lost(
         &self,
         needed: &Agreement,
         in_use: u32,
@@ -198,13 +198,13 @@ impl OperationLimits {
         document_limit: Option<Pct>,
         consequence: &str,
     ) -> Option<Error> {
-        let limit = self.loss_limit(document_limit)?;
+        let limit = self.effective_max_lost(document_limit)?;
         let checked = limit.check(&needed.name, needed.machines_lost(), in_use, consequence);
         checked.err()
     }
 
     /// Returns the limit of the call, or else the limit of the document.
-    pub(crate) fn loss_limit(&self, document_limit: Option<Pct>) -> Option<LossLimit> {
+    pub(crate) fn effective_max_lost(&self, document_limit: Option<Pct>) -> Option<LossLimit> {
         let call_limit = self.max_lost.map(LossLimit::Call);
         call_limit.or(document_limit.map(LossLimit::Document))
     }
@@ -216,7 +216,7 @@ impl OperationLimits {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
-    pub(crate) fn permit(
+    pub(crate) fn authorize_request(
         &self,
         needed: &Agreement,
         pools: Option<Vec<PoolSize>>,
@@ -229,14 +229,18 @@ impl OperationLimits {
         let mut excess = Vec::new();
         if let Some(pools) = pools {
             consequence = "what was begun goes on by itself";
-            excess.extend(pools.iter().filter_map(|pool| pool.describe_excess(agreed)));
+            excess.extend(
+                pools
+                    .iter()
+                    .filter_map(|pool| pool.describe_overrun(agreed)),
+            );
             needed.lost.clear();
             needed.chosen.clear();
             if agreed.uid.is_none() {
                 needed.uid = None;
             }
         }
-        excess.extend(agreed.describe_excess(&needed));
+        excess.extend(agreed.describe_unplanned_changes(&needed));
         match excess.is_empty() {
             true => Ok(Permit(())),
             false => Err(plan_changed_error(&agreed.name, &excess, consequence)),
@@ -244,19 +248,19 @@ impl OperationLimits {
     }
 
     /// Permits deleting templates that no machine uses.
-    pub(crate) fn permit_unused_templates(&self) -> Permit {
+    pub(crate) fn authorize_template_cleanup(&self) -> Permit {
         Permit(())
     }
 
     /// Permits removing the leftovers of an earlier deletion. Its saved plan still applies although the cluster is
     /// gone.
-    pub(crate) fn permit_leftovers(&self, needed: &Agreement) -> Result<Permit, Error> {
+    pub(crate) fn authorize_leftover_cleanup(&self, needed: &Agreement) -> Result<Permit, Error> {
         self.check(needed, 0, None)?;
         let uid = self
             .agreement
             .as_ref()
             .and_then(|agreed| agreed.uid.clone());
-        self.permit(
+        self.authorize_request(
             &Agreement {
                 uid,
                 ..needed.clone()
@@ -267,7 +271,7 @@ impl OperationLimits {
 
     /// Permits a replacement that was requested by a label. A saved plan never includes one, so this fails under any
     /// plan.
-    pub(crate) fn permit_requested_replacement(&self, name: &str) -> Result<Permit, Error> {
+    pub(crate) fn authorize_manual_replacement(&self, name: &str) -> Result<Permit, Error> {
         match self.agreement {
             None => Ok(Permit(())),
             Some(_) => {
@@ -277,7 +281,7 @@ impl OperationLimits {
         }
     }
 
-    pub(crate) fn approves_replacement(&self) -> bool {
+    pub(crate) fn plan_approves_replacement(&self) -> bool {
         let agreed = self.agreement.as_ref();
         agreed.is_some_and(|agreed| !agreed.lost.is_empty())
     }

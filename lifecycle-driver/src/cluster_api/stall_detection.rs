@@ -122,9 +122,9 @@ fn extract_maas_message(message: &str) -> String {
 
 /// Detects a deployed machine that is off. The provider's `MachinePoweredOff` reason is unreliable: it appears during
 /// deployment, and not for a machine that has run before.
-fn power_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
+fn powered_off_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
     let is_on = maas_machine.0.pointer("/status/machinePowered") == Some(&true.into());
-    if is_on || maas_machine.text("/status/machineState") != "Deployed" {
+    if is_on || maas_machine.str_at("/status/machineState") != "Deployed" {
         return None;
     }
     let help = "the provider tries to switch it on every minute; one whose power MAAS cannot tell (type `manual`) never gets ready";
@@ -133,9 +133,9 @@ fn power_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option
 }
 
 /// Returns whether the provider is restricted to a zone only because a machine failed there.
-fn is_bound_to_zone(machine: &Object, maas_machine: &Object) -> bool {
-    let has_zone = |object: &Object| !object.text("/spec/failureDomain").is_empty();
-    let had_machine = !maas_machine.text("/status/hostname").is_empty();
+fn is_zone_pinned_by_failure(machine: &Object, maas_machine: &Object) -> bool {
+    let has_zone = |object: &Object| !object.str_at("/spec/failureDomain").is_empty();
+    let had_machine = !maas_machine.str_at("/status/hostname").is_empty();
     had_machine && has_zone(maas_machine) && !has_zone(machine)
 }
 
@@ -148,7 +148,7 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
     let (reason, message) = (condition.reason, condition.message);
     let maas_reason = || format!("MAAS says: {}", extract_maas_message(message));
     let stall = if message.contains("No available machine matches") {
-        let help = if is_bound_to_zone(machine, maas_machine) {
+        let help = if is_zone_pinned_by_failure(machine, maas_machine) {
             let name = machine.name();
             format!("the provider stays in the zone of a machine that failed: `kubectl delete machine {name}` has it look in every zone").into()
         } else {
@@ -183,7 +183,7 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
 }
 
 /// Detects an API server that is unreachable by its DNS name.
-fn endpoint_stall(cluster: &Object) -> Option<Stall> {
+fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
     if condition.status == "True" || cluster.is_deleting() {
         return None;
@@ -196,7 +196,7 @@ fn endpoint_stall(cluster: &Object) -> Option<Stall> {
     let stall = if !reasons.is_empty() {
         let help = "the provider needs the API key of an administrator of MAAS, and the domain has to exist";
         Stall::new(cluster.name(), reasons, help)
-    } else if !unreachable.is_empty() && cluster.is_true("ControlPlaneInitialized") {
+    } else if !unreachable.is_empty() && cluster.is_condition_true("ControlPlaneInitialized") {
         let help = "the machines of the control plane have to run, and the management cluster has to resolve MAAS's names";
         Stall::new(cluster.name(), "its API server does not answer", help)
     } else {
@@ -206,7 +206,7 @@ fn endpoint_stall(cluster: &Object) -> Option<Stall> {
 }
 
 /// Detects a deployed machine whose node has not joined or is not ready.
-fn node_health_stall(machine: &Object, subject: &str) -> Option<Stall> {
+fn unready_node_stall(machine: &Object, subject: &str) -> Option<Stall> {
     let condition = machine.condition("NodeHealthy")?;
     if condition.status == "True" {
         return None;
@@ -241,7 +241,7 @@ fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
 }
 
 /// Returns each cause once for each pool, oldest first.
-pub(super) fn find_stalls(observed: &Snapshot) -> Vec<Stall> {
+pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
     let mut stalls: Vec<Stall> = Vec::new();
     let Some(cluster) = &observed.cluster else {
         return stalls;
@@ -250,20 +250,20 @@ pub(super) fn find_stalls(observed: &Snapshot) -> Vec<Stall> {
         let help = "`kubectl patch cluster NAME --type=merge -p '{\"spec\":{\"paused\":false}}'` has the controllers go on";
         stalls.push(Stall::new(cluster.name(), "the cluster is paused", help));
     }
-    stalls.extend(endpoint_stall(cluster));
+    stalls.extend(unreachable_api_stall(cluster));
     for machine in &observed.machines {
         let subject = format!("pool {}", pool_name(machine));
         let stall = if machine.is_deleting() {
             deletion_stall(machine, &subject)
-        } else if machine.is_true("Ready") {
+        } else if machine.is_condition_true("Ready") {
             None
         } else {
             let maas_machine = observed.maas_machine(machine);
             let stall = maas_machine.and_then(|it| {
-                let power_stall = power_stall(machine, it, &subject);
+                let power_stall = powered_off_stall(machine, it, &subject);
                 power_stall.or_else(|| provisioning_stall(machine, it, &subject))
             });
-            stall.or_else(|| node_health_stall(machine, &subject))
+            stall.or_else(|| unready_node_stall(machine, &subject))
         };
         let Some(stall) = stall else { continue };
         let is_same = |it: &&mut Stall| it.subject == stall.subject && it.reason == stall.reason;
@@ -290,7 +290,7 @@ mod tests {
     use super::*;
 
     fn warnings(observed: &Snapshot) -> Vec<String> {
-        let stalls = find_stalls(observed).into_iter();
+        let stalls = find_rollout_stalls(observed).into_iter();
         stalls
             .map(|stall| stall.to_warning(observed.at_ms).message)
             .collect()
@@ -305,20 +305,20 @@ mod tests {
         assert!(warnings(&later)[0].starts_with("pool large waits for 25 min: no machine with"));
         let observed = snapshot!("image-missing");
         assert!(warnings(&observed)[0].contains("'nope' is not a valid distro_series"));
-        assert!(find_stalls(&observed)[0].is_fatal);
+        assert!(find_rollout_stalls(&observed)[0].is_fatal);
     }
 
     #[test]
-    fn hint_explains_zone_pinned_by_failed_machine() {
+    fn stall_hint_says_that_a_failed_machine_restricts_allocation_to_its_zone() {
         let mut observed = snapshot!("provider-bound-to-a-zone");
-        let stalls = find_stalls(&observed);
+        let stalls = find_rollout_stalls(&observed);
         let reason = &stalls[0].reason;
         assert!(reason.ends_with("resource pool pool-a, zone zone-a"));
         let help = "`kubectl delete machine edge-workers-5467t-dkgq9` has it look in every zone";
         assert!(stalls[0].help.ends_with(help), "{stalls:?}");
         // The hint does not apply if the pool itself requires this zone.
         observed.machines[0].0["spec"]["failureDomain"] = "zone-a".into();
-        assert_eq!(find_stalls(&observed)[0].help, NO_MACHINE_HINT);
+        assert_eq!(find_rollout_stalls(&observed)[0].help, NO_MACHINE_HINT);
     }
 
     #[test]
@@ -327,7 +327,7 @@ mod tests {
         observed.at_ms += 20 * MINUTE_MS;
         assert_eq!(warnings(&observed), [""; 0]);
         // The provider polled during boot, and polls again only after five minutes.
-        for condition in deployed_conditions(&mut observed) {
+        for condition in deployed_conditions_mut(&mut observed) {
             condition["reason"] = "MachinePoweredOff".into();
         }
         assert_eq!(warnings(&observed), [""; 0]);
@@ -336,7 +336,7 @@ mod tests {
     #[test]
     fn failed_deployment_is_reported() {
         let mut observed = snapshot!("provider-deploying");
-        for condition in deployed_conditions(&mut observed) {
+        for condition in deployed_conditions_mut(&mut observed) {
             condition["reason"] = "MachineDeployFailed".into();
             condition["message"] = "failed to deploy MaasMachine instance: Unable to deploy machine: status: 409, message: Can't deploy a machine that is in the 'Failed deployment' state".into();
         }
@@ -345,7 +345,7 @@ mod tests {
         assert!(warnings[0].ends_with(expected), "{warnings:?}");
     }
 
-    fn deployed_conditions(
+    fn deployed_conditions_mut(
         observed: &mut Snapshot,
     ) -> impl Iterator<Item = &mut serde_json::Value> {
         let machines = observed.maas_machines.iter_mut();

@@ -38,7 +38,8 @@ pub(super) struct Entry<'a> {
 
 impl KubeconfigFiles {
     pub(super) fn from_path(path: &Path) -> Result<Self, Error> {
-        let bytes = sdk_transport::file::read(path).map_err(|error| read_error(path, &error))?;
+        let bytes =
+            sdk_transport::file::read(path).map_err(|error| file_read_error(path, &error))?;
         Ok(Self {
             files: vec![File::read(path, &bytes)?],
             kubectl: format!("kubectl --kubeconfig {}", path.display()),
@@ -70,7 +71,7 @@ impl KubeconfigFiles {
             match sdk_transport::file::read(path) {
                 Ok(bytes) => files.push(File::read(path, &bytes)?),
                 Err(error) if error.kind() == NotFound => {}
-                Err(error) => return Err(read_error(path, &error)),
+                Err(error) => return Err(file_read_error(path, &error)),
             }
         }
         if files.is_empty() {
@@ -91,7 +92,7 @@ impl KubeconfigFiles {
         })
     }
 
-    pub(super) fn name(&self) -> String {
+    pub(super) fn describe_paths(&self) -> String {
         let paths: Vec<_> = self
             .files
             .iter()
@@ -100,7 +101,7 @@ impl KubeconfigFiles {
         paths.join(":")
     }
 
-    pub(super) fn test_command(&self, context: Option<&str>) -> String {
+    pub(super) fn kubectl_check_command(&self, context: Option<&str>) -> String {
         let context = context.map(|name| format!(" --context {name}"));
         format!("{}{} version", self.kubectl, context.unwrap_or_default())
     }
@@ -109,20 +110,20 @@ impl KubeconfigFiles {
         let mut named = self
             .files
             .iter()
-            .filter_map(|file| text(&file.config, "current-context"));
+            .filter_map(|file| non_empty_string(&file.config, "current-context"));
         named.next().ok_or_else(|| {
-            let message = format!("{} has no current context", self.name());
-            Error::invalid_input(message).with_hint(self.describe_entries("context"))
+            let message = format!("{} has no current context", self.describe_paths());
+            Error::invalid_input(message).with_hint(self.describe_entry_names("context"))
         })
     }
 
     /// Returns the named entry of a kind: `context`, `cluster` or `user`.
-    pub(super) fn entry(&self, kind: &str, name: &str) -> Result<Entry<'_>, Error> {
-        let mut all = self.entries(kind);
+    pub(super) fn find_entry(&self, kind: &str, name: &str) -> Result<Entry<'_>, Error> {
+        let mut all = self.entries_of_kind(kind);
         let found = all.find(|(_, entry)| entry["name"] == name);
         let (file, entry) = found.ok_or_else(|| {
-            Error::invalid_input(format!("{} has no {kind} {name}", self.name()))
-                .with_hint(self.describe_entries(kind))
+            Error::invalid_input(format!("{} has no {kind} {name}", self.describe_paths()))
+                .with_hint(self.describe_entry_names(kind))
         })?;
         Ok(Entry {
             value: &entry[kind],
@@ -130,7 +131,7 @@ impl KubeconfigFiles {
         })
     }
 
-    fn entries(&self, kind: &str) -> impl Iterator<Item = (&File, &Value)> {
+    fn entries_of_kind(&self, kind: &str) -> impl Iterator<Item = (&File, &Value)> {
         let list = format!("{kind}s");
         self.files.iter().flat_map(move |file| {
             let entries = file.config[&list].as_array().into_iter().flatten();
@@ -138,11 +139,11 @@ impl KubeconfigFiles {
         })
     }
 
-    fn describe_entries(&self, kind: &str) -> String {
+    fn describe_entry_names(&self, kind: &str) -> String {
         const SHOWN: usize = 10;
         let names = self
-            .entries(kind)
-            .filter_map(|(_, entry)| text(entry, "name"));
+            .entries_of_kind(kind)
+            .filter_map(|(_, entry)| non_empty_string(entry, "name"));
         let mut names: Vec<_> = names.take(SHOWN + 1).collect();
         if names.len() > SHOWN {
             names[SHOWN] = "…".to_owned();
@@ -198,23 +199,23 @@ impl<'a> Entry<'a> {
     }
 
     /// Returns a string field unless it is empty.
-    pub(super) fn text(self, name: &str) -> Option<String> {
-        text(self.value, name)
+    pub(super) fn string(self, name: &str) -> Option<String> {
+        non_empty_string(self.value, name)
     }
 
-    pub(super) fn resolve(self, path: impl AsRef<Path>) -> PathBuf {
+    pub(super) fn resolve_path(self, path: impl AsRef<Path>) -> PathBuf {
         self.path.parent().unwrap_or(Path::new("")).join(path)
     }
 
     /// Returns the PEM data in the field `NAME-data`, or in the file that the field `NAME` refers to.
     pub(super) fn pem_data(self, name: &str) -> Result<Option<Vec<u8>>, Error> {
-        if let Some(data) = self.text(&format!("{name}-data")) {
+        if let Some(data) = self.string(&format!("{name}-data")) {
             let decoded = STANDARD.decode(data.split_whitespace().collect::<String>());
             return decoded.map(Some).map_err(|_| {
                 Error::invalid_input(format!("`{name}-data` of {} is no base64", self.file()))
             });
         }
-        let Some(path) = self.text(name).map(|path| self.resolve(path)) else {
+        let Some(path) = self.string(name).map(|path| self.resolve_path(path)) else {
             return Ok(None);
         };
         sdk_transport::file::read(&path).map(Some).map_err(|error| {
@@ -224,12 +225,12 @@ impl<'a> Entry<'a> {
     }
 }
 
-fn text(value: &Value, name: &str) -> Option<String> {
+fn non_empty_string(value: &Value, name: &str) -> Option<String> {
     let text = value.get(name)?.as_str()?;
     (!text.is_empty()).then(|| text.to_owned())
 }
 
-fn read_error(path: &Path, error: &std::io::Error) -> Error {
+fn file_read_error(path: &Path, error: &std::io::Error) -> Error {
     let message = format!("cannot read the kubeconfig {}: {error}", path.display());
     Error::invalid_input(message).with_hint("`kubectl config view --minify --flatten` writes one")
 }
@@ -263,18 +264,20 @@ mod tests {
             kubectl: "kubectl".to_owned(),
         };
         let current = files.current_context().unwrap();
-        let context = files.entry("context", &current).unwrap();
-        assert_eq!(context.text("namespace").unwrap(), "clusters");
+        let context = files.find_entry("context", &current).unwrap();
+        assert_eq!(context.string("namespace").unwrap(), "clusters");
         let cluster = files
-            .entry("cluster", &context.text("cluster").unwrap())
+            .find_entry("cluster", &context.string("cluster").unwrap())
             .unwrap();
-        assert_eq!(cluster.text("server").unwrap(), "https://[fd00::1]:443");
+        assert_eq!(cluster.string("server").unwrap(), "https://[fd00::1]:443");
         assert_eq!(
             cluster.pem_data("certificate-authority").unwrap().unwrap(),
             b"PEM"
         );
-        let user = files.entry("user", &context.text("user").unwrap()).unwrap();
-        let token = user.resolve(user.text("tokenFile").unwrap());
+        let user = files
+            .find_entry("user", &context.string("user").unwrap())
+            .unwrap();
+        let token = user.resolve_path(user.string("tokenFile").unwrap());
         assert_eq!(token, folder.path().join("token"));
     }
 }

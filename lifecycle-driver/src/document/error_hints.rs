@@ -30,12 +30,12 @@ type Detector = fn(Line<'_>) -> Option<Cause>;
 
 /// Replaces the error for an invalid value with its likely cause, if one is detected.
 pub(super) fn explain_value_error(text: &str, error: Located<Finding>) -> Located<Finding> {
-    let (line, current) = (line_index(&error), text.lines().enumerate());
+    let (line, current) = (error_line_index(&error), text.lines().enumerate());
     let current = current.skip(line).take(1);
     let cause = current
         .into_iter()
-        .find_map(|line| detect_unrendered_template(line).or_else(|| detect_space_lookalike(line)));
-    with_cause(error, cause)
+        .find_map(|line| detect_unrendered_template(line).or_else(|| detect_unicode_space(line)));
+    with_likely_cause(error, cause)
 }
 
 /// Replaces a parser error with its likely cause and position, if one is detected.
@@ -43,11 +43,11 @@ pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Locat
     const DETECTORS: [Detector; 5] = [
         detect_tab_indent,
         detect_unrendered_template,
-        detect_space_lookalike,
+        detect_unicode_space,
         detect_missing_space,
         detect_missing_colon,
     ];
-    let line = line_index(&error);
+    let line = error_line_index(&error);
     let lines: Vec<Line<'_>> = text.lines().enumerate().collect();
     // The parser reports many mistakes on a later line, and a tab on the previous line.
     let after = lines.get(line + 1).copied().and_then(detect_tab_indent);
@@ -55,7 +55,7 @@ pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Locat
         .iter()
         .take(line + 1)
         .rev()
-        .filter(|(_, line)| has_content(line));
+        .filter(|(_, line)| line_has_content(line));
     let nearby: Vec<Line<'_>> = nearby.take(3).copied().collect();
     let cause = after
         .or_else(|| {
@@ -64,15 +64,15 @@ pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Locat
                 .find_map(|detector| nearby.iter().copied().find_map(detector))
         })
         .or_else(|| detect_bad_indentation(&lines, line));
-    with_cause(error, cause)
+    with_likely_cause(error, cause)
 }
 
-fn line_index(error: &Located<Finding>) -> usize {
+fn error_line_index(error: &Located<Finding>) -> usize {
     let line = error.position.map_or(1, |position| position.line);
     usize::try_from(line).unwrap_or_default().saturating_sub(1)
 }
 
-fn with_cause(error: Located<Finding>, cause: Option<Cause>) -> Located<Finding> {
+fn with_likely_cause(error: Located<Finding>, cause: Option<Cause>) -> Located<Finding> {
     let Some((line, column, message, hint)) = cause else {
         return error;
     };
@@ -89,11 +89,11 @@ fn with_cause(error: Located<Finding>, cause: Option<Cause>) -> Located<Finding>
 /// The zero-based line and column, the message and the hint.
 type Cause = (usize, usize, String, String);
 
-pub(super) fn has_space_lookalike_at_edge(text: &str) -> bool {
+pub(super) fn starts_or_ends_with_unicode_space(text: &str) -> bool {
     text.starts_with(SPACE_LOOKALIKES) || text.ends_with(SPACE_LOOKALIKES)
 }
 
-fn has_content(line: &str) -> bool {
+fn line_has_content(line: &str) -> bool {
     let line = line.trim_start();
     !line.is_empty() && !line.starts_with('#')
 }
@@ -118,7 +118,7 @@ fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
     Some((index, line[..start].chars().count(), message, hint))
 }
 
-fn detect_space_lookalike((index, line): Line<'_>) -> Option<Cause> {
+fn detect_unicode_space((index, line): Line<'_>) -> Option<Cause> {
     let (column, lookalike) = line
         .chars()
         .enumerate()
@@ -180,13 +180,13 @@ fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
     let (index, line) = lines
         .get(last)
         .copied()
-        .filter(|(_, line)| has_content(line))?;
+        .filter(|(_, line)| line_has_content(line))?;
     let current = indent_width(line);
     let mut open = Vec::new();
     for (_, above) in lines[..last]
         .iter()
         .rev()
-        .filter(|(_, line)| has_content(line))
+        .filter(|(_, line)| line_has_content(line))
     {
         let mut columns = vec![indent_width(above)];
         // The content of a list item starts after the dash.

@@ -13,7 +13,7 @@ use sdk_transport::Error;
 
 use super::context::Context;
 use super::diff::ClusterDiff;
-use crate::plan::limits::Permit;
+use crate::plan::safety_limits::Permit;
 use crate::{Agreement, Look, Lost, Purpose, Resource, ResourceKind};
 
 macro_rules! requests {
@@ -45,23 +45,23 @@ requests! {
 }
 
 /// Rebinds a saved plan from a gateway document to the cluster document derived from it.
-pub(crate) fn with_agreement_for_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
+pub(crate) fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
     let agreed = scoped.limits.agreement.as_deref().cloned();
     let fingerprint = Agreement::for_apply(cluster, context.endpoints()).document;
-    scoped.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document(fingerprint)));
+    scoped.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document_hash(fingerprint)));
     scoped
 }
 
-pub(crate) fn agreement_for_create(context: &Context, document: &ClusterDocument) -> Agreement {
+pub(crate) fn saved_plan_for_create(context: &Context, document: &ClusterDocument) -> Agreement {
     let mut required = Agreement::for_apply(document, context.endpoints());
     for pool in document.plan().pools() {
         required.add_pool(&pool.id, [].into_iter(), |_| false, pool.size);
     }
-    required.seal()
+    required.sort_and_compute_id()
 }
 
-pub(crate) fn agreement_for_update(
+pub(crate) fn saved_plan_for_update(
     context: &Context,
     document: &ClusterDocument,
     update: &ClusterDiff,
@@ -69,17 +69,17 @@ pub(crate) fn agreement_for_update(
     let mut required = Agreement::for_apply(document, context.endpoints());
     required.uid = Some(update.uid().to_owned());
     for pool in update.changes.removed_pools() {
-        required.add_lost_nodes(update.look.pool(&pool));
+        required.add_removed_nodes(update.look.pool(&pool));
     }
     for pool in update.target.pools() {
-        let is_replaced = |_: &_| update.changes.replaces_pool(&pool.id);
+        let is_replaced = |_: &_| update.changes.may_replace_pool(&pool.id);
         required.add_pool(&pool.id, update.look.pool(&pool.id), is_replaced, pool.size);
     }
-    required.seal()
+    required.sort_and_compute_id()
 }
 
 /// Covers a cloud account that an interrupted deletion left behind.
-pub(crate) fn agreement_for_orphaned_account(
+pub(crate) fn saved_plan_for_orphaned_account(
     context: &Context,
     name: &str,
     account: &Resource,
@@ -87,10 +87,10 @@ pub(crate) fn agreement_for_orphaned_account(
     let mut required = Agreement::new(Purpose::Delete, name, context.endpoints(), String::new());
     let uid = account.uid.as_deref().unwrap_or_default();
     required.lost = vec![Lost::new(account.kind, &account.name, uid)];
-    required.seal()
+    required.sort_and_compute_id()
 }
 
-pub(crate) fn agreement_for_delete(
+pub(crate) fn saved_plan_for_delete(
     context: &Context,
     name: &str,
     uid: &str,
@@ -101,12 +101,12 @@ pub(crate) fn agreement_for_delete(
     let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
     let account = account.map(|(it, uid)| Lost::new(it.kind, &it.name, uid));
     required.lost.extend(account);
-    required.add_lost_nodes(&look.nodes);
-    required.seal()
+    required.add_removed_nodes(&look.nodes);
+    required.sort_and_compute_id()
 }
 
-pub(crate) fn permit_deletion(context: &Context, required: &Agreement) -> Result<Permit, Error> {
+pub(crate) fn authorize_deletion(context: &Context, required: &Agreement) -> Result<Permit, Error> {
     let limits = &context.limits;
     limits.check(required, required.machines_lost(), None)?;
-    limits.permit(required, None)
+    limits.authorize_request(required, None)
 }

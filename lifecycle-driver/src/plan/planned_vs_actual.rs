@@ -23,7 +23,7 @@ pub struct Figures {
 }
 
 impl Figures {
-    fn by_pool(&self) -> [(Figure, &BTreeMap<String, u32>); 3] {
+    fn pool_counts(&self) -> [(Figure, &BTreeMap<String, u32>); 3] {
         [
             (Figure::PeakMachines, &self.peak_machines),
             (Figure::MinAvailable, &self.min_available),
@@ -62,7 +62,7 @@ impl FiguresRecorder {
         }
     }
 
-    pub(crate) fn record(&mut self, look: &Look) {
+    pub(crate) fn record_machine_counts(&mut self, look: &Look) {
         let node_pools = look.nodes.iter().map(|node| node.pool.as_str());
         let machine_pools = look.machines.iter().map(|machine| machine.pool.as_str());
         let pools: BTreeSet<&str> = node_pools.chain(machine_pools).collect();
@@ -72,7 +72,7 @@ impl FiguresRecorder {
             let allocated = count(
                 look.machines
                     .iter()
-                    .filter(|m| m.pool == pool && is_held(m.status)),
+                    .filter(|m| m.pool == pool && is_machine_allocated(m.status)),
             );
             let peak = figures.peak_machines.entry(key.clone()).or_default();
             *peak = allocated.max(*peak);
@@ -95,11 +95,14 @@ impl FiguresRecorder {
             u32::try_from(look.at_ms.saturating_sub(self.started_ms) / 1000).unwrap_or(0);
     }
 
-    pub(crate) fn compare(&self, plan: &Plan) -> Comparison {
-        let planned = planned_figures(plan);
+    pub(crate) fn compare_with_plan(&self, plan: &Plan) -> Comparison {
+        let planned = planned_counts_and_duration(plan);
         let observed = self.figures.clone();
         let mut differences = Vec::new();
-        let figures = planned.by_pool().into_iter().zip(observed.by_pool());
+        let figures = planned
+            .pool_counts()
+            .into_iter()
+            .zip(observed.pool_counts());
         for ((figure, planned), (_, observed)) in figures {
             // The plan has no figures for pools that it does not change.
             for (subject, &planned) in planned {
@@ -132,11 +135,11 @@ impl FiguresRecorder {
     }
 }
 
-fn is_held(status: MachineStatus) -> bool {
+fn is_machine_allocated(status: MachineStatus) -> bool {
     !is_free(status) && !status.is_gone()
 }
 
-fn planned_figures(plan: &Plan) -> Figures {
+fn planned_counts_and_duration(plan: &Plan) -> Figures {
     let mut new_nodes: BTreeMap<String, u32> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         // Action IDs have the form "cluster/pool/node/verb".

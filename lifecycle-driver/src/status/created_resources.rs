@@ -108,8 +108,8 @@ impl Resource {
         self
     }
 
-    pub(crate) fn with_holder(mut self, holder: Holder) -> Self {
-        self.holder = Some(holder).filter(Holder::is_known);
+    pub(crate) fn with_owner(mut self, holder: Holder) -> Self {
+        self.holder = Some(holder).filter(Holder::has_owner_info);
         self
     }
 
@@ -299,7 +299,7 @@ impl Holder {
     }
 
     /// Returns whether the machine's current owner or annotations show that it has a new owner.
-    pub(crate) fn conflicts_with(
+    pub(crate) fn has_owner_changed(
         &self,
         owner: Option<&str>,
         annotations: &BTreeMap<String, String>,
@@ -316,7 +316,7 @@ impl Holder {
                 .any(|(name, value)| annotations.get(name).is_some_and(|now| now != value))
     }
 
-    pub(crate) fn is_known(&self) -> bool {
+    pub(crate) fn has_owner_info(&self) -> bool {
         *self != Self::default()
     }
 
@@ -338,7 +338,7 @@ mod tests {
         let machine = || Resource::machine("node01", Some("p77gwg".to_owned()));
         let annotations =
             BTreeMap::from([(NODE_ANNOTATION.to_owned(), "lab/storage/1".to_owned())]);
-        let pool_machine = machine().with_holder(Holder {
+        let pool_machine = machine().with_owner(Holder {
             owner: None,
             annotations,
         });

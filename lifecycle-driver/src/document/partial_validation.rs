@@ -42,13 +42,13 @@ const MAX_ROUNDS: usize = 16;
 type ReadErrors = Vec<Located<Finding>>;
 
 /// Returns the findings of `check` for the readable part of `root`, which `read` rejected with `errors`.
-pub(super) fn check_readable_part<D>(
+pub(super) fn validate_parsable_fields<D>(
     root: &Node,
     errors: &ReadErrors,
     read: impl Fn(&Node) -> Result<D, ReadErrors>,
     check: impl Fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let Ok(placeholders) = yaml::read(PLACEHOLDERS) else {
+    let Ok(placeholders) = yaml::parse_tree(PLACEHOLDERS) else {
         return Vec::new();
     };
     let mut root = root.clone();
@@ -69,7 +69,7 @@ pub(super) fn check_readable_part<D>(
                 findings.retain(|finding| {
                     !patched
                         .iter()
-                        .any(|path| paths_overlap(path, &finding.path))
+                        .any(|path| json_pointers_overlap(path, &finding.path))
                 });
                 return findings;
             }
@@ -80,7 +80,7 @@ pub(super) fn check_readable_part<D>(
 }
 
 /// Returns whether one JSON pointer is equal to or inside the other.
-fn paths_overlap(a: &str, b: &str) -> bool {
+fn json_pointers_overlap(a: &str, b: &str) -> bool {
     let within = |inner: &str, outer: &str| {
         inner
             .strip_prefix(outer)
@@ -91,18 +91,18 @@ fn paths_overlap(a: &str, b: &str) -> bool {
 
 fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, placeholders: &Node) {
     if matches!(code, Code::UnknownField | Code::DuplicateField) {
-        remove_entry(root, path);
-    } else if let Some(placeholder) = find_placeholder(placeholders, path) {
-        insert_placeholder(root, path, placeholder);
+        remove_entry_at_path(root, path);
+    } else if let Some(placeholder) = find_placeholder_value(placeholders, path) {
+        insert_placeholder_value(root, path, placeholder);
     } else if code == Code::Required {
         // There is no placeholder for the missing field, so remove its parent.
-        remove_entry(root, &path[..path.len().saturating_sub(1)]);
+        remove_entry_at_path(root, &path[..path.len().saturating_sub(1)]);
     } else {
-        remove_entry(root, path);
+        remove_entry_at_path(root, path);
     }
 }
 
-fn find_placeholder<'n>(placeholders: &'n Node, path: &[String]) -> Option<&'n Node> {
+fn find_placeholder_value<'n>(placeholders: &'n Node, path: &[String]) -> Option<&'n Node> {
     path.iter()
         .try_fold(placeholders, |node, token| match &node.value {
             Value::Map(entries) => entries
@@ -115,7 +115,7 @@ fn find_placeholder<'n>(placeholders: &'n Node, path: &[String]) -> Option<&'n N
 }
 
 /// Returns whether a JSON pointer token names the entry. The legacy key `master` is read as `control_plane`.
-fn matches_token(entry: &Entry, token: &str) -> bool {
+fn key_matches_pointer_token(entry: &Entry, token: &str) -> bool {
     entry.key == token
         || without_value(&entry.key) == token
         || (entry.key == "master" && token == "control_plane")
@@ -126,7 +126,7 @@ fn child_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
     match &mut node.value {
         Value::Map(entries) => entries
             .iter_mut()
-            .rfind(|entry| matches_token(entry, token))
+            .rfind(|entry| key_matches_pointer_token(entry, token))
             .map(|entry| &mut entry.value),
         Value::List(items) => items.get_mut(token.parse::<usize>().ok()?),
         _ => None,
@@ -134,7 +134,7 @@ fn child_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
 }
 
 /// Removes the innermost mapping entry on the path. A list is removed as a whole, so that no index changes.
-fn remove_entry(root: &mut Node, path: &[String]) {
+fn remove_entry_at_path(root: &mut Node, path: &[String]) {
     for length in (1..=path.len()).rev() {
         let (Some((token, parents)), mut node) = (path[..length].split_last(), Some(&mut *root))
         else {
@@ -146,7 +146,7 @@ fn remove_entry(root: &mut Node, path: &[String]) {
         if let Some(Value::Map(entries)) = node.map(|node| &mut node.value)
             && let Some(index) = entries
                 .iter()
-                .rposition(|entry| matches_token(entry, token))
+                .rposition(|entry| key_matches_pointer_token(entry, token))
         {
             entries.remove(index);
             return;
@@ -154,7 +154,7 @@ fn remove_entry(root: &mut Node, path: &[String]) {
     }
 }
 
-fn insert_placeholder(root: &mut Node, path: &[String], placeholder: &Node) {
+fn insert_placeholder_value(root: &mut Node, path: &[String], placeholder: &Node) {
     let Some((token, parents)) = path.split_last() else {
         *root = placeholder.clone();
         return;

@@ -36,11 +36,11 @@ impl MachineFailures {
 
     /// Returns the changes since the previous poll. Events of failed machines include the reason, even if the machine
     /// was released between the polls.
-    pub(crate) async fn explain_changes(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
+    pub(crate) async fn explain_failures(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
         let mut events = Vec::new();
-        for (earlier, machine, since_ms) in released_while_deploying(before, now) {
-            if let Some(reason) = self.latest_error(&machine.system_id, since_ms).await {
-                self.record(machine, &reason);
+        for (earlier, machine, since_ms) in machines_released_while_deploying(before, now) {
+            if let Some(reason) = self.latest_error_event(&machine.system_id, since_ms).await {
+                self.record_failure(machine, &reason);
                 events.push(EventKind::Machine {
                     system_id: machine.system_id.clone(),
                     hostname: machine.hostname.clone(),
@@ -51,8 +51,8 @@ impl MachineFailures {
             }
         }
         let mut reasons = BTreeMap::new();
-        for machine in newly_failed(before, now) {
-            let reason = self.diagnose(machine, before.at_ms).await;
+        for machine in newly_failed_machines(before, now) {
+            let reason = self.find_failure_reason(machine, before.at_ms).await;
             reasons.insert(machine.system_id.clone(), reason);
         }
         events.extend(now.changes(before).into_iter().map(|mut change| {
@@ -77,17 +77,17 @@ impl MachineFailures {
         clauses.collect()
     }
 
-    fn record(&mut self, machine: &MachineSeen, reason: &str) {
+    fn record_failure(&mut self, machine: &MachineSeen, reason: &str) {
         let previous = self.failures.entry(machine.hostname.clone()).or_default();
         *previous = (previous.0 + 1, reason.to_owned());
     }
 
-    async fn diagnose(&mut self, machine: &MachineSeen, since_ms: Millis) -> String {
+    async fn find_failure_reason(&mut self, machine: &MachineSeen, since_ms: Millis) -> String {
         let handle = self.maas.machine(&machine.system_id);
         let (reason, output) = match handle.diagnose().await {
             // The machine was released and allocated again in the meantime.
             Ok(diagnosis) if diagnosis.status_name != machine.label => {
-                let error = self.latest_error(&machine.system_id, since_ms).await;
+                let error = self.latest_error_event(&machine.system_id, since_ms).await;
                 let reason = error.unwrap_or_else(|| "MAAS no longer says why".to_owned());
                 (reason, String::new())
             }
@@ -95,7 +95,7 @@ impl MachineFailures {
             Err(error) => (format!("MAAS does not say why: {error}"), String::new()),
         };
         let reason = one_line(&reason).into_owned();
-        self.record(machine, &reason);
+        self.record_failure(machine, &reason);
         let consequence = match machine.status {
             MachineStatus::FailedDeployment => (self.describe_consequence)(&machine.hostname),
             _ => String::new(),
@@ -104,7 +104,7 @@ impl MachineFailures {
     }
 
     /// Returns the machine's latest MAAS error event since `since_ms`. Also returns `None` if the query fails.
-    async fn latest_error(&self, system_id: &str, since_ms: Millis) -> Option<String> {
+    async fn latest_error_event(&self, system_id: &str, since_ms: Millis) -> Option<String> {
         let latest = EventFilter::new().system_id([system_id]);
         let latest = latest.level("ERROR").limit(1);
         let found = self.maas.events().query(&latest).await.ok()?;
@@ -130,7 +130,7 @@ fn is_being_deployed(status: MachineStatus) -> bool {
     matches!(status, MachineStatus::Allocated | MachineStatus::Deploying)
 }
 
-fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
+fn newly_failed_machines<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
     let failed = now.machines.iter().filter(|it| has_failed(it.status));
     let is_new = |machine: &&MachineSeen| {
         let mut previous = before.machines.iter();
@@ -142,7 +142,7 @@ fn newly_failed<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
 
 /// Returns machines that were being deployed, have since left their node, and no longer show a failure. Each entry has
 /// the previous status, the current status and the creation time of the node.
-fn released_while_deploying<'l>(
+fn machines_released_while_deploying<'l>(
     before: &'l Look,
     now: &'l Look,
 ) -> Vec<(&'l MachineSeen, &'l MachineSeen, Millis)> {
@@ -193,7 +193,7 @@ impl AllocationTracker {
     }
 
     /// Records newly allocated machines as created resources, and forgets released machines.
-    pub(crate) fn record(
+    pub(crate) fn track_allocations(
         &self,
         look: &Look,
         resource_of: impl Fn(&MachineSeen) -> Resource,
@@ -220,7 +220,7 @@ mod tests {
 
     use super::*;
 
-    fn look(status: MachineStatus, nodes: Vec<NodeSeen>) -> Look {
+    fn status_with_machine(status: MachineStatus, nodes: Vec<NodeSeen>) -> Look {
         let machine = MachineSeen {
             system_id: "qqtgah".to_owned(),
             hostname: "node22".to_owned(),
@@ -236,11 +236,11 @@ mod tests {
 
     #[test]
     fn failed_deployment_is_reported_once() {
-        let deploying = look(MachineStatus::Deploying, Vec::new());
-        let failed = look(MachineStatus::FailedDeployment, Vec::new());
-        assert_eq!(newly_failed(&deploying, &failed).len(), 1);
-        assert_eq!(newly_failed(&failed, &failed).len(), 0);
-        assert_eq!(newly_failed(&failed, &deploying).len(), 0);
+        let deploying = status_with_machine(MachineStatus::Deploying, Vec::new());
+        let failed = status_with_machine(MachineStatus::FailedDeployment, Vec::new());
+        assert_eq!(newly_failed_machines(&deploying, &failed).len(), 1);
+        assert_eq!(newly_failed_machines(&failed, &failed).len(), 0);
+        assert_eq!(newly_failed_machines(&failed, &deploying).len(), 0);
     }
 
     #[test]
@@ -251,10 +251,10 @@ mod tests {
             created_ms: Some(7),
             ..NodeSeen::default()
         };
-        let before = look(MachineStatus::Deploying, vec![node("node22")]);
+        let before = status_with_machine(MachineStatus::Deploying, vec![node("node22")]);
         let since = |status, nodes| {
-            let now = look(status, nodes);
-            let machines = released_while_deploying(&before, &now).into_iter();
+            let now = status_with_machine(status, nodes);
+            let machines = machines_released_while_deploying(&before, &now).into_iter();
             machines.map(|it| it.2).collect::<Vec<_>>()
         };
         assert_eq!(since(MachineStatus::Ready, vec![node("node13")]), [7]);

@@ -10,7 +10,7 @@ use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use sdk_transport::Error;
 use serde_json::json;
 
-use super::render::join_at_most;
+use super::render::join_names_truncated;
 use crate::status::count;
 use crate::{NodeSeen, ResourceKind};
 
@@ -97,7 +97,7 @@ impl Lost {
             && (self.installation.is_none() || self.installation == now.installation)
     }
 
-    pub(crate) fn describe_loss(&self) -> String {
+    pub(crate) fn describe_removal(&self) -> String {
         match &self.pool {
             Some(pool) => format!("{} of {pool} would go", self.name),
             None => format!("the {} {} would go", self.kind, self.name),
@@ -186,8 +186,8 @@ impl Agreement {
     }
 
     /// Replaces the document fingerprint and seals the plan, for a document that was derived from another.
-    pub(crate) fn with_document(self, document: String) -> Self {
-        Self { document, ..self }.seal()
+    pub(crate) fn with_document_hash(self, document: String) -> Self {
+        Self { document, ..self }.sort_and_compute_id()
     }
 
     /// Adds a node pool with its desired `size`. `is_removed` selects the nodes that will certainly be removed. Palette
@@ -201,7 +201,7 @@ impl Agreement {
     ) {
         let (lost, remaining): (Vec<_>, Vec<_>) =
             nodes.partition(|node| size == 0 || is_removed(node));
-        self.add_lost_nodes(lost);
+        self.add_removed_nodes(lost);
         let remaining = count(remaining.iter().filter(|node| !node.name.is_empty()));
         let counts = [
             (&mut self.chosen, remaining.saturating_sub(size)),
@@ -213,7 +213,7 @@ impl Agreement {
     }
 
     /// Adds nodes that will certainly be removed.
-    pub(crate) fn add_lost_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
+    pub(crate) fn add_removed_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
         // A node without a name never had a machine.
         for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
             let mut lost = Lost::new(ResourceKind::Machine, &node.name, &node.uid);
@@ -223,7 +223,7 @@ impl Agreement {
     }
 
     /// Sorts the lists and computes the ID.
-    pub(crate) fn seal(mut self) -> Self {
+    pub(crate) fn sort_and_compute_id(mut self) -> Self {
         self.lost.sort();
         self.unfinished.sort();
         self.staying.sort();
@@ -252,18 +252,18 @@ impl Agreement {
     }
 
     /// Returns whether the plan lists the resource as lost or unfinished.
-    pub(crate) fn covers(&self, now: &Lost) -> bool {
+    pub(crate) fn lists_resource(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is_same_resource(now))
     }
 
     /// Returns whether the resource may be released although it is in use.
-    pub(crate) fn allows_loss_of(&self, now: &Lost) -> bool {
-        self.covers(now) && !self.staying.contains(&now.uid)
+    pub(crate) fn allows_releasing(&self, now: &Lost) -> bool {
+        self.lists_resource(now) && !self.staying.contains(&now.uid)
     }
 
     /// Fails unless the plan is intact and was made for the same operation, endpoints and document as `wanted`.
-    pub(crate) fn check_matches(&self, wanted: &Self) -> Result<(), Error> {
+    pub(crate) fn check_same_operation(&self, wanted: &Self) -> Result<(), Error> {
         let reject = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
         if self.version != VERSION {
             let message = format!(
@@ -314,7 +314,7 @@ impl Agreement {
     }
 
     /// Describes each way in which `needed` exceeds this plan.
-    pub(crate) fn describe_excess(&self, needed: &Self) -> Vec<String> {
+    pub(crate) fn describe_unplanned_changes(&self, needed: &Self) -> Vec<String> {
         let mut excess = Vec::new();
         let name = &self.name;
         match (&self.uid, &needed.uid) {
@@ -325,8 +325,8 @@ impl Agreement {
             (Some(_), None) => excess.push(format!("{name} is gone")),
             _ => {}
         }
-        let lost = needed.lost.iter().filter(|it| !self.allows_loss_of(it));
-        excess.extend(lost.map(Lost::describe_loss));
+        let lost = needed.lost.iter().filter(|it| !self.allows_releasing(it));
+        excess.extend(lost.map(Lost::describe_removal));
         for (pool, count) in &needed.chosen {
             let agreed = self.chosen.get(pool).copied().unwrap_or(0);
             if *count > agreed {
@@ -348,7 +348,7 @@ impl Agreement {
 /// Builds the [`PLAN_CHANGED`] error. `consequence` says what state the operation leaves.
 pub(crate) fn plan_changed_error(name: &str, excess: &[String], consequence: &str) -> Error {
     const MAX_LISTED: usize = 5;
-    let listed = join_at_most(excess, MAX_LISTED);
+    let listed = join_names_truncated(excess, MAX_LISTED);
     let message = format!("{name} needs more than was agreed to: {listed}; {consequence}");
     Error::refused(PLAN_CHANGED, message)
         .with_hint("look at a new plan, and agree to that")

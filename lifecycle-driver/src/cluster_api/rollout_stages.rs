@@ -9,7 +9,7 @@ use lifecycle_core::{Code, Version};
 use super::object::{Object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
 use crate::plan::approval::ReplacementTargets;
-use crate::plan::limits::PoolSize;
+use crate::plan::safety_limits::PoolSize;
 use crate::{Agreement, Change, NodeSeen, Place, Problem};
 
 #[derive(Default)]
@@ -34,7 +34,7 @@ pub(super) struct StagedChanges {
 }
 
 impl StagedChanges {
-    pub(super) fn is_pending(&self, stage: &Stage) -> bool {
+    pub(super) fn is_stage_pending(&self, stage: &Stage) -> bool {
         let mut objects = stage.objects.iter();
         objects.any(|object| self.differing.contains(&object.key()))
     }
@@ -60,16 +60,18 @@ impl StagedChanges {
     pub(super) fn replaces_node(&self, node: &NodeSeen) -> bool {
         self.overdue_machines.contains(&node.uid)
             || (self.replaced_pools().contains(&*node.pool)
-                && self.observed.is_owned_by(&node.uid, &self.replaced_owners))
+                && self
+                    .observed
+                    .is_machine_in_pools(&node.uid, &self.replaced_owners))
     }
 
     /// Returns the replacement to approve and the names of its nodes, excluding nodes without a machine.
-    pub(super) fn replacement(
+    pub(super) fn replacement_to_approve(
         &self,
         document: &ClusterDocument,
     ) -> (ReplacementTargets, Vec<String>) {
         let mut nodes = self.observed.nodes();
-        nodes.retain(|node| self.replaces_node(node) && self.observed.has_machine(&node.uid));
+        nodes.retain(|node| self.replaces_node(node) && self.observed.has_maas_machine(&node.uid));
         let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
             nodes.iter().any(|node| node.pool == pool)
         });
@@ -84,7 +86,7 @@ impl StagedChanges {
         let owners = self.observed.pool_objects().map(|owner| {
             let name = pool_name(owner).to_owned();
             PoolSize {
-                current: owner.size(),
+                current: owner.desired_replicas(),
                 desired: plan.pool(&name).map_or(0, |it| it.size),
                 is_replaced: replaced.contains(&*name),
                 name,
@@ -94,7 +96,7 @@ impl StagedChanges {
     }
 
     /// Returns the agreement that these changes require: the machines to allocate and to release.
-    pub(super) fn required_agreement(&self, document: &ClusterDocument, place: Place) -> Agreement {
+    pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Place) -> Agreement {
         let mut needed = Agreement::for_apply(document, place);
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
         let nodes = self.observed.nodes_in_use();
@@ -105,8 +107,8 @@ impl StagedChanges {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
             needed.add_pool(&pool.id, of_pool, is_lost, pool.size);
         }
-        needed.add_lost_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
-        needed.seal()
+        needed.add_removed_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
+        needed.sort_and_compute_id()
     }
 }
 
@@ -118,7 +120,7 @@ pub(super) struct Stage {
 }
 
 /// Orders the objects by minor version. If the control plane is replaced, it comes before the workers.
-pub(super) fn build_stages(
+pub(super) fn build_rollout_stages(
     steps: Vec<(&ClusterDocument, Vec<Object>)>,
     staged: &StagedChanges,
 ) -> Vec<Stage> {
@@ -133,7 +135,7 @@ pub(super) fn build_stages(
     });
     let count = steps.len();
     let versions = staged.observed.deployments.iter();
-    let versions = versions.map(|pool| pool.text("/spec/template/spec/version"));
+    let versions = versions.map(|pool| pool.str_at("/spec/template/spec/version"));
     let versions = versions.filter_map(|text| text.parse::<Version>().ok());
     let mut workers = versions.map(|version| version.minor).min();
     let minors: Vec<Option<u32>> = steps
@@ -148,7 +150,7 @@ pub(super) fn build_stages(
         if is_last && !replaces {
             // The control plane already has this version at this stage.
             let is_behind = |it: &Object| {
-                let now = it.text("/spec/template/spec/version");
+                let now = it.str_at("/spec/template/spec/version");
                 !version.is_empty() && now.trim_start_matches('v') != version
             };
             let are_behind = staged.observed.deployments.iter().any(is_behind);
@@ -159,7 +161,7 @@ pub(super) fn build_stages(
                     false => format!(
                         "applying {} objects{}",
                         objects.len(),
-                        format_pool_suffix(&pools)
+                        format_pool_names_suffix(&pools)
                     ),
                 },
                 objects,
@@ -201,7 +203,7 @@ fn group_by_update_order(
     staged: &StagedChanges,
 ) -> Vec<(BTreeSet<String>, Vec<Object>)> {
     let machines = staged.observed.machines.iter();
-    let outdated = machines.filter(|machine| machine.is_outdated());
+    let outdated = machines.filter(|machine| machine.is_machine_outdated());
     // An earlier run may have left a rollout in progress.
     let mut replaced: BTreeSet<&str> = outdated.map(pool_name).collect();
     replaced.extend(staged.replaced_pools());
@@ -225,11 +227,11 @@ fn group_by_update_order(
 }
 
 fn describe_worker_stage(pools: &BTreeSet<String>, version: &str) -> String {
-    let pools = format_pool_suffix(pools);
+    let pools = format_pool_names_suffix(pools);
     format!("applying the worker pools{pools}, with Kubernetes {version}")
 }
 
-fn format_pool_suffix(pools: &BTreeSet<String>) -> String {
+fn format_pool_names_suffix(pools: &BTreeSet<String>) -> String {
     let names: Vec<&str> = pools.iter().map(String::as_str).collect();
     match &*names {
         [] => String::new(),
@@ -241,7 +243,7 @@ fn format_pool_suffix(pools: &BTreeSet<String>) -> String {
 pub(super) const MAX_WORKER_SKEW: u32 = 3;
 
 /// Returns one document for each minor version up to the desired one. `images` are the image names in MAAS.
-pub(super) fn upgrade_path(
+pub(super) fn minor_upgrade_steps(
     document: &ClusterDocument,
     now: Option<Version>,
     images: &[String],
@@ -259,7 +261,7 @@ pub(super) fn upgrade_path(
     }
     let mut steps = Vec::new();
     for minor in now.minor + 1..wanted.minor {
-        let (version, image) = find_image(document, images, minor).ok_or_else(|| {
+        let (version, image) = find_image_for_minor_version(document, images, minor).ok_or_else(|| {
             let message = format!(
                 "from Kubernetes {now} to {wanted} the way leads over 1.{minor}, and MAAS has no image with it"
             );
@@ -278,7 +280,7 @@ pub(super) fn upgrade_path(
     Ok(steps)
 }
 
-pub(super) fn multi_step_warning(steps: &[ClusterDocument]) -> Option<Problem> {
+pub(super) fn multi_step_upgrade_warning(steps: &[ClusterDocument]) -> Option<Problem> {
     let versions = steps.iter().filter_map(|step| step.kubernetes_version);
     let versions: Vec<String> = versions.map(|version| version.to_string()).collect();
     let count = versions.len();
@@ -292,7 +294,7 @@ pub(super) fn multi_step_warning(steps: &[ClusterDocument]) -> Option<Problem> {
 }
 
 /// Returns the newest image with this minor version, preferring the family of the document's image.
-fn find_image(
+fn find_image_for_minor_version(
     document: &ClusterDocument,
     images: &[String],
     minor: u32,
@@ -339,7 +341,7 @@ pub(super) fn select_scale_down_targets(
         for now in deployments.filter(|it| pool_name(it) == pool.name) {
             let mut wanted = objects.iter().filter(|it| is_worker_pool(it));
             let wanted = wanted.find(|it| it.name() == now.name());
-            let size = |object: &Object| object.number("/spec/replicas");
+            let size = |object: &Object| object.number_at("/spec/replicas");
             if let Some((now_size, size)) = size(now).zip(wanted.and_then(size)) {
                 reductions.insert(now.name(), now_size.saturating_sub(size));
             }
@@ -352,7 +354,7 @@ pub(super) fn select_scale_down_targets(
             let host = name.split('.').next().unwrap_or_default();
             let machines = observed.machines.iter();
             let mut machines = machines.filter(|machine| pool_name(machine) == pool.name);
-            let machine = machines.find(|it| observed.node(it).name == host);
+            let machine = machines.find(|it| observed.to_node(it).name == host);
             let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
             match (machine, of_zone) {
                 (Some(machine), Some(count)) if *count > 0 => {
@@ -425,7 +427,7 @@ mod tests {
         assert_eq!(names(&[]).len(), 1);
     }
 
-    fn document(version: &str) -> ClusterDocument {
+    fn example_document(version: &str) -> ClusterDocument {
         let text = include_str!("../../../examples/cluster.yaml");
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         document.kubernetes_version = version.parse().ok();
@@ -443,8 +445,8 @@ mod tests {
         ];
         let images = images.map(str::to_owned);
         let now = Some(Version::new(1, 33, 5));
-        let steps = upgrade_path(&document("1.35.2"), now, &images).unwrap();
-        let message = multi_step_warning(&steps).unwrap().message;
+        let steps = minor_upgrade_steps(&example_document("1.35.2"), now, &images).unwrap();
+        let message = multi_step_upgrade_warning(&steps).unwrap().message;
         assert!(message.ends_with("replaced 2 times, with Kubernetes 1.34.3, then 1.35.2"));
         let versions = steps.iter().map(|step| step.kubernetes_version.unwrap());
         let images = steps.iter().map(|step| step.image.clone().unwrap());
@@ -459,11 +461,11 @@ mod tests {
     #[test]
     fn missing_intermediate_image_and_downgrade_are_rejected() {
         let now = Some(Version::new(1, 33, 5));
-        let problem = upgrade_path(&document("1.35.2"), now, &[]).unwrap_err();
+        let problem = minor_upgrade_steps(&example_document("1.35.2"), now, &[]).unwrap_err();
         assert_eq!(problem.code, "E_VERSION_SKIP");
-        let problem = upgrade_path(&document("1.32.1"), now, &[]).unwrap_err();
+        let problem = minor_upgrade_steps(&example_document("1.32.1"), now, &[]).unwrap_err();
         assert_eq!(problem.code, "E_DOWNGRADE");
-        let steps = upgrade_path(&document("1.33.1"), now, &[]).unwrap();
+        let steps = minor_upgrade_steps(&example_document("1.33.1"), now, &[]).unwrap();
         assert_eq!(steps.len(), 1);
     }
 
@@ -471,7 +473,7 @@ mod tests {
     fn remove_first_selects_nodes_only_when_pool_shrinks() {
         let observed = snapshot!("created");
         let mut wanted = observed.deployments.clone();
-        let before = wanted[0].number("/spec/replicas").unwrap();
+        let before = wanted[0].number_at("/spec/replicas").unwrap();
         let pool = pool_name(&wanted[0]).to_owned();
         let mut nodes = observed.nodes();
         nodes.retain(|node| node.pool == pool);

@@ -61,7 +61,7 @@ impl ClusterMatch {
 
 impl From<ClusterSummary> for ClusterMatch {
     fn from(cluster: ClusterSummary) -> Self {
-        let state = format_state(cluster.status.state.as_ref());
+        let state = format_cluster_state(cluster.status.state.as_ref());
         Self {
             uid: cluster.metadata.uid,
             state: state.unwrap_or_else(|| "unknown".to_owned()),
@@ -74,16 +74,16 @@ pub(crate) async fn find_cluster(
     palette: &Client,
     name: &str,
 ) -> Result<Option<ClusterMatch>, Error> {
-    let found = optional_search_result(palette.clusters().find(name).await)?;
+    let found = none_if_no_match(palette.clusters().find(name).await)?;
     Ok(found.map(ClusterMatch::from))
 }
 
 pub(crate) async fn find_gateway(palette: &Client, name: &str) -> Result<Option<Gateway>, Error> {
-    optional_search_result(palette.gateways().find(name).await)
+    none_if_no_match(palette.gateways().find(name).await)
 }
 
 /// Maps a search without a match to `None`. An HTTP 404 remains an error.
-fn optional_search_result<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
+fn none_if_no_match<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
     match found {
         Err(error) if error.kind() == ErrorKind::NotFound && error.status().is_none() => Ok(None),
         found => found.map(Some),
@@ -129,7 +129,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
     Ok(StoredCluster {
-        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_deferred),
+        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_apply_deferred),
         config_uid,
         account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
         account_name: account.name,
@@ -175,9 +175,9 @@ impl StoredCluster {
         let mut spec = ClusterSpec::new(&self.name).managed_by_palette();
         for pool in self.pools.iter().map(pool_from_palette) {
             if pool.is_control_plane {
-                spec.control_plane = Some(pool.to_spec());
+                spec.control_plane = Some(pool.to_engine_spec());
             } else {
-                spec.workers.push(pool.to_spec());
+                spec.workers.push(pool.to_engine_spec());
             }
         }
         spec
@@ -185,7 +185,7 @@ impl StoredCluster {
 }
 
 /// Returns whether the last profile change is set to "apply later" and has not been applied since.
-fn is_deferred(status: &ApplyStatus) -> bool {
+fn is_apply_deferred(status: &ApplyStatus) -> bool {
     let is_applied = status.patch_applied_time.is_some_and(|applied| {
         let changed = status.last_modified_time;
         changed.is_none_or(|changed| changed <= applied)
@@ -208,16 +208,16 @@ pub(crate) fn is_palette_not_found(error: &Error) -> bool {
             .is_some_and(|code| code.parse::<u16>().is_err())
 }
 
-fn format_state(state: Option<&palette_client::ClusterState>) -> Option<String> {
+fn format_cluster_state(state: Option<&palette_client::ClusterState>) -> Option<String> {
     state.map(|state| state.as_str().to_owned())
 }
 
-pub(crate) fn status_from_record(cluster: &Cluster, at_ms: i64) -> Look {
+pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Look {
     let ms = |time: jiff::Timestamp| time.as_millisecond();
     let status = cluster.status.as_ref();
     Look {
         at_ms,
-        state: format_state(cluster.state()),
+        state: format_cluster_state(cluster.state()),
         conditions: cluster
             .conditions()
             .iter()
@@ -261,7 +261,7 @@ pub(crate) struct ClusterDetails {
 }
 
 impl ClusterDetails {
-    pub(crate) fn is_unreadable(&self, pointer: &str) -> bool {
+    pub(crate) fn is_field_unreadable(&self, pointer: &str) -> bool {
         self.unreadable
             .iter()
             .any(|problem| pointer.starts_with(&problem.path))
@@ -286,7 +286,7 @@ pub(crate) struct Variable {
 
 /// Fetches the data for a document field, or `Null` if the cluster has none. The inner error is a warning that the
 /// field is unreadable.
-pub(crate) async fn fetch_optional_field(
+pub(crate) async fn fetch_optional_cluster_field(
     palette: &Client,
     field: &str,
     path: &str,
