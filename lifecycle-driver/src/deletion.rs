@@ -194,7 +194,6 @@ fn is_releasing(machine: &MachineSeen) -> bool {
     !machine.back && is_being_released(machine.status)
 }
 
-/// Returns the machines that are neither released nor being released.
 pub(crate) fn find_unreleased_machines(
     look: &Look,
     resource_of: impl Fn(&MachineSeen) -> Resource,

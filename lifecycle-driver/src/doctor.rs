@@ -111,7 +111,6 @@ impl Calls {
     }
 }
 
-/// Converts `ClusterHandle.get` to the form that users write, `cluster.get`.
 fn format_call_name<A: Api>(call: &str) -> String {
     let (class, function) = call.split_once('.').unwrap_or(("", call));
     let mut blocks = A::BLOCKS.iter().filter(|block| block.class == class);

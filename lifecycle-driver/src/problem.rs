@@ -161,7 +161,6 @@ impl fmt::Display for Problem {
     }
 }
 
-/// Converts the engine's refusal of a request to an error with the same code, hint and arguments.
 pub(crate) fn rejection_to_error(refusal: Refusal) -> Error {
     let details =
         serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
@@ -236,7 +235,6 @@ pub(crate) fn plan_blocking_problems(plan: &Plan) -> Vec<Problem> {
         .collect()
 }
 
-/// Converts an error of one of the given kinds to `None`.
 pub(crate) fn ignore_error_kinds<T>(
     kinds: &[ErrorKind],
     result: Result<T, Error>,

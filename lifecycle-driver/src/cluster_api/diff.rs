@@ -119,7 +119,6 @@ fn comparable_fields(object: &Object) -> Value {
     own
 }
 
-/// Returns the machine spec of the named template, or `null` if the template is unknown.
 fn machine_template_spec(templates: &Templates, name: &Value) -> Value {
     let template = name.as_str().and_then(|name| templates.get(name));
     let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
@@ -275,7 +274,6 @@ struct DocumentDiff {
     cluster: Vec<String>,
 }
 
-/// Converts objects to a document. Returns the document without its pools, and the pools by name.
 fn to_document_and_pools(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
     let objects: Vec<Value> = objects.iter().map(|object| object.0.clone()).collect();
     let described = document(&objects).ok()?;

@@ -80,7 +80,6 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
     }
 }
 
-/// Returns why machines are being added or removed, if they are.
 fn describe_active_rollout(observed: &Snapshot) -> Option<String> {
     let outdated = observed.outdated_nodes();
     let machines = &observed.machines;

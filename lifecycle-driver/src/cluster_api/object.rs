@@ -51,7 +51,6 @@ impl Object {
         self.str_at("/kind")
     }
 
-    /// Returns the desired replicas of a control plane or a MachineDeployment.
     pub(super) fn desired_replicas(&self) -> u32 {
         self.number_at("/spec/replicas").unwrap_or(1)
     }
@@ -61,7 +60,6 @@ impl Object {
         self.kind() == "Secret" && self.str_at("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
 
-    /// Returns the kind and the name.
     pub(super) fn key(&self) -> (String, String) {
         (self.kind().to_owned(), self.name().to_owned())
     }
@@ -97,7 +95,6 @@ impl Object {
         self.deleted_at_ms().is_some()
     }
 
-    /// Returns whether the status reflects the latest generation.
     pub(super) fn is_status_current(&self) -> bool {
         let observed = self.number_at("/status/observedGeneration");
         observed.is_some() && observed >= self.number_at("/metadata/generation")
@@ -120,7 +117,6 @@ impl Object {
             .is_some_and(|condition| condition.status == "True")
     }
 
-    /// Returns whether this Machine no longer matches its owner's template.
     pub(super) fn is_machine_outdated(&self) -> bool {
         self.condition("UpToDate")
             .is_some_and(|it| it.status == "False")

@@ -62,7 +62,6 @@ pub(super) struct Snapshot {
     pub(super) maas_machines: Vec<Object>,
 }
 
-/// Returns whether a pool object's own status says that it has reached its desired state.
 fn reports_rollout_complete(owner: &Object) -> bool {
     let count = |name: &str| owner.number_at(&format!("/status/{name}")).unwrap_or(0);
     let wanted = owner.desired_replicas();
@@ -91,7 +90,6 @@ pub(super) fn pool_name(object: &Object) -> &str {
         .unwrap_or(object.name())
 }
 
-/// Returns the name of a machine's MachineDeployment or control plane.
 fn machine_owner_names(machine: &Object) -> impl Iterator<Item = &str> {
     let labels = [DEPLOYMENT_LABEL, "cluster.x-k8s.io/control-plane-name"];
     labels.into_iter().filter_map(|label| machine.label(label))
@@ -121,7 +119,6 @@ impl Snapshot {
         control_plane.is_some_and(|pool| self.is_pool_rolled_out(pool))
     }
 
-    /// Returns whether control plane machines are being replaced, or will be.
     pub(super) fn replaces_control_plane(&self) -> bool {
         let outdated = self.outdated_nodes();
         let Some(control_plane) = &self.control_plane else {
@@ -150,7 +147,6 @@ impl Snapshot {
             && (has_on_delete_strategy(owner) || machines.all(matches_owner))
     }
 
-    /// Returns whether the cluster is available and every pool has reached its desired state.
     pub(super) fn is_rollout_complete(&self) -> bool {
         let cluster = self.cluster.as_ref();
         cluster.is_some_and(|cluster| {
@@ -232,7 +228,6 @@ impl Snapshot {
         names.any(|name| owners.contains(name))
     }
 
-    /// Returns whether a MAAS machine is allocated to the Machine with this UID.
     pub(super) fn has_maas_machine(&self, uid: &str) -> bool {
         let maas_machine = self.machine(uid).and_then(|it| self.maas_machine(it));
         maas_machine.is_some_and(|it| !it.str_at("/spec/systemID").is_empty())

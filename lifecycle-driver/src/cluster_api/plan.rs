@@ -169,7 +169,6 @@ pub(super) async fn plan_changes(
     Ok(staged)
 }
 
-/// Returns the pool objects, templates and MaasCluster from which the cluster's machines are created.
 async fn fetch_pools_and_templates(
     ctx: &Context,
     observed: &Snapshot,

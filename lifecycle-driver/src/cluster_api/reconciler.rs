@@ -86,7 +86,6 @@ impl<'a> ApplyReconciler<'a> {
         }
     }
 
-    /// Checks the remaining changes against the saved plan and the loss limit.
     fn authorize_changes(&self, staged: &StagedChanges) -> Result<Permit, Error> {
         let document = self.source.document();
         let needed = staged.to_saved_plan(document, self.place.clone());

@@ -95,7 +95,6 @@ impl StagedChanges {
         owners.collect()
     }
 
-    /// Returns the agreement that these changes require: the machines to allocate and to release.
     pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Place) -> Agreement {
         let mut needed = Agreement::for_apply(document, place);
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());

@@ -132,14 +132,12 @@ fn powered_off_stall(machine: &Object, maas_machine: &Object, subject: &str) -> 
     Some(stall.since(machine.condition("Ready")?.since_ms))
 }
 
-/// Returns whether the provider is restricted to a zone only because a machine failed there.
 fn is_zone_pinned_by_failure(machine: &Object, maas_machine: &Object) -> bool {
     let has_zone = |object: &Object| !object.str_at("/spec/failureDomain").is_empty();
     let had_machine = !maas_machine.str_at("/status/hostname").is_empty();
     had_machine && has_zone(maas_machine) && !has_zone(machine)
 }
 
-/// Detects a failed or slow allocation or deployment.
 fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
     let condition = maas_machine.condition("MachineDeployed")?;
     if condition.status == "True" {
@@ -182,7 +180,6 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
     Some(stall.since(condition.since_ms))
 }
 
-/// Detects an API server that is unreachable by its DNS name.
 fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
     if condition.status == "True" || cluster.is_deleting() {
@@ -205,7 +202,6 @@ fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
     Some(stall.since(condition.since_ms).report_after(MINUTE_MS))
 }
 
-/// Detects a deployed machine whose node has not joined or is not ready.
 fn unready_node_stall(machine: &Object, subject: &str) -> Option<Stall> {
     let condition = machine.condition("NodeHealthy")?;
     if condition.status == "True" {

@@ -38,7 +38,6 @@ pub(super) fn explain_value_error(text: &str, error: Located<Finding>) -> Locate
     with_likely_cause(error, cause)
 }
 
-/// Replaces a parser error with its likely cause and position, if one is detected.
 pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Located<Finding> {
     const DETECTORS: [Detector; 5] = [
         detect_tab_indent,
@@ -175,7 +174,6 @@ fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
     Some((index, column, message, format!("write `{name}: …`")))
 }
 
-/// Detects a line whose indentation matches no enclosing level.
 fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
     let (index, line) = lines
         .get(last)

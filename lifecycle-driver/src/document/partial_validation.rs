@@ -79,7 +79,6 @@ pub(super) fn validate_parsable_fields<D>(
     Vec::new()
 }
 
-/// Returns whether one JSON pointer is equal to or inside the other.
 fn json_pointers_overlap(a: &str, b: &str) -> bool {
     let within = |inner: &str, outer: &str| {
         inner

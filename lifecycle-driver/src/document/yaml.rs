@@ -406,7 +406,6 @@ fn is_document_marker(line: &str, marker: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace))
 }
 
-/// Returns whether a line holds more than a marker, a directive or a comment.
 fn line_has_content(line: &str) -> bool {
     let markers = ["---", "..."];
     let rest = markers

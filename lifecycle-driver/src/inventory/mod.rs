@@ -157,7 +157,6 @@ impl MaasInventory {
     }
 }
 
-/// Returns the hostnames of free machines that the cluster cannot use, with the reason.
 async fn find_undeployable_machines(
     maas: &maas_client::Client,
     document: &ClusterDocument,
@@ -369,7 +368,6 @@ pub(crate) struct MachineSummary {
 /// Maximum number of filter values in one request, whose request line is limited to 8 KiB.
 const MAX_FILTER_VALUES: usize = 100;
 
-/// Lists the machines that match any of the filter values, in several requests if necessary.
 pub(crate) async fn list_machines_by_filter(
     filter: fn(MachineFilter, Vec<String>) -> MachineFilter,
     values: &[String],
@@ -384,7 +382,6 @@ pub(crate) async fn list_machines_by_filter(
     Ok(found)
 }
 
-/// Returns whether the machine is free for another user.
 pub(crate) fn is_free(status: MachineStatus) -> bool {
     matches!(status, MachineStatus::Ready | MachineStatus::New)
 }

@@ -43,7 +43,6 @@ impl HostCapacity<'_> {
             && self.disk_gb >= pool.min_disk_gb.into()
     }
 
-    /// Reserves capacity for one VM and returns it as a hypothetical machine.
     fn reserve_vm(&mut self, pool: &PoolSpec) -> Machine {
         self.cores -= u64::from(pool.min_cpu);
         self.memory_mib -= u64::from(pool.min_mem_mib);
@@ -197,7 +196,6 @@ impl Guests {
         Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, system_ids).await
     }
 
-    /// Like [`Guests::list_on_machines`], for VM hosts that were already read.
     pub(crate) async fn list_on_hosts(
         maas: &maas_client::Client,
         hosts: &[VmHost],

@@ -331,7 +331,6 @@ async fn wait_with_limited_output(mut child: Child) -> io::Result<Output> {
     })
 }
 
-/// Describes a failure by the last line of standard error, or else by the exit status.
 fn describe_plugin_exit(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let last = text.lines().rfind(|line| !line.trim().is_empty());

@@ -234,7 +234,6 @@ impl DrainRule {
         matches_any_selector(&self.spec.machines, labels, cluster_labels)
     }
 
-    /// Returns `None` if the rule does not match the pod.
     pub(crate) fn policy_for_pod(
         &self,
         labels: &Labels,
@@ -292,7 +291,6 @@ struct CsiVolume {
     volume_handle: String,
 }
 
-/// Returns `namespace/name` of each claim that an unfinished pod uses.
 fn volume_claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
     let running = pods.iter().filter(|pod| !pod.is_finished());
     let claims = running.flat_map(|pod| {

@@ -158,7 +158,6 @@ mod tests {
         )
     }
 
-    /// Returns the headers of the next request, grouped by name.
     async fn headers(identity: &Authenticator) -> BTreeMap<String, Vec<String>> {
         let mut request = Request::new(Bytes::new());
         identity.authorize(&mut request).await.unwrap();

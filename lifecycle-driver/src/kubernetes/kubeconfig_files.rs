@@ -117,7 +117,6 @@ impl KubeconfigFiles {
         })
     }
 
-    /// Returns the named entry of a kind: `context`, `cluster` or `user`.
     pub(super) fn find_entry(&self, kind: &str, name: &str) -> Result<Entry<'_>, Error> {
         let mut all = self.entries_of_kind(kind);
         let found = all.find(|(_, entry)| entry["name"] == name);

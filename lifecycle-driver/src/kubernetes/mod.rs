@@ -81,7 +81,6 @@ impl ApiServer {
         Self::from_files(&KubeconfigFiles::discover(&environment::variable)?, context)
     }
 
-    /// Connects with the kubeconfig that Palette or Cluster API returned for a cluster.
     pub(crate) fn from_kubeconfig_text(cluster: &str, kubeconfig: &str) -> Result<Self, Error> {
         Self::from_files(&KubeconfigFiles::from_text(cluster, kubeconfig)?, None)
     }

@@ -36,7 +36,6 @@ impl Project {
         self.name().map(describe_project)
     }
 
-    /// Returns an error if the user must choose a project.
     pub(crate) fn ambiguity_error(&self) -> Option<Error> {
         let Self::Ambiguous(names) = self else {
             return None;

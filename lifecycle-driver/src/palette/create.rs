@@ -320,7 +320,6 @@ pub(crate) async fn find_resource_uid(
     })
 }
 
-/// Waits until a submitted cluster is running and healthy, with all of its nodes.
 pub(crate) async fn wait_for_creation(
     context: &Context,
     document: &ClusterDocument,

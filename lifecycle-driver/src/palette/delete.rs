@@ -287,7 +287,6 @@ async fn check_no_vms(context: &Context, look: &Look, consequence: &str) -> Resu
     check_no_guest_vms(&context.maas, &hosts, consequence).await
 }
 
-/// Returns the role of the API key's user, for the engine's admission rules.
 async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
     match context.palette.my_roles().await {
         Ok(roles) => {

@@ -145,7 +145,6 @@ fn find_pack_overrides(
     overrides.collect()
 }
 
-/// Builds a minimal valid document for [`export_current_cluster`] to complete.
 fn minimal_cluster_document(
     stored: &StoredCluster,
     attached: Option<&ClusterProfileTemplate>,

@@ -44,7 +44,6 @@ requests! {
     delete_gateway = GatewayHandle.delete() -> ();
 }
 
-/// Rebinds a saved plan from a gateway document to the cluster document derived from it.
 pub(crate) fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
     let agreed = scoped.limits.agreement.as_deref().cloned();

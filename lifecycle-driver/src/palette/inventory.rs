@@ -89,7 +89,6 @@ impl PaletteInventory {
     }
 }
 
-/// Finds the cluster. If there is none, fails if Palette would reject the name.
 async fn find_cluster_or_validate_name(
     palette: &Client,
     name: &str,
@@ -153,7 +152,6 @@ pub(crate) async fn find_profile(
     }
 }
 
-/// Returns the UID of the given profile version, or of the latest version.
 fn select_profile_version(
     all: &[ClusterProfileSummary],
     name: &str,

@@ -44,7 +44,6 @@ pub(crate) async fn check_not_in_maintenance(
     )
 }
 
-/// Warns about free machines in maintenance that Palette may allocate to the document's pools.
 pub(crate) fn warn_if_maintenance_machines_allocatable(
     context: &Context,
     document: &ClusterDocument,
@@ -156,7 +155,6 @@ fn auto_remediation_warning<'a>(
     )
 }
 
-/// Returns the value that all pools share, or else each pool's value.
 fn format_value_per_pool(values: &[(&str, String)]) -> String {
     let (_, first) = values.first().cloned().unwrap_or_default();
     if values.iter().all(|(_, value)| *value == first) {

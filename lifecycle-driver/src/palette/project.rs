@@ -48,7 +48,6 @@ pub(crate) async fn find_cluster_and_project(
     Ok((scoped, found.map(ClusterMatch::from)))
 }
 
-/// Calls [`find_cluster_and_project`], and fails with `NotFound` if there is no such cluster.
 pub(crate) async fn find_cluster_or_fail(
     context: &Context,
     name: &str,
@@ -132,7 +131,6 @@ async fn resolve_project_name(context: &Context, project: &str) -> String {
     found.map_or_else(|| project.to_owned(), |found| found.name)
 }
 
-/// Fails with the location of each cluster if there are several.
 fn reject_ambiguous_clusters(
     mut found: Vec<ClusterSummary>,
 ) -> Result<Option<ClusterSummary>, Error> {

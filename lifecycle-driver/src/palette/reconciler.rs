@@ -241,7 +241,6 @@ impl<'a> UpdateReconciler<'a> {
             .with_hint("remove the cause and apply the document again: Palette goes on by itself meanwhile"))
     }
 
-    /// Checks the remaining work against the saved plan and the loss limit.
     fn authorize_changes(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
         let required = saved_plan_for_update(self.context, self.source.document(), final_diff);
         let has_started =

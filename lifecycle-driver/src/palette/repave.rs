@@ -100,7 +100,6 @@ pub(crate) async fn resolve_approval(
     }
 }
 
-/// Returns a new approval if changes that were found later replace other nodes than those already approved.
 pub(crate) async fn reapprove_if_nodes_changed(
     context: &Context,
     diff: &ClusterDiff,

@@ -157,7 +157,6 @@ impl StoredCluster {
         self.profiles.iter().flat_map(|profile| &profile.packs)
     }
 
-    /// Returns the profile that provides the operating system and Kubernetes.
     pub(crate) fn infra_profile(&self) -> Option<&ClusterProfileTemplate> {
         let mut profiles = self.profiles.iter();
         profiles.find(|it| matches!(it.kind, Some(ProfileType::Cluster | ProfileType::Infra)))
@@ -184,7 +183,6 @@ impl StoredCluster {
     }
 }
 
-/// Returns whether the last profile change is set to "apply later" and has not been applied since.
 fn is_apply_deferred(status: &ApplyStatus) -> bool {
     let is_applied = status.patch_applied_time.is_some_and(|applied| {
         let changed = status.last_modified_time;

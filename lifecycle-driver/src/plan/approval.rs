@@ -87,7 +87,6 @@ impl ApprovalPolicy {
         }
     }
 
-    /// Returns the hint for a change that is not allowed.
     pub(crate) fn how_to_approve_hint(self) -> Message {
         match self {
             Self::WaitForPalette => {

@@ -42,7 +42,6 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
     planned(target)
 }
 
-/// Returns the blockers of a plan. A blocker for a pool gets the pool's position in the document.
 pub(crate) fn blockers_with_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
     let document = source.document();
     let workers = document.workers.iter().enumerate();

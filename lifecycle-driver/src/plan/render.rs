@@ -30,7 +30,6 @@ pub(crate) fn join_names_truncated(items: &[String], limit: usize) -> String {
     }
 }
 
-/// Formats `3 of 5 nodes`, or `3 nodes` if the total is unknown.
 pub(crate) fn format_n_of_total(count: usize, all: u32, noun: &str) -> String {
     let all = usize::try_from(all).unwrap_or(usize::MAX);
     match all {
@@ -39,7 +38,6 @@ pub(crate) fn format_n_of_total(count: usize, all: u32, noun: &str) -> String {
     }
 }
 
-/// Formats `1 node` or `2 nodes`.
 pub(crate) fn format_count(count: usize, noun: &str) -> String {
     let plural = if count == 1 { "" } else { "s" };
     format!("{count} {noun}{plural}")
@@ -107,7 +105,6 @@ impl<'a> From<&'a Finding> for Notice<'a> {
     }
 }
 
-/// Shortens every long list of names in a sentence.
 fn shorten_name_lists(text: &str) -> String {
     let parts: Vec<&str> = text.split(", ").collect();
     let lists = parts.chunk_by(|one, next| !one.contains(' ') && !next.contains(' '));
@@ -253,7 +250,6 @@ const BOOKKEEPING: [&str; 4] = [
     "detach_endpoint",
 ];
 
-/// Looks up hostnames in MAAS and applies [`describe_actions`].
 pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let ids = actions.clone().filter_map(|action| action.verb.system_id());

@@ -247,7 +247,6 @@ impl OperationLimits {
         }
     }
 
-    /// Permits deleting templates that no machine uses.
     pub(crate) fn authorize_template_cleanup(&self) -> Permit {
         Permit(())
     }

@@ -212,7 +212,6 @@ impl Agreement {
         }
     }
 
-    /// Adds nodes that will certainly be removed.
     pub(crate) fn add_removed_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
         // A node without a name never had a machine.
         for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
@@ -222,7 +221,6 @@ impl Agreement {
         }
     }
 
-    /// Sorts the lists and computes the ID.
     pub(crate) fn sort_and_compute_id(mut self) -> Self {
         self.lost.sort();
         self.unfinished.sort();
@@ -257,7 +255,6 @@ impl Agreement {
         named.any(|then| then.is_same_resource(now))
     }
 
-    /// Returns whether the resource may be released although it is in use.
     pub(crate) fn allows_releasing(&self, now: &Lost) -> bool {
         self.lists_resource(now) && !self.staying.contains(&now.uid)
     }
@@ -313,7 +310,6 @@ impl Agreement {
         ]
     }
 
-    /// Describes each way in which `needed` exceeds this plan.
     pub(crate) fn describe_unplanned_changes(&self, needed: &Self) -> Vec<String> {
         let mut excess = Vec::new();
         let name = &self.name;

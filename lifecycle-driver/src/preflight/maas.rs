@@ -120,7 +120,6 @@ pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(Strin
     control_plane.chain(workers).collect()
 }
 
-/// Explains why other machines do not qualify for a pool, and whether MAAS would compose VMs instead.
 pub(crate) fn machine_shortage_hint(
     pool: &PoolSpec,
     found: &PoolCapacity,

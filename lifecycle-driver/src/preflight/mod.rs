@@ -171,7 +171,6 @@ impl Preflight {
         }
     }
 
-    /// Adds the line and column to each problem.
     pub(crate) fn with_positions(mut self, positions: &Positions) -> Self {
         for problem in self.checks.iter_mut().flat_map(|check| &mut check.problems) {
             *problem = problem.clone().with_position(positions);

@@ -280,7 +280,6 @@ impl Reporter {
         LocalTimestamp(self.clock.uncorrected())
     }
 
-    /// Converts a local timestamp with the skew that is known now.
     pub(crate) fn to_server_time_ms(&self, timestamp: LocalTimestamp) -> Millis {
         self.clock.put_right(timestamp.0).as_millisecond()
     }
@@ -364,7 +363,6 @@ impl Reporter {
         self.emit(EventKind::Warning { problem });
     }
 
-    /// Reports a failed read that is retried or skipped.
     pub(crate) fn report_poll_failure(&self, error: &Error) {
         self.emit(EventKind::LookFailed {
             code: error.code().to_owned(),

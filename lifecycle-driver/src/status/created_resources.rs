@@ -298,7 +298,6 @@ impl Holder {
         }
     }
 
-    /// Returns whether the machine's current owner or annotations show that it has a new owner.
     pub(crate) fn has_owner_changed(
         &self,
         owner: Option<&str>,

@@ -192,7 +192,6 @@ impl AllocationTracker {
         }
     }
 
-    /// Records newly allocated machines as created resources, and forgets released machines.
     pub(crate) fn track_allocations(
         &self,
         look: &Look,

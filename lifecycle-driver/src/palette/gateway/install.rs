@@ -347,7 +347,6 @@ async fn register_gateway(
     poll_until(&context.clock, &options, report, check).await?
 }
 
-/// Returns whether a manifest belongs to this gateway, rather than to another one installed from the same folder.
 fn is_manifest_for_gateway(name: &str, manifest: &str) -> bool {
     let first = manifest.lines().next().unwrap_or_default();
     let named = first.strip_prefix(MANIFEST_HEADER);

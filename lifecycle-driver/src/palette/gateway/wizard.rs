@@ -244,7 +244,6 @@ async fn list_eligible_machines(
         .collect())
 }
 
-/// Returns the first of `ranges` that overlaps no MAAS subnet.
 async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String, Error> {
     let taken = list_subnet_cidrs(&context.maas).await?;
     let free = ranges.iter().find(|range| {
@@ -258,7 +257,6 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
     Ok(free.copied().unwrap_or_default().to_owned())
 }
 
-/// Returns the known hosts, domains and CIDRs that must bypass the proxy.
 async fn default_no_proxy(context: &Context) -> Result<Value, Error> {
     let host = context.maas.base_url().host_str();
     let mut direct = Vec::from_iter(host.map(str::to_owned));

@@ -160,7 +160,6 @@ pub(crate) fn export_network(sources: &DiffSources<'_>, current: &mut ClusterDoc
     };
 }
 
-/// Reads the pod and service CIDRs from the values of the Kubernetes pack.
 pub(crate) fn current_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
     let values = find_pack_by_layer(sources.stored.packs(), &PackLayer::Kubernetes)
         .and_then(|pack| document::read_tree(&pack.values).ok())

@@ -58,7 +58,6 @@ const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
     compare_removed_pools,
 ];
 
-/// Returns whether a gateway document controls this cluster field. Palette controls all other fields.
 fn is_field_managed_for_gateways(path: &str) -> bool {
     let mut places = [
         GATEWAY_ACCESS_PATHS,

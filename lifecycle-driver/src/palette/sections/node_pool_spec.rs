@@ -38,7 +38,6 @@ impl DerefMut for NodePoolSpec {
     }
 }
 
-/// Returns the pools of a document, starting with the control plane.
 pub(crate) fn pools_from_document(document: &ClusterDocument) -> Vec<NodePoolSpec> {
     let workers = document.workers.iter().map(|pool| NodePoolSpec {
         is_control_plane: false,
@@ -209,7 +208,6 @@ fn equivalent_disk_gb(desired: u32, gib: u32) -> u32 {
     }
 }
 
-/// Returns `desired` if both lists have the same items in any order, and otherwise `current`.
 pub(crate) fn desired_order_if_same_items(desired: &[String], current: &[String]) -> Vec<String> {
     match sorted_unique(desired) == sorted_unique(current) {
         true => desired.to_vec(),
@@ -217,7 +215,6 @@ pub(crate) fn desired_order_if_same_items(desired: &[String], current: &[String]
     }
 }
 
-/// Resets the pool fields that Palette does not store to their defaults, according to `CLUSTER_FIELDS`.
 pub(crate) fn reset_fields_palette_ignores(document: &ClusterDocument) -> ClusterDocument {
     let mut fields = serde_json::to_value(document).unwrap_or_default();
     let unstored = CLUSTER_FIELDS
@@ -264,7 +261,6 @@ impl NodePoolSpec {
         spec
     }
 
-    /// Overwrites the fields of `spec` that Palette stores.
     pub(crate) fn copy_palette_fields_to(&self, spec: &mut PoolSpec) {
         let pool = &self.document;
         *spec = PoolSpec {

@@ -216,7 +216,6 @@ pub(crate) fn compare_removed_pools(comparison: &FieldComparison<'_>, changes: &
     }
 }
 
-/// Warns about pool fields in the document that Palette does not store, and that therefore have no effect.
 pub(crate) fn ignored_field_warnings(document: &ClusterDocument) -> Vec<Problem> {
     let mut normalized = reset_fields_palette_ignores(document);
     normalized.addons.clear();

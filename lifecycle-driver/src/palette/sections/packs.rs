@@ -17,7 +17,6 @@ pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     published.map_or(&[], |published| &published.packs)
 }
 
-/// Validates the profile, and the document's pack overrides and Kubernetes version against it.
 pub(crate) fn validate_against_profile(
     document: &ClusterDocument,
     profile: &ClusterProfile,
@@ -77,7 +76,6 @@ pub(crate) fn os_pack_provides_image(pack: &Pack, image: &str) -> bool {
     release.is_some() && release == pack_ubuntu_release(pack)
 }
 
-/// Maps a MAAS image name to its release: `ubuntu/jammy` is 22.04.
 pub(crate) fn ubuntu_release_of_image(image: &str) -> Option<&'static str> {
     match image {
         "ubuntu/focal" => Some("20.04"),
@@ -87,7 +85,6 @@ pub(crate) fn ubuntu_release_of_image(image: &str) -> Option<&'static str> {
     }
 }
 
-/// Extracts the release from an Ubuntu pack version such as `22.04` or `22.04.4`.
 pub(crate) fn pack_ubuntu_release(pack: &Pack) -> Option<&str> {
     if !pack.name.contains("ubuntu") {
         return None;
@@ -133,7 +130,6 @@ pub(crate) fn desired_pack_values<'a>(
     own.map_or(&pack.values, |own| &own.values)
 }
 
-/// Returns the document's CIDRs under the keys that Kubernetes packs use.
 pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, String)> {
     let ranges = [
         ("podCIDR", network.pod_cidr),
@@ -145,7 +141,6 @@ pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, 
         .collect()
 }
 
-/// Rewrites each `key: value` line whose key is in `desired` and whose value differs.
 pub(crate) fn replace_yaml_value_lines(text: &str, desired: &[(&str, String)]) -> String {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {

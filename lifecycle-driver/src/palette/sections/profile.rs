@@ -222,7 +222,6 @@ pub(crate) fn reverts_pending_repave(
     !reasons.is_empty() && reasons.iter().all(is_as_before)
 }
 
-/// Returns whether two packs differ in their values text, rather than in a version or a variable.
 fn packs_differ_only_in_values(before: &Pack, after: &Pack) -> bool {
     pack_version(before) == pack_version(after)
         && pack_values(&before.values) != pack_values(&after.values)
@@ -369,7 +368,6 @@ pub(crate) fn to_profile_request(desired: &ProfileDocument, uid: &str) -> Profil
     ProfileOptions::new(uid).packs(packs).variables(variables)
 }
 
-/// Builds the request that swaps the attached profile for `profile`, or changes its values.
 pub(crate) fn profile_swap_request(
     desired: &ProfileDocument,
     profile: Option<&ClusterProfile>,
@@ -428,7 +426,6 @@ pub(crate) async fn read_variables(
     Ok((variables.collect(), Vec::new()))
 }
 
-/// Returns whether a pack that is part of the node image uses the variable.
 fn variable_triggers_repave(comparison: &FieldComparison<'_>, name: &str) -> bool {
     let desired = comparison.document.cluster_profile.as_ref();
     let profile = comparison.sources.profile;
@@ -438,7 +435,6 @@ fn variable_triggers_repave(comparison: &FieldComparison<'_>, name: &str) -> boo
     packs.any(|pack| references_variable(desired_pack_values(pack, desired), name))
 }
 
-/// Returns whether `values` contains `{{.spectro.var.NAME}}`.
 fn references_variable(values: &str, name: &str) -> bool {
     let mut references = values.split(".spectro.var.").skip(1);
     references.any(|rest| {
