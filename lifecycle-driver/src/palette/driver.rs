@@ -360,7 +360,7 @@ impl Driver {
     ///
     /// # Errors
     /// The errors of [`Driver::describe`].
-    pub fn export_cluster_api_document<'a>(
+    pub fn describe_for_cluster_api<'a>(
         &'a self,
         name: &'a str,
     ) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
