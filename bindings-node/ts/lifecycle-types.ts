@@ -124,31 +124,37 @@ export interface Admission {
   warnings: Finding[];
 }
 
-/** What an operation may take, and what may be lost by it: a preview writes it, and `agreed` holds an operation to it. */
+/**
+ * A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
+ * restricts an operation to it.
+ */
 export interface Agreement {
-  /** Where Palette or Cluster API chooses the nodes that go: how many of which pool. */
+  /** The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes. */
   chosen: Record<string, number>;
-  /** What only documents and options have that want the same. */
+  /** A fingerprint of the document or options that the plan was made for. */
   document: string;
-  /** What only an equal agreement has; it stands on machines that are taken under it. */
+  /** A checksum of the plan. Machines that are allocated under the plan are annotated with it. */
   id: string;
-  /** What may be lost. Servers that are serviced are named here, too: they are switched off for a while. */
+  /**
+   * Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
+   * temporarily.
+   */
   lost: Lost[];
-  /** The name of the cluster, the gateway or the pools. */
+  /** The name of the cluster, gateway or machine pools. */
   name: string;
-  /** Where they are. */
+  /** The endpoints that the plan is valid for. */
   place: Place;
-  /** What is done. */
+  /** The operation that the plan is for. */
   purpose: Purpose;
   /** System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready. */
   staying?: string[];
-  /** How many machines may be taken for which pool, whichever these are. */
+  /** The number of machines that may be allocated for each pool. */
   taken: Record<string, number>;
-  /** Of a cluster or a gateway that exists: its id. */
+  /** The UID of the cluster or gateway, if it exists. */
   uid?: string | null;
-  /** Machines that were taken before and do not serve yet: they may be installed or given back. */
+  /** Machines that were allocated earlier and are not in service yet. They may be deployed or released. */
   unfinished: Lost[];
-  /** Version of this shape: 1. */
+  /** The format version, currently 1. */
   version: number;
 }
 
@@ -166,38 +172,38 @@ export interface Alternative {
   peak_machines: Record<string, number>;
 }
 
-/** What an answer looks like. */
+/** The type of answer that a wizard question expects. */
 export type AnswerKind = 'text' | 'texts' | 'yes_no' | 'one' | 'several' | 'secret';
 
-/** A cluster that is as described. */
+/** The result of applying a cluster document. */
 export interface AppliedCluster {
-  /** What was changed of a cluster that was there; nothing if it was as described. */
+  /** The changes made to an existing cluster. Empty if it was up to date. */
   changes: ClusterChange[];
-  /** How long it took, seconds on the driver's clock. */
+  /** The duration in seconds, on the driver's clock. */
   duration_s: number;
-  /** Whether this operation created it. */
+  /** Whether this operation created the cluster. */
   is_new: boolean;
-  /** The cluster as it was seen last. */
+  /** The last observed status of the cluster. */
   look: Look;
   /** The cluster's name. */
   name: string;
-  /** Its uid in Palette. */
+  /** The cluster's UID. */
   uid: string;
-  /** What was to be known before; see `warnings`. */
+  /** Warnings from planning. See `warnings`. */
   warnings?: Problem[];
   /** What it says, in words. */
   toString(): string;
 }
 
-/** Pools that are as described. */
+/** The result of applying a machine pools document. */
 export interface AppliedPools {
-  /** How long it took, seconds on the driver's clock. */
+  /** The duration of the operation, in seconds. */
   duration_s: number;
-  /** The machines. */
+  /** The final status of the machines. */
   look: Look;
-  /** Whose the machines are. */
+  /** The name of the document. */
   name: string;
-  /** Machines that stay as they were because they are locked or in maintenance. */
+  /** Warnings about machines that were skipped because they are locked or in maintenance. */
   warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
@@ -238,29 +244,29 @@ export interface CapacityReport {
 /** How an alternative plan differs from the requested one. */
 export type Change = 'other_strategy' | 'one_more_spare';
 
-/** One row of the preflight. */
+/** The result of one preflight check. */
 export interface Check {
-  /** What was looked at. */
+  /** The subject of the check. */
   name: CheckName;
-  /** How it ended. */
+  /** The outcome of the check. */
   outcome: CheckOutcome;
-  /** What is to be said about it. */
+  /** The errors and warnings that the check found. */
   problems?: Problem[];
-  /** What was found, in a few words. */
+  /** A short summary of the result. */
   summary: string;
 }
 
-/** What is looked at. */
+/** The subject of a preflight check. */
 export type CheckName = 'document' | 'maas_server' | 'palette_server' | 'maas_key' | 'palette_key' | 'project' | 'gateway' | 'cloud_account' | 'cluster_profile' | 'name' | 'dns' | 'clocks' | 'backups' | 'domain' | 'image' | 'placement' | 'machines' | 'network' | 'plan';
 
-/** How a check ended. */
+/** The outcome of a preflight check. */
 export type CheckOutcome = 'passed' | 'warned' | 'failed' | 'skipped';
 
-/** Something to choose. */
+/** One possible answer to a wizard question. */
 export interface Choice {
-  /** What is known of it, such as `5 machines fit`. */
+  /** Additional information, such as `5 machines fit`. */
   detail?: string;
-  /** What to answer. */
+  /** The value to submit as the answer. */
   value: unknown;
 }
 
@@ -275,44 +281,44 @@ export interface CloudAccount {
   name: string;
 }
 
-/** One difference. */
+/** One difference between a cluster and its document. */
 export type ClusterChange = {
-  /** The profile that is attached, by name and version. */
+  /** The name and version of the attached profile. */
   from: string;
   kind: 'profile';
   /** The packs that differ, by name and version or as `values of …`. */
   packs: string[];
-  /** Whether nodes are made from what differs: then they are replaced. Pools that skip updates keep theirs. */
+  /** Whether the change replaces nodes. Pools that skip updates keep their nodes. */
   replaces_nodes: boolean;
-  /** The profile that is wanted, by name and version. */
+  /** The name and version of the desired profile. */
   to: string;
   /** What it says, in words. */
   toString(): string;
 } | {
-  /** What differs. */
+  /** The fields that differ. */
   fields: string[];
   kind: 'pool';
-  /** Its name. */
+  /** The name of the pool. */
   pool: string;
-  /** Whether nodes are made from what differs: then those of this pool are replaced. */
+  /** Whether the change replaces the nodes of this pool. */
   replaces_nodes: boolean;
 } | {
   kind: 'new_pool';
-  /** Its name. */
+  /** The name of the pool. */
   pool: string;
-  /** Its number of nodes. */
+  /** The number of nodes. */
   size: number;
 } | {
   kind: 'removed_pool';
-  /** Its name. */
+  /** The name of the pool. */
   pool: string;
-  /** Its number of nodes. */
+  /** The number of nodes. */
   size: number;
 } | {
-  /** What differs. */
+  /** The fields that differ. */
   fields: string[];
   kind: 'settings';
-  /** Whether nodes are made from what differs: then all of them are replaced. */
+  /** Whether the change replaces all nodes. */
   replaces_nodes: boolean;
 };
 
@@ -439,35 +445,41 @@ export interface ClusterObs {
   update_started_ms?: number | null;
 }
 
-/** What `apply` would do. */
+/** The changes that `apply` would make to a cluster. */
 export interface ClusterPreview {
-  /** What may be taken and lost, to agree to; absent if it cannot be carried out. */
+  /** The plan to save and approve. Absent if the document cannot be applied. */
   agreement?: Agreement | null;
-  /** Why it cannot be carried out. */
+  /** Problems that prevent applying the document. */
   blockers?: Problem[];
-  /** What differs between the cluster and the document; nothing for a new one. */
+  /** The differences between the cluster and the document. Empty for a new cluster. */
   changes: ClusterChange[];
-  /** Whether it can be carried out: nothing is in `blockers`. */
+  /** Whether the document can be applied, which means that `blockers` is empty. */
   feasible: boolean;
-  /** How many machines are in use now. */
+  /** The number of machines in use now. */
   in_use: number;
-  /** Whether the cluster is created. */
+  /** Whether the cluster will be created. */
   is_new: boolean;
   /** The cluster's name. */
   name: string;
-  /** Whether `apply` needs an approval of yours, since it replaces nodes: see `approve_repave`. */
+  /**
+   * Whether `apply` needs approval because it replaces nodes. See
+   * `approve_repave`.
+   */
   needs_approval: boolean;
-  /** Step by step, with its risks; empty if it cannot be carried out as a whole. */
+  /** The steps and risks of the change. Empty if the change is infeasible as a whole. */
   plan: Plan;
-  /** The project of Palette in which the cluster is, or is to be; empty outside all projects. Absent if Palette does not tell, and where there are none. */
+  /**
+   * The cluster's Palette project. Empty for the tenant scope. Absent if it is unknown or the back end has no
+   * projects.
+   */
   project?: string | null;
-  /** The host names of the nodes that are replaced. */
+  /** The hostnames of the nodes that will be replaced. */
   replaces: string[];
-  /** What was begun before and is not done yet: `apply` waits for it. Absent if the cluster is at rest. */
+  /** An earlier operation that is still in progress, and that `apply` will wait for. */
   unfinished?: Unfinished | null;
-  /** What should be known before. */
+  /** Problems that do not prevent applying the document. */
   warnings?: Problem[];
-  /** The longest time without a ready worker, seconds; 0 if one is ready all the time, and for a new cluster. */
+  /** The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster. */
   without_workers_s: number;
   /** What it says, in words. */
   toString(): string;
@@ -499,7 +511,10 @@ export interface ClusterProfile {
 export interface ClusterSpec {
   /** Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch. */
   abort_requested_ms?: number | null;
-  /** Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. */
+  /**
+   * Allow a control plane of 7 nodes on Palette, where validation otherwise accepts at most 5. Other back ends allow
+   * 7 nodes either way.
+   */
   allow_large_control_plane?: boolean;
   /** Names of the nodes that an operator has confirmed to be powered off. */
   confirmed_off?: string[];
@@ -552,13 +567,13 @@ export interface ClusterSpec {
 /** The stable code of a refusal or a warning. */
 export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK';
 
-/** A plan's figures beside those that were seen. */
+/** The planned and observed figures of an operation. */
 export interface Comparison {
-  /** Where they differ. */
+  /** The figures that differ. */
   differences: Difference[];
-  /** As seen. */
+  /** The observed figures. */
   observed: Figures;
-  /** By the plan, at the medians. */
+  /** The planned figures, with median durations. */
   planned: Figures;
 }
 
@@ -575,11 +590,11 @@ export type ConditionCode = 'Degraded' | 'QuorumLost' | 'EtcdUnknown' | 'EtcdNot
 
 /** A provisioning condition. */
 export interface ConditionSeen {
-  /** A sentence. */
+  /** A description of the condition. */
   message: string;
-  /** Type. */
+  /** The type of the condition. */
   name: string;
-  /** One word. */
+  /** A one-word reason. */
   reason: string;
   /** `True`, `False` or `Unknown`. */
   status: string;
@@ -587,7 +602,10 @@ export interface ConditionSeen {
 
 /** The `control_plane` section of a cluster document: size, machine constraints and update settings. */
 export interface ControlPlaneDocument {
-  /** Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. Default: `false`. */
+  /**
+   * Allow a control plane of 7 nodes on Palette. Without this field, validation rejects a Palette cluster with more
+   * than 5 control-plane nodes. Cluster API allows 7 nodes either way. Default: `false`.
+   */
   allow_large_control_plane?: boolean;
   /** Allow workloads to be scheduled on the control-plane nodes. Default: `false`. */
   allow_workloads?: boolean;
@@ -647,20 +665,20 @@ export interface ControlPlaneDocument {
   taints?: Taint[];
 }
 
-/** The ledger of an operation: everything that exists, or may exist, because of it. In the order in which it should be removed. */
+/** The resources that an operation created or may have created, in the order in which to remove them. */
 export type Created = Resource[];
 
-/** A cluster that was created. */
+/** The result of creating a cluster. */
 export interface CreatedCluster {
-  /** What exists now because of this. */
+  /** The resources that the operation created. */
   created: Created;
-  /** How long it took until it was running and healthy, seconds on the driver's clock. */
+  /** Seconds until the cluster was running and healthy, on the driver's clock. */
   duration_s: number;
-  /** The cluster as it was seen last. */
+  /** The last observed status of the cluster. */
   look: Look;
-  /** Its name. */
+  /** The gateway name. */
   name: string;
-  /** Its uid in Palette. */
+  /** The cluster's UID in Palette. */
   uid: string;
   /** What it says, in words. */
   toString(): string;
@@ -690,35 +708,35 @@ export interface Decision {
   status: FleetStatus;
 }
 
-/** A cluster that is gone. */
+/** The result of deleting a cluster or a gateway. */
 export interface DeletedCluster {
-  /** The names of its API server in MAAS's DNS, which Palette never removes. They are in nobody's way. */
+  /** MAAS DNS names of its API server, which Palette never removes. They are harmless. */
   dns_names?: Leftover[];
-  /** How long it took until everything was given back, seconds on the driver's clock. */
+  /** Seconds until all machines were released, on the driver's clock. */
   duration_s: number;
-  /** What is left over and has to be removed by hand; empty when all is well. */
+  /** Resources that you must remove manually. Normally empty. */
   leftovers: Leftover[];
-  /** The machines that it had, as MAAS shows them now. */
+  /** Its former machines, with their current MAAS status. */
   machines: MachineSeen[];
-  /** Its name. */
+  /** The name of the cluster or gateway. */
   name: string;
-  /** What was applied for it in a management cluster of Cluster API and stays there. It is in nobody's way. */
+  /** Objects that remain in the Cluster API management cluster. They are harmless. */
   objects?: Leftover[];
-  /** The uid that it had in Palette; absent if it was gone already. */
+  /** The UID that it had. Absent if it was already deleted. */
   uid?: string | null;
   /** What it says, in words. */
   toString(): string;
 }
 
-/** What deleting something would do. */
+/** The effects of deleting a cluster, a gateway or machine pools. */
 export interface DeletionPreview {
-  /** What is lost, to agree to; absent if it cannot be deleted. */
+  /** The plan to save and approve. Absent if there are blockers. */
   agreement?: Agreement | null;
-  /** Why it cannot be deleted now. */
+  /** Problems that prevent the deletion. */
   blockers: Problem[];
-  /** The host names of the machines that MAAS gets back. */
+  /** The hostnames of the machines that will be released. */
   machines: string[];
-  /** Its name. */
+  /** The name of the cluster, gateway or machine pools. */
   name: string;
   /** What it says, in words. */
   toString(): string;
@@ -753,15 +771,15 @@ export interface Diagnostic {
 /** Types of inconsistency in the engine's input. */
 export type DiagnosticCode = 'ClockWentBackwards' | 'ClockJumpedForward' | 'ClockHwmReset' | 'ObservationFromFuture' | 'Unmanaged' | 'MachineNotListed' | 'TimeInFuture' | 'MachineOwnedTwice' | 'DuplicateId' | 'UnknownPool' | 'LimitExceeded';
 
-/** One figure that is not as planned. */
+/** A figure whose observed value differs from the plan. */
 export interface Difference {
-  /** Which. */
+  /** The figure that differs. */
   figure: Figure;
-  /** As seen. */
+  /** The observed value. */
   observed: number;
-  /** By the plan. */
+  /** The planned value. */
   planned: number;
-  /** Of what: `"cluster/pool"`, or empty for the whole operation. */
+  /** The `"cluster/pool"` that the figure concerns, or empty for the whole operation. */
   subject?: string;
   /** What it says, in words. */
   toString(): string;
@@ -837,110 +855,111 @@ export interface EtcdView {
 }
 
 /**
- * Something that happened, and when.
+ * A timestamped event of an operation.
  *
- * As JSON one flat object: `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
+ * The JSON form is one flat object:
+ * `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
  * skip kinds that they do not know.
  */
 export type Event = {
-  /** When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time. */
+  /** Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time. */
   at_ms: number;
-  /** About how long the operation still takes, seconds; absent where nobody knows. */
+  /** The estimated remaining time of the operation, in seconds. Absent if unknown. */
   left_s?: number | null;
   /** What it says, in words. */
   toString(): string;
 } & ({
   kind: 'step';
-  /** What it does now, as one sentence. */
+  /** A description of the step. */
   message: string;
 } | {
   kind: 'created';
-  /** What. */
+  /** The created resource. */
   resource: Resource;
 } | {
   kind: 'reused';
-  /** What. */
+  /** The existing resource. */
   resource: Resource;
 } | {
   kind: 'removed';
-  /** What. */
+  /** The removed resource. */
   resource: Resource;
 } | {
-  /** Palette's word for the health, such as `Healthy`; absent while Palette does not say. */
+  /** The health as Palette names it, such as `Healthy`. Absent if it is not reported. */
   health?: string | null;
   kind: 'state';
-  /** Palette's word for the state, such as `Provisioning`. */
+  /** The state as Palette names it, such as `Provisioning`. */
   state: string;
 } | {
-  /** Nodes (when deleting: machines) that are as they should be. */
+  /** The number of nodes that are up to date or, in a deletion, of machines that are released. */
   done: number;
   kind: 'progress';
-  /** 0 to 100; it never goes back within one operation. */
+  /** From 0 to 100. It never decreases within an operation. */
   percent: number;
-  /** Nodes or machines in all. */
+  /** The total number of nodes or machines. */
   total: number;
 } | {
-  /** Its type, such as `ControlPlaneNodeAdditionDone`. */
+  /** The type of the condition, such as `ControlPlaneNodeAdditionDone`. */
   condition: string;
   kind: 'condition';
-  /** A sentence. */
+  /** A description of the condition. */
   message?: string;
-  /** One word. */
+  /** A one-word reason. */
   reason?: string;
   /** `True`, `False` or `Unknown`. */
   status: string;
 } | {
   kind: 'palette_event';
-  /** A sentence. */
+  /** A description of the event. */
   message: string;
-  /** One word. */
+  /** A one-word reason. */
   reason?: string;
-  /** Its severity, a free string. */
+  /** The severity, as a free-form string. */
   severity?: string;
 } | {
   kind: 'node';
-  /** Its name. */
+  /** The name of the node. */
   node: string;
-  /** Its pool. */
+  /** The pool of the node. */
   pool: string;
-  /** Whether it is ready. */
+  /** Whether the node is ready. */
   ready: boolean;
-  /** Palette's word for its state; `Gone` once Palette no longer lists it. */
+  /** The state as Palette names it, or `Gone` once the node is no longer listed. */
   state: string;
-  /** Its MAAS zone. */
+  /** The MAAS zone of the node. */
   zone?: string | null;
 } | {
-  /** The status before, absent when it is seen first. */
+  /** The previous status. Absent when the machine is first observed. */
   from?: string | null;
-  /** Host name. */
+  /** The hostname. */
   hostname: string;
   kind: 'machine';
-  /** Why it failed, if it did: MAAS's words, and the scripts that failed with their last lines. */
+  /** For a failed machine, the error from MAAS and the last lines of the failed scripts. */
   reason?: string | null;
-  /** MAAS's id. */
+  /** The MAAS system ID. */
   system_id: string;
-  /** The status now, as MAAS labels it. */
+  /** The current status, as MAAS labels it. */
   to: string;
 } | {
   kind: 'repave_pending';
-  /** Palette's reasons. */
+  /** The reasons that Palette gives. */
   reasons?: string[];
 } | {
   kind: 'warning';
-  /** What. */
+  /** The warning. */
   problem: Problem;
 } | {
-  /** The file. */
+  /** The path of the manifest. */
   file: string;
   kind: 'apply_manifest';
 } | {
-  /** The stable code of the error. */
+  /** The stable error code. */
   code: string;
   kind: 'look_failed';
-  /** The error. */
+  /** The error message. */
   message: string;
 } | {
-  /** What. */
+  /** The planned and the observed figure. */
   difference: Difference;
   kind: 'difference';
 });
@@ -981,18 +1000,18 @@ export interface Features {
   scan_policy?: ScanPolicy | null;
 }
 
-/** Which figure differs. */
+/** A figure of an operation that can differ from the plan. */
 export type Figure = 'peak_machines' | 'min_available' | 'new_nodes' | 'duration';
 
-/** The figures of an operation: those that a plan promises and that can be seen from outside. */
+/** The measurable figures of an operation, either planned or observed. */
 export interface Figures {
-  /** How long it takes, seconds. */
+  /** The duration in seconds. */
   duration_s: number;
-  /** Fewest nodes available at any time, by `"cluster/pool"`. */
+  /** The minimum number of available nodes, by `"cluster/pool"`. */
   min_available: Record<string, number>;
-  /** New nodes, by `"cluster/pool"`. */
+  /** The number of new nodes, by `"cluster/pool"`. */
   new_nodes: Record<string, number>;
-  /** Most machines held at once, by `"cluster/pool"`. */
+  /** The maximum number of machines allocated at once, by `"cluster/pool"`. */
   peak_machines: Record<string, number>;
 }
 
@@ -1094,27 +1113,27 @@ export interface GatewayDocument {
   ubuntu_pro_token?: SecretSource | null;
 }
 
-/** A question of the guide. */
+/** A question of the gateway wizard. */
 export interface GatewayQuestion {
-  /** The question before, by its place: taking its answer out goes back to it. */
+  /** The path of the previous question. Remove its answer to go back. */
   before?: string | null;
-  /** What there is to choose from. */
+  /** The available choices. */
   choices?: Choice[];
-  /** What the answer decides. */
+  /** An explanation of the answer's effect. */
   explanation: string;
-  /** What an answer looks like. */
+  /** The type of answer that a wizard question expects. */
   kind: AnswerKind;
-  /** The place in the document that the answer fills, and its name among the answers. */
+  /** The JSON pointer of the document field, which is also the key of the answer. */
   path: string;
-  /** What is wrong with the answer that was given. */
+  /** The validation errors of the answer that was given. */
   problems?: Problem[];
-  /** What to take if nothing else is said; `null`: nothing. */
+  /** The default answer, or `null` if there is none. */
   proposal?: unknown;
-  /** The question, in a few words. */
+  /** The short prompt. */
   text: string;
 }
 
-/** What comes next. */
+/** The next step of the gateway wizard. */
 export type GatewayStep = {
   ask: GatewayQuestion;
 } | {
@@ -1171,11 +1190,13 @@ export interface Guard {
 }
 
 /**
- * Who holds a machine, as MAAS tells it. Two clusters may use one MAAS user, and not everybody annotates: each part may be missing, and only
- * two that contradict each other say that a machine has changed hands.
+ * The owner of a machine according to MAAS.
+ *
+ * Each part can be missing, because clusters can share a MAAS user and not every client writes annotations. Only
+ * contradicting values show that a machine has a new owner.
  */
 export interface Holder {
-  /** Those workload annotations that name the cluster. */
+  /** The workload annotations that identify the cluster. */
   annotations?: Record<string, string>;
   /** The MAAS user. */
   owner?: string | null;
@@ -1204,21 +1225,21 @@ export interface ImageRegistry {
 /** Whether a backup includes cluster-scoped (non-namespaced) resources. */
 export type IncludeClusterResources = 'always' | 'auto' | 'never';
 
-/** A gateway that was installed. */
+/** The result of installing or updating a gateway. */
 export interface InstalledGateway {
-  /** The cloud account that came with it. */
+  /** The UID of the gateway's cloud account. */
   account_uid: string;
-  /** What was changed of a gateway that had been installed before. */
+  /** The changes made to a gateway that was already installed. */
   changes?: ClusterChange[];
-  /** The cluster that it runs on. */
+  /** The UID of the cluster that runs the gateway. */
   cluster_uid: string;
-  /** What exists now because of this. */
+  /** The resources that the operation created. */
   created: Created;
-  /** How long it took, seconds on the driver's clock. */
+  /** The duration of the operation in seconds, on the driver's clock. */
   duration_s: number;
-  /** Its name. */
+  /** The gateway name. */
   name: string;
-  /** Its uid in Palette. */
+  /** The cluster's UID in Palette. */
   uid: string;
   /** What it says, in words. */
   toString(): string;
@@ -1229,17 +1250,17 @@ export interface KubernetesWorkers {
   /** Name of the kubeconfig context to use. Default: the current context. */
   context?: string | null;
   /**
-   * Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token or a client
-   * certificate.
+   * Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token, a client
+   * certificate or an `exec` credential plugin.
    */
   kubeconfig: string;
 }
 
-/** Something that should be gone and is not. */
+/** A resource that still exists after a deletion. */
 export interface Leftover {
-  /** Why it counts as left over. */
+  /** The reason why it counts as a leftover. */
   detail: string;
-  /** What. */
+  /** The remaining resource. */
   resource: Resource;
   /** What it says, in words. */
   toString(): string;
@@ -1255,41 +1276,44 @@ export interface Limits {
   nodes?: number;
 }
 
-/** A cluster as Palette and MAAS show it at one moment. */
+/** A snapshot of the status of a cluster or machine pools. */
 export interface Look {
-  /** When its abort began, as Palette says. */
+  /** When the abort started, in milliseconds since the epoch. */
   abort_started_ms?: number | null;
-  /** When, on the driver's clock. */
+  /** The time of the snapshot, in milliseconds since the epoch on the driver's clock. */
   at_ms: number;
-  /** Provisioning conditions. */
+  /** The provisioning conditions. */
   conditions: ConditionSeen[];
-  /** When its deletion began, as Palette says. */
+  /** When the deletion started, in milliseconds since the epoch. */
   deletion_started_ms?: number | null;
-  /** Palette's word for the health. */
+  /** The health as Palette names it. */
   health?: string | null;
-  /** The machines in MAAS that are, or during this operation were, its nodes. */
+  /** The MAAS machines that back the nodes, or did so earlier in this operation. */
   machines: MachineSeen[];
-  /** Its nodes as Palette lists them. */
+  /** The nodes. */
   nodes: NodeSeen[];
-  /** Whether replacing nodes waits for approval. */
+  /** Whether replacing nodes is waiting for approval. */
   repave_pending: boolean;
-  /** Palette's word for the state; absent while Palette does not say, `Deleted` also for a cluster that is not there any more. */
+  /** The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists. */
   state?: string | null;
 }
 
-/** Something in use that may be lost: given back, installed anew or deleted. */
+/** A resource in use that an operation may release, redeploy or delete. */
 export interface Lost {
-  /** Of a machine of pools: which installation runs on it, as MAAS counts them. */
+  /** The MAAS ID of the current installation on a machine in a machine pool. */
   installation?: number | null;
-  /** What kind of thing. */
+  /** The kind of resource. */
   kind: ResourceKind;
-  /** The name a user knows it by. */
+  /** The name of the resource. */
   name: string;
-  /** Of a machine: its pool. */
+  /** The pool of a machine. */
   pool?: string | null;
-  /** Of a machine of pools: when it was taken. MAAS keeps the id of a machine that changes hands. */
+  /**
+   * When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
+   * because the system ID stays the same.
+   */
   taken_ms?: number | null;
-  /** Its id: of a machine of pools that of MAAS, else that of Palette or Kubernetes. */
+  /** The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes. */
   uid: string;
 }
 
@@ -1502,21 +1526,21 @@ export interface MachineRequirements {
   tags?: string[];
 }
 
-/** A machine as MAAS lists it. */
+/** The observed state of a MAAS machine. */
 export interface MachineSeen {
-  /** Whether MAAS has it back: it can be taken again, or somebody else has taken it since. */
+  /** Whether the machine is released: it is free, or another user has allocated it since. */
   back: boolean;
-  /** Host name. */
+  /** The hostname. */
   hostname: string;
   /** The status as MAAS labels it. */
   label: string;
-  /** Pool of the cluster that it serves or served. */
+  /** The pool that the machine belongs or belonged to. */
   pool: string;
-  /** Since when this status is seen. */
+  /** When this status was first observed, in milliseconds since the epoch. */
   since_ms: number;
-  /** The status. */
+  /** The MAAS status. */
   status: MachineStatus;
-  /** MAAS's id. */
+  /** The MAAS system ID. */
   system_id: string;
 }
 
@@ -1541,13 +1565,13 @@ export type Maintenance = 'none' | 'locked' | 'cordoned';
 /** The back end that creates and updates a cluster or gateway. */
 export type ManagedBy = 'engine' | 'palette' | 'cluster_api';
 
-/** A cluster as manifests for Cluster API. */
+/** The Cluster API manifests of a cluster. */
 export interface Manifests {
-  /** The same objects as values. */
+  /** The objects in `yaml`, as values. */
   objects: unknown[];
-  /** What of the document they cannot say: where it stands there, what is missing then, and the way round. */
+  /** Fields of the document that the manifests cannot express, each with its position, the effect and a workaround. */
   warnings?: Problem[];
-  /** The text for `kubectl apply -f`, Argo or Flux. */
+  /** The YAML text for `kubectl apply -f`, Argo or Flux. */
   yaml: string;
   /** What it says, in words. */
   toString(): string;
@@ -1730,25 +1754,25 @@ export interface NodeMemory {
   suspect_since_ms?: number | null;
 }
 
-/** A node as Palette lists it, or a machine of a pool as MAAS does. */
+/** The observed state of a cluster node, or of a machine in a machine pool. */
 export interface NodeSeen {
-  /** Its IP addresses. */
+  /** The IP addresses of the node. */
   addresses: string[];
-  /** Whether it is cordoned for maintenance. */
+  /** Whether the node is cordoned for maintenance. */
   cordoned: boolean;
-  /** When it was created. */
+  /** When the node was created, in milliseconds since the epoch. */
   created_ms?: number | null;
-  /** Host name: the node's name. */
+  /** The name of the node, which is the machine's hostname. */
   name: string;
-  /** Pool. */
+  /** The pool of the node. */
   pool: string;
-  /** Whether it is ready. */
+  /** Whether the node is ready. */
   ready: boolean;
-  /** Palette's word for its state; for a machine of a pool that of MAAS, or `Running` when it is ready. */
+  /** The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready. */
   state: string;
-  /** Palette's id of the machine; for a machine of a pool that of MAAS. */
+  /** The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool. */
   uid: string;
-  /** Zone. */
+  /** The MAAS zone. */
   zone?: string | null;
 }
 
@@ -1883,15 +1907,15 @@ export interface PendingAction {
   issued_ms: number;
 }
 
-/** Where something is. */
+/** The endpoints that a saved plan is valid for. */
 export interface Place {
-  /** The address of MAAS. */
+  /** The MAAS URL. */
   maas: string;
-  /** The uid of the management cluster of Cluster API: that of its namespace `kube-system`. */
+  /** The UID of the `kube-system` namespace of the Cluster API management cluster. */
   management_cluster?: string | null;
-  /** That of Palette. */
+  /** The Palette URL. */
   palette?: string | null;
-  /** The project of Palette; empty outside all projects. */
+  /** The Palette project. Empty for the tenant scope. */
   project?: string | null;
 }
 
@@ -2124,6 +2148,11 @@ export interface PoolSpec {
    * changes.
    */
   taints?: Taint[];
+  /**
+   * Machines that this pool cannot use even if they meet its constraints: the reason, keyed by system ID. The pool
+   * does not allocate them, but other pools can. Listing a machine that is in use does not replace its node.
+   */
+  unusable_machines?: Record<string, string>;
 }
 
 /** Node counts and rolling update status of one pool. */
@@ -2182,27 +2211,27 @@ export interface PoolsDocument {
   schema_version?: number;
 }
 
-/** What `apply` would do. */
+/** The plan for applying a machine pools document. */
 export interface PoolsPreview {
-  /** What may be taken and lost, to agree to; absent if it cannot be carried out. */
+  /** The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible. */
   agreement?: Agreement | null;
-  /** Why it cannot be carried out. */
+  /** The problems that prevent the plan from being applied. */
   blockers: Problem[];
-  /** Whether it can be carried out: nothing is in `blockers`. */
+  /** Whether the plan can be applied. If not, `blockers` has the reasons. */
   feasible: boolean;
-  /** Who got the machines that pools of this name have already, from which host, and when. Absent if there are none. */
+  /** Describes who allocated the existing machines, from which host and when. Absent if there are none. */
   got_by?: string | null;
-  /** How many machines are in use now. */
+  /** The number of machines that are in use now. */
   in_use: number;
-  /** Whose the machines are. */
+  /** The name of the document. */
   name: string;
-  /** The same step by step, with its risks. */
+  /** The engine's detailed plan, with its risks. */
   plan: Plan;
-  /** The host names of the machines that are replaced or given back. */
+  /** The hostnames of the machines that will be replaced or released. */
   releases: string[];
-  /** What happens when, in words: seconds after the beginning, and the steps. */
+  /** The steps as text, each with its estimated start in seconds after the beginning. */
   steps: unknown[][];
-  /** Machines that stay as they are: they are locked or in maintenance, or nobody knows their pool. */
+  /** Warnings, for example about machines that are skipped because they are locked or in maintenance. */
   warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
@@ -2219,13 +2248,13 @@ export interface Position {
 /** A machine's power state. */
 export type Power = 'on' | 'off' | 'error' | 'unknown';
 
-/** What `check` or `preflight` found. */
+/** The results of `check` or `preflight`. */
 export interface Preflight {
-  /** Addresses that the cluster needs: while nothing is replaced, and at most. */
+  /** The number of IP addresses that the cluster needs, normally and at peak. */
   addresses?: NetworkOwner | null;
-  /** The checks, in the order in which to read them. */
+  /** The checks in display order. */
   checks: Check[];
-  /** Whether nothing stands in the way. */
+  /** Whether no check found an error. */
   ok: boolean;
   /** What it says, in words. */
   toString(): string;
@@ -2244,21 +2273,21 @@ export interface PreviewOptions {
   planner?: Planner | null;
 }
 
-/** A finding with a stable code and, where it concerns the document, its place there. */
+/** An error or warning with a stable code and, if it concerns the document, a position. */
 export interface Problem {
-  /** The values in the message. */
+  /** The values that the message mentions, by name. */
   args?: Record<string, unknown>;
-  /** The stable code: `E_…` and `W_…` of the rules, or a client's, such as `UNAUTHORIZED`. */
+  /** The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`. */
   code: string;
-  /** What to do. */
+  /** The suggested fix. */
   hint?: string;
-  /** What is the matter. */
+  /** The description of the problem. */
   message: string;
-  /** JSON pointer into the document; empty if it does not concern the document. */
+  /** A JSON pointer into the document. Empty if the problem does not concern the document. */
   path?: string;
-  /** Line and column in the document, if it was text. */
+  /** The line and column, if the document was parsed from text. */
   position?: Position | null;
-  /** Error or warning. */
+  /** Whether this is an error or a warning. */
   severity: Severity;
   /** What it says, in words. */
   toString(): string;
@@ -2296,7 +2325,7 @@ export interface Proxy {
   user?: string | null;
 }
 
-/** What an agreement is for. */
+/** The operation that a saved plan is for. */
 export type Purpose = 'apply' | 'delete' | 'service';
 
 /** Readiness check for the deployed machines of a pool. */
@@ -2345,13 +2374,13 @@ export interface Refusal {
   retry_after_ms?: number | null;
 }
 
-/** Pools whose machines were given back; without machines, what an earlier run had left of them is gone. */
+/** The result of deleting machine pools. */
 export interface ReleasedPools {
-  /** How long it took, seconds on the driver's clock. */
+  /** The duration of the operation, in seconds. */
   duration_s: number;
-  /** The host names. */
+  /** The hostnames of the released machines. Empty if only the tags of an interrupted deletion were left. */
   machines: string[];
-  /** Whose they were. */
+  /** The name of the document. */
   name: string;
   /** What it says, in words. */
   toString(): string;
@@ -2397,29 +2426,29 @@ export interface Repair {
   tests?: string[];
 }
 
-/** What `repair` would do. */
+/** The planned steps of `repair`. */
 export interface RepairPreview {
-  /** Those that do not answer. */
+  /** The unhealthy machines, and the machines that were requested by hostname. */
   machines: SilentServer[];
-  /** Whose the servers are. */
+  /** The name of the cluster or machine pools document. */
   name: string;
-  /** Why none of them is touched. */
+  /** Warnings, such as skipped machines or a pool with too many unhealthy machines to repair. */
   warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
 }
 
-/** Servers that answer. */
+/** The result of a repair. */
 export interface RepairedServers {
-  /** How long it took, seconds on the driver's clock. */
+  /** The duration of the repair in seconds, measured by the driver's clock. */
   duration_s: number;
-  /** The host names of those that were brought back. */
+  /** Hostnames of the machines that recovered. */
   machines: string[];
-  /** Whose they are. */
+  /** The name of the cluster or machine pools document. */
   name: string;
-  /** Those of servers that could not be, and whose place others have taken. */
+  /** Hostnames of the machines that did not recover and were replaced. */
   replaced: string[];
-  /** Those of servers that did not answer, and with which nothing may be done. */
+  /** Hostnames of the unhealthy machines for which the policy allowed no step. */
   silent: string[];
   /** What it says, in words. */
   toString(): string;
@@ -2520,23 +2549,23 @@ export type Request = {
   kind: 'delete_pcg';
 };
 
-/** Something in Palette or MAAS. */
+/** A resource in Palette, MAAS or a management cluster. */
 export interface Resource {
-  /** Of a machine: who held it for the cluster, as far as MAAS told. */
+  /** The owner of a machine, as far as MAAS reports it. */
   holder?: Holder | null;
-  /** What kind of thing. */
+  /** The kind of resource. */
   kind: ResourceKind;
-  /** The name a user knows it by. */
+  /** The name of the resource. */
   name: string;
-  /** Of a cluster and its objects in a management cluster of Cluster API: their namespace. */
+  /** The namespace of a cluster or an object in a Cluster API management cluster. */
   namespace?: string | null;
-  /** Its id on its server; absent: it was asked for and nobody knows whether it exists. */
+  /** The ID on its server. Absent if the resource was requested and the outcome is unknown. */
   uid?: string | null;
   /** What it says, in words. */
   toString(): string;
 }
 
-/** What kind of thing a `Resource` is. */
+/** The kind of a `Resource`. */
 export type ResourceKind = 'cluster' | 'machine' | 'cloud_account' | 'gateway' | 'dns_name' | 'object';
 
 /** Palette role of the user who makes a request. Only admins can force-delete a cluster. */
@@ -2593,33 +2622,33 @@ export type SecretSource = 'prompt' | {
   file: string;
 };
 
-/** What `service` would do. */
+/** The plan of `service`. */
 export interface ServicePreview {
-  /** Which servers may be switched off, to agree to; absent if it cannot be carried out. */
+  /** The plan to approve, which lists the machines that may be powered off. Absent if there are blockers. */
   agreement?: Agreement | null;
-  /** Why nothing can begin. */
+  /** Problems that prevent the operation from starting. */
   blockers: Problem[];
-  /** Those that an earlier call of this kind has finished. */
+  /** Hostnames of the machines that an earlier identical call has finished. */
   done: string[];
-  /** The host names of those that are serviced, in their order. */
+  /** Hostnames of the machines to service, in order. */
   machines: string[];
-  /** How long it takes at most, if each script takes the time that it has; seconds. */
+  /** Maximum duration in seconds, assuming that every script runs until its timeout. */
   most_s: number;
-  /** Whose the servers are. */
+  /** The name of the cluster or machine pools document. */
   name: string;
-  /** Servers that are left alone, because they are locked or in maintenance. */
+  /** Warnings, such as machines that are skipped because they are locked or in maintenance. */
   warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
 }
 
-/** Servers that were serviced. */
+/** The result of a rolling restart or rolling hardware tests. */
 export interface ServicedPools {
-  /** How long it took, seconds on the driver's clock. */
+  /** The duration of the operation in seconds, measured by the driver's clock. */
   duration_s: number;
-  /** The host names, also of those that an earlier call had finished. */
+  /** Hostnames of the serviced machines, including machines that an earlier call finished. */
   machines: string[];
-  /** Whose they are. */
+  /** The name of the cluster or machine pools document. */
   name: string;
   /** What it says, in words. */
   toString(): string;
@@ -2628,19 +2657,19 @@ export interface ServicedPools {
 /** Whether a finding is an error or a warning. */
 export type Severity = 'error' | 'warning';
 
-/** A server that does not answer, or that somebody has named. */
+/** A machine that is unhealthy, or whose repair was requested by hostname. */
 export interface SilentServer {
-  /** Its host name. */
+  /** The machine's hostname. */
   name: string;
-  /** What comes next: `restart`, `power_cycle`, `test`, `replace`; absent if nothing is allowed. */
+  /** The next step: `restart`, `power_cycle`, `test` or `replace`. Absent if the policy allows no further step. */
   next?: string | null;
-  /** When, milliseconds since 1970. */
+  /** The time at which the next step is due, in milliseconds since the Unix epoch. */
   next_ms?: number | null;
-  /** Its pool. */
+  /** The name of the machine's pool. */
   pool: string;
-  /** Since when, as far as that is noted; milliseconds since 1970. */
+  /** The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch. */
   since_ms?: number | null;
-  /** What it lacks. */
+  /** The reason why the machine needs repair. */
   why: string;
 }
 
@@ -2783,38 +2812,41 @@ export interface Unblock {
 /** What the engine is waiting for. */
 export type UnblockKind = 'time' | 'machine' | 'node' | 'etcd' | 'control_plane' | 'gateway' | 'approval' | 'operator';
 
-/** What of a cluster was begun and is not done yet. */
+/** An operation on a cluster that is still in progress. */
 export type Unfinished = 'creation' | 'change';
 
-/** What an update would do. */
+/** The changes and the plan for a cluster update. */
 export interface UpdatePreview {
-  /** What differs between the cluster and the document. */
+  /** The differences between the cluster and the document. */
   changes: ClusterChange[];
-  /** Whether Palette asks for an approval before it replaces nodes: see `approve_repave`. */
+  /**
+   * Whether Palette will ask for approval before it replaces nodes. See
+   * `approve_repave`.
+   */
   needs_approval?: boolean;
-  /** Step by step, by the rules that Palette follows. */
+  /** The steps that Palette is expected to take. */
   plan: Plan;
-  /** What should be known before: risks, and fields of the document that change nothing on a running cluster or cannot be compared. */
+  /** Risks, and document fields that have no effect on a running cluster or cannot be compared. */
   warnings?: Problem[];
   /** What it says, in words. */
   toString(): string;
 }
 
-/** An update that was carried out. */
+/** The result of updating a cluster. */
 export interface UpdatedCluster {
-  /** What was changed; nothing if the cluster was as the document says. */
+  /** The changes that were made. Empty if the cluster was up to date. */
   changes: ClusterChange[];
-  /** The plan beside what happened. */
+  /** A comparison of the plan with the actual run. */
   comparison: Comparison;
-  /** The cluster as it was seen last. */
+  /** The last observed status of the cluster. */
   look: Look;
-  /** The cluster's name. */
+  /** The cluster name. */
   name: string;
-  /** What had been planned. */
+  /** The plan from before the update. */
   plan: Plan;
-  /** Its uid in Palette. */
+  /** The cluster's UID in Palette. */
   uid: string;
-  /** What was to be known before; see `warnings`. */
+  /** The warnings from before the update. See `warnings`. */
   warnings?: Problem[];
   /** What it says, in words. */
   toString(): string;
@@ -2920,6 +2952,11 @@ export interface WorkerPoolDocument {
 export interface World {
   /** Desired state of all clusters and gateways. */
   desired?: Desired;
+  /**
+   * Names to show in messages and subjects instead of IDs, such as hostnames. The key is a machine's system ID, or
+   * `{cluster}/{node}` for a node. Actions, status and memory always use IDs. Default: show the IDs.
+   */
+  display_names?: Record<string, string>;
   /** The `memory` from the engine's previous decision, which holds timers and failure counts. You can safely omit it. */
   memory?: Memory;
   /** The caller's current time, in milliseconds since the Unix epoch. */

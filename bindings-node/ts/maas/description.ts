@@ -167,7 +167,12 @@ export interface InterfaceDescription {
   mac_address?: string | undefined;
   /** Minimum link speed of the interface, in Mbit/s. */
   min_link_speed?: number | undefined;
-  /** The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet. */
+  /**
+   * The interface's VLAN. Default: the VLAN of its first subnet.
+   *
+   * A number is first looked up as a MAAS VLAN ID (the VLAN's `id`). If no VLAN has that ID, the number is a VID
+   * (802.1Q tag): of a VLAN in the interface's fabric, or else of the only VLAN in the region with that VID.
+   */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
   /** The interface's MTU, in bytes. */
   mtu?: number | undefined;
@@ -305,7 +310,12 @@ export interface RaidDescription {
 export interface VlanDescription {
   /** The name of the parent interface. */
   parent: string;
-  /** The VLAN, as a VID or a MAAS VLAN ID. */
+  /**
+   * The VLAN to tag traffic for.
+   *
+   * A number is first looked up as a MAAS VLAN ID (the VLAN's `id`). If no VLAN has that ID, the number is a VID
+   * (802.1Q tag): of a VLAN in the interface's fabric, or else of the only VLAN in the region with that VID.
+   */
   vlan: number | Pick<Vlan, 'id'>;
   /** The VLAN interface's MTU, in bytes. */
   mtu?: number | undefined;

@@ -1767,8 +1767,8 @@ export class Machines extends Calls {
   /**
    * Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
    *
-   * An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not for
-   * a description that changes disks or interfaces or removes anything.
+   * Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
+   * required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or `only`.
    *
    * @throws `INVALID_INPUT` if the description requires a filter and the filter is empty, or the errors of
    * `Machines.list`. An error for a single machine is reported in that machine's result.

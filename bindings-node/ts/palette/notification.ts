@@ -23,7 +23,7 @@ export const NotificationActionType = {
 export type NotificationActionType = (typeof NotificationActionType)[keyof typeof NotificationActionType];
 
 /**
- * The subject of a notification. Mirrors `v1Notification.type`.
+ * The kind of update that a Palette notification announces. Mirrors `v1Notification.type`.
  *
  * A newer server may return other values.
  */
@@ -32,7 +32,7 @@ export const NotificationType = {
   PackUpdate: 'NotificationPackUpdate',
   /** A registry has newer packs. */
   RegistryUpdate: 'NotificationPackRegistryUpdate',
-  /** The notification has no specific subject. */
+  /** The notification does not announce a pack or registry update. */
   None: 'NotificationNone',
 } as const;
 export type NotificationType = (typeof NotificationType)[keyof typeof NotificationType];

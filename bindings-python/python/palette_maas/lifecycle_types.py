@@ -322,32 +322,36 @@ class Admission(Data):
 
 
 class Agreement(Data):
-    """What an operation may take, and what may be lost by it: a preview writes it, and `agreed` holds an operation to it."""
+    """A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
+    restricts an operation to it.
+    """
 
     chosen: dict[str, int]
-    """Where Palette or Cluster API chooses the nodes that go: how many of which pool."""
+    """The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes."""
     document: str
-    """What only documents and options have that want the same."""
+    """A fingerprint of the document or options that the plan was made for."""
     id: str
-    """What only an equal agreement has; it stands on machines that are taken under it."""
+    """A checksum of the plan. Machines that are allocated under the plan are annotated with it."""
     lost: list[Lost]
-    """What may be lost. Servers that are serviced are named here, too: they are switched off for a while."""
+    """Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
+    temporarily.
+    """
     name: str
-    """The name of the cluster, the gateway or the pools."""
+    """The name of the cluster, gateway or machine pools."""
     place: Place
-    """Where they are."""
+    """The endpoints that the plan is valid for."""
     purpose: Purpose
-    """What is done."""
+    """The operation that the plan is for."""
     staying: list[str] = default([])
     """System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready."""
     taken: dict[str, int]
-    """How many machines may be taken for which pool, whichever these are."""
+    """The number of machines that may be allocated for each pool."""
     uid: str | None = None
-    """Of a cluster or a gateway that exists: its id."""
+    """The UID of the cluster or gateway, if it exists."""
     unfinished: list[Lost]
-    """Machines that were taken before and do not serve yet: they may be installed or given back."""
+    """Machines that were allocated earlier and are not in service yet. They may be deployed or released."""
     version: int
-    """Version of this shape: 1."""
+    """The format version, currently 1."""
 
 
 class Alternative(Data):
@@ -366,35 +370,35 @@ class Alternative(Data):
 
 
 class AppliedCluster(Data):
-    """A cluster that is as described."""
+    """The result of applying a cluster document."""
 
     changes: list[ClusterChange]
-    """What was changed of a cluster that was there; nothing if it was as described."""
+    """The changes made to an existing cluster. Empty if it was up to date."""
     duration_s: int
-    """How long it took, seconds on the driver's clock."""
+    """The duration in seconds, on the driver's clock."""
     is_new: bool
-    """Whether this operation created it."""
+    """Whether this operation created the cluster."""
     look: Look
-    """The cluster as it was seen last."""
+    """The last observed status of the cluster."""
     name: str
     """The cluster's name."""
     uid: str
-    """Its uid in Palette."""
+    """The cluster's UID."""
     warnings: list[Problem] = default([])
-    """What was to be known before; see `warnings`."""
+    """Warnings from planning. See `warnings`."""
 
 
 class AppliedPools(Data):
-    """Pools that are as described."""
+    """The result of applying a machine pools document."""
 
     duration_s: int
-    """How long it took, seconds on the driver's clock."""
+    """The duration of the operation, in seconds."""
     look: Look
-    """The machines."""
+    """The final status of the machines."""
     name: str
-    """Whose the machines are."""
+    """The name of the document."""
     warnings: list[Problem]
-    """Machines that stay as they were because they are locked or in maintenance."""
+    """Warnings about machines that were skipped because they are locked or in maintenance."""
 
 
 class BackupPolicy(Data):
@@ -428,25 +432,25 @@ class CapacityReport(Data):
 
 
 class Check(Data):
-    """One row of the preflight."""
+    """The result of one preflight check."""
 
     name: CheckName
-    """What was looked at."""
+    """The subject of the check."""
     outcome: CheckOutcome
-    """How it ended."""
+    """The outcome of the check."""
     problems: list[Problem] = default([])
-    """What is to be said about it."""
+    """The errors and warnings that the check found."""
     summary: str
-    """What was found, in a few words."""
+    """A short summary of the result."""
 
 
 class Choice(Data):
-    """Something to choose."""
+    """One possible answer to a wizard question."""
 
     detail: str = ''
-    """What is known of it, such as `5 machines fit`."""
+    """Additional information, such as `5 machines fit`."""
     value: Any
-    """What to answer."""
+    """The value to submit as the answer."""
 
 
 class CloudAccount(Data):
@@ -461,59 +465,59 @@ class CloudAccount(Data):
 
 
 class ClusterChangeNewPool(Data, of='ClusterChange'):
-    """A node pool that the cluster does not have yet."""
+    """A node pool to add."""
 
     kind: Literal['new_pool']
     pool: str
-    """Its name."""
+    """The name of the pool."""
     size: int
-    """Its number of nodes."""
+    """The number of nodes."""
 
 
 class ClusterChangePool(Data, of='ClusterChange'):
-    """A node pool."""
+    """A changed node pool."""
 
     fields: list[str]
-    """What differs."""
+    """The fields that differ."""
     kind: Literal['pool']
     pool: str
-    """Its name."""
+    """The name of the pool."""
     replaces_nodes: bool
-    """Whether nodes are made from what differs: then those of this pool are replaced."""
+    """Whether the change replaces the nodes of this pool."""
 
 
 class ClusterChangeProfile(Data, of='ClusterChange'):
-    """Another cluster profile, another version of it, or other pack values."""
+    """A different cluster profile, profile version or pack values."""
 
     from_: str
-    """The profile that is attached, by name and version."""
+    """The name and version of the attached profile."""
     kind: Literal['profile']
     packs: list[str]
     """The packs that differ, by name and version or as `values of …`."""
     replaces_nodes: bool
-    """Whether nodes are made from what differs: then they are replaced. Pools that skip updates keep theirs."""
+    """Whether the change replaces nodes. Pools that skip updates keep their nodes."""
     to: str
-    """The profile that is wanted, by name and version."""
+    """The name and version of the desired profile."""
 
 
 class ClusterChangeRemovedPool(Data, of='ClusterChange'):
-    """A node pool that the document no longer has. It goes when all that is new runs."""
+    """A node pool to remove. It is removed after all new nodes are running."""
 
     kind: Literal['removed_pool']
     pool: str
-    """Its name."""
+    """The name of the pool."""
     size: int
-    """Its number of nodes."""
+    """The number of nodes."""
 
 
 class ClusterChangeSettings(Data, of='ClusterChange'):
-    """Something that holds for the whole cluster: tags, SSH keys, a schedule."""
+    """Changed cluster-wide settings, such as tags, SSH keys or a schedule."""
 
     fields: list[str]
-    """What differs."""
+    """The fields that differ."""
     kind: Literal['settings']
     replaces_nodes: bool
-    """Whether nodes are made from what differs: then all of them are replaced."""
+    """Whether the change replaces all nodes."""
 
 
 class ClusterDocument(Data):
@@ -631,36 +635,40 @@ class ClusterObs(TypedDict):
 
 
 class ClusterPreview(Data):
-    """What `apply` would do."""
+    """The changes that `apply` would make to a cluster."""
 
     agreement: Agreement | None = None
-    """What may be taken and lost, to agree to; absent if it cannot be carried out."""
+    """The plan to save and approve. Absent if the document cannot be applied."""
     blockers: list[Problem] = default([])
-    """Why it cannot be carried out."""
+    """Problems that prevent applying the document."""
     changes: list[ClusterChange]
-    """What differs between the cluster and the document; nothing for a new one."""
+    """The differences between the cluster and the document. Empty for a new cluster."""
     feasible: bool
-    """Whether it can be carried out: nothing is in `blockers`."""
+    """Whether the document can be applied, which means that `blockers` is empty."""
     in_use: int
-    """How many machines are in use now."""
+    """The number of machines in use now."""
     is_new: bool
-    """Whether the cluster is created."""
+    """Whether the cluster will be created."""
     name: str
     """The cluster's name."""
     needs_approval: bool
-    """Whether `apply` needs an approval of yours, since it replaces nodes: see `approve_repave`."""
+    """Whether `apply` needs approval because it replaces nodes. See
+    `approve_repave`.
+    """
     plan: Plan
-    """Step by step, with its risks; empty if it cannot be carried out as a whole."""
+    """The steps and risks of the change. Empty if the change is infeasible as a whole."""
     project: str | None = None
-    """The project of Palette in which the cluster is, or is to be; empty outside all projects. Absent if Palette does not tell, and where there are none."""
+    """The cluster's Palette project. Empty for the tenant scope. Absent if it is unknown or the back end has no
+    projects.
+    """
     replaces: list[str]
-    """The host names of the nodes that are replaced."""
+    """The hostnames of the nodes that will be replaced."""
     unfinished: Unfinished | None = None
-    """What was begun before and is not done yet: `apply` waits for it. Absent if the cluster is at rest."""
+    """An earlier operation that is still in progress, and that `apply` will wait for."""
     warnings: list[Problem] = default([])
-    """What should be known before."""
+    """Problems that do not prevent applying the document."""
     without_workers_s: int
-    """The longest time without a ready worker, seconds; 0 if one is ready all the time, and for a new cluster."""
+    """The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster."""
 
 
 class ClusterProfile(Data):
@@ -690,7 +698,9 @@ class ClusterSpec(TypedDict):
     abort_requested_ms: NotRequired[int | None]
     """Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch."""
     allow_large_control_plane: NotRequired[bool]
-    """Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7."""
+    """Allow a control plane of 7 nodes on Palette, where validation otherwise accepts at most 5. Other back ends allow
+    7 nodes either way.
+    """
     confirmed_off: NotRequired[list[str]]
     """Names of the nodes that an operator has confirmed to be powered off."""
     control_plane: NotRequired[PoolSpec | None]
@@ -736,14 +746,14 @@ class ClusterSpec(TypedDict):
 
 
 class Comparison(Data):
-    """A plan's figures beside those that were seen."""
+    """The planned and observed figures of an operation."""
 
     differences: list[Difference]
-    """Where they differ."""
+    """The figures that differ."""
     observed: Figures
-    """As seen."""
+    """The observed figures."""
     planned: Figures
-    """By the plan, at the medians."""
+    """The planned figures, with median durations."""
 
 
 class Condition(Data):
@@ -759,11 +769,11 @@ class ConditionSeen(Data):
     """A provisioning condition."""
 
     message: str
-    """A sentence."""
+    """A description of the condition."""
     name: str
-    """Type."""
+    """The type of the condition."""
     reason: str
-    """One word."""
+    """A one-word reason."""
     status: str
     """`True`, `False` or `Unknown`."""
 
@@ -772,7 +782,9 @@ class ControlPlaneDocument(Data):
     """The `control_plane` section of a cluster document: size, machine constraints and update settings."""
 
     allow_large_control_plane: bool = False
-    """Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. Default: `false`."""
+    """Allow a control plane of 7 nodes on Palette. Without this field, validation rejects a Palette cluster with more
+    than 5 control-plane nodes. Cluster API allows 7 nodes either way. Default: `false`.
+    """
     allow_workloads: bool = False
     """Allow workloads to be scheduled on the control-plane nodes. Default: `false`."""
     drain_deadline_s: int = 900
@@ -824,18 +836,18 @@ class ControlPlaneDocument(Data):
 
 
 class CreatedCluster(Data):
-    """A cluster that was created."""
+    """The result of creating a cluster."""
 
     created: Created
-    """What exists now because of this."""
+    """The resources that the operation created."""
     duration_s: int
-    """How long it took until it was running and healthy, seconds on the driver's clock."""
+    """Seconds until the cluster was running and healthy, on the driver's clock."""
     look: Look
-    """The cluster as it was seen last."""
+    """The last observed status of the cluster."""
     name: str
-    """Its name."""
+    """The gateway name."""
     uid: str
-    """Its uid in Palette."""
+    """The cluster's UID in Palette."""
 
 
 class Decision(Data):
@@ -862,35 +874,35 @@ class Decision(Data):
 
 
 class DeletedCluster(Data):
-    """A cluster that is gone."""
+    """The result of deleting a cluster or a gateway."""
 
     dns_names: list[Leftover] = default([])
-    """The names of its API server in MAAS's DNS, which Palette never removes. They are in nobody's way."""
+    """MAAS DNS names of its API server, which Palette never removes. They are harmless."""
     duration_s: int
-    """How long it took until everything was given back, seconds on the driver's clock."""
+    """Seconds until all machines were released, on the driver's clock."""
     leftovers: list[Leftover]
-    """What is left over and has to be removed by hand; empty when all is well."""
+    """Resources that you must remove manually. Normally empty."""
     machines: list[MachineSeen]
-    """The machines that it had, as MAAS shows them now."""
+    """Its former machines, with their current MAAS status."""
     name: str
-    """Its name."""
+    """The name of the cluster or gateway."""
     objects: list[Leftover] = default([])
-    """What was applied for it in a management cluster of Cluster API and stays there. It is in nobody's way."""
+    """Objects that remain in the Cluster API management cluster. They are harmless."""
     uid: str | None = None
-    """The uid that it had in Palette; absent if it was gone already."""
+    """The UID that it had. Absent if it was already deleted."""
 
 
 class DeletionPreview(Data):
-    """What deleting something would do."""
+    """The effects of deleting a cluster, a gateway or machine pools."""
 
     agreement: Agreement | None = None
-    """What is lost, to agree to; absent if it cannot be deleted."""
+    """The plan to save and approve. Absent if there are blockers."""
     blockers: list[Problem]
-    """Why it cannot be deleted now."""
+    """Problems that prevent the deletion."""
     machines: list[str]
-    """The host names of the machines that MAAS gets back."""
+    """The hostnames of the machines that will be released."""
     name: str
-    """Its name."""
+    """The name of the cluster, gateway or machine pools."""
 
 
 class Desired(TypedDict):
@@ -918,16 +930,16 @@ class Diagnostic(Data):
 
 
 class Difference(Data):
-    """One figure that is not as planned."""
+    """A figure whose observed value differs from the plan."""
 
     figure: Figure
-    """Which."""
+    """The figure that differs."""
     observed: int
-    """As seen."""
+    """The observed value."""
     planned: int
-    """By the plan."""
+    """The planned value."""
     subject: str = ''
-    """Of what: `"cluster/pool"`, or empty for the whole operation."""
+    """The `"cluster/pool"` that the figure concerns, or empty for the whole operation."""
 
 
 class Drain(TypedDict):
@@ -991,217 +1003,219 @@ class EtcdView(TypedDict):
 
 
 class EventApplyManifest(Data, of='Event'):
-    """A gateway registers when this file is applied (`kubectl apply -f`) to a cluster that reaches Palette. It holds secrets."""
+    """To register the gateway, run `kubectl apply -f` with this file on a cluster that can reach Palette. The file
+    contains secrets.
+    """
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     file: str
-    """The file."""
+    """The path of the manifest."""
     kind: Literal['apply_manifest']
 
 
 class EventCondition(Data, of='Event'):
-    """A provisioning condition of the cluster changed. A condition that failed may heal: it does not end the operation."""
+    """A provisioning condition of the cluster changed. A failed condition can recover, and does not end the operation."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     condition: str
-    """Its type, such as `ControlPlaneNodeAdditionDone`."""
+    """The type of the condition, such as `ControlPlaneNodeAdditionDone`."""
     kind: Literal['condition']
     message: str = ''
-    """A sentence."""
+    """A description of the condition."""
     reason: str = ''
-    """One word."""
+    """A one-word reason."""
     status: str
     """`True`, `False` or `Unknown`."""
 
 
 class EventCreated(Data, of='Event'):
-    """Something exists now that the driver asked for."""
+    """A resource was created."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['created']
     resource: Resource
-    """What."""
+    """The created resource."""
 
 
 class EventDifference(Data, of='Event'):
-    """Something went otherwise than planned."""
+    """An observed figure differs from the plan."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     difference: Difference
-    """What."""
+    """The planned and the observed figure."""
     kind: Literal['difference']
 
 
 class EventLookFailed(Data, of='Event'):
-    """A look at the servers failed and is repeated."""
+    """A poll failed and will be retried."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     code: str
-    """The stable code of the error."""
+    """The stable error code."""
     kind: Literal['look_failed']
     message: str
-    """The error."""
+    """The error message."""
 
 
 class EventMachine(Data, of='Event'):
-    """A machine of the cluster changed its status in MAAS."""
+    """The MAAS status of a machine changed."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     from_: str | None = None
-    """The status before, absent when it is seen first."""
+    """The previous status. Absent when the machine is first observed."""
     hostname: str
-    """Host name."""
+    """The hostname."""
     kind: Literal['machine']
     reason: str | None = None
-    """Why it failed, if it did: MAAS's words, and the scripts that failed with their last lines."""
+    """For a failed machine, the error from MAAS and the last lines of the failed scripts."""
     system_id: str
-    """MAAS's id."""
+    """The MAAS system ID."""
     to: str
-    """The status now, as MAAS labels it."""
+    """The current status, as MAAS labels it."""
 
 
 class EventNode(Data, of='Event'):
     """A node appeared or changed."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['node']
     node: str
-    """Its name."""
+    """The name of the node."""
     pool: str
-    """Its pool."""
+    """The pool of the node."""
     ready: bool
-    """Whether it is ready."""
+    """Whether the node is ready."""
     state: str
-    """Palette's word for its state; `Gone` once Palette no longer lists it."""
+    """The state as Palette names it, or `Gone` once the node is no longer listed."""
     zone: str | None = None
-    """Its MAAS zone."""
+    """The MAAS zone of the node."""
 
 
 class EventPaletteEvent(Data, of='Event'):
     """Palette recorded an event."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['palette_event']
     message: str
-    """A sentence."""
+    """A description of the event."""
     reason: str = ''
-    """One word."""
+    """A one-word reason."""
     severity: str = ''
-    """Its severity, a free string."""
+    """The severity, as a free-form string."""
 
 
 class EventProgress(Data, of='Event'):
-    """How far the operation is."""
+    """The operation made progress."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     done: int
-    """Nodes (when deleting: machines) that are as they should be."""
+    """The number of nodes that are up to date or, in a deletion, of machines that are released."""
     kind: Literal['progress']
     percent: int
-    """0 to 100; it never goes back within one operation."""
+    """From 0 to 100. It never decreases within an operation."""
     total: int
-    """Nodes or machines in all."""
+    """The total number of nodes or machines."""
 
 
 class EventRemoved(Data, of='Event'):
-    """Something that the driver had asked for is gone again."""
+    """A resource that the driver had requested was removed."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['removed']
     resource: Resource
-    """What."""
+    """The removed resource."""
 
 
 class EventRepavePending(Data, of='Event'):
-    """Palette waits for somebody to approve that nodes are replaced."""
+    """Palette is waiting for approval to replace nodes."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['repave_pending']
     reasons: list[str] = default([])
-    """Palette's reasons."""
+    """The reasons that Palette gives."""
 
 
 class EventReused(Data, of='Event'):
-    """Something existed already and is used."""
+    """An existing resource is used instead of a new one."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['reused']
     resource: Resource
-    """What."""
+    """The existing resource."""
 
 
 class EventState(Data, of='Event'):
     """The cluster's state or health changed."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     health: str | None = None
-    """Palette's word for the health, such as `Healthy`; absent while Palette does not say."""
+    """The health as Palette names it, such as `Healthy`. Absent if it is not reported."""
     kind: Literal['state']
     state: str
-    """Palette's word for the state, such as `Provisioning`."""
+    """The state as Palette names it, such as `Provisioning`."""
 
 
 class EventStep(Data, of='Event'):
-    """The driver begins something."""
+    """The driver starts a step."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['step']
     message: str
-    """What it does now, as one sentence."""
+    """A description of the step."""
 
 
 class EventWarning(Data, of='Event'):
-    """Something that should be known and does not end the operation."""
+    """A problem that does not end the operation."""
 
     at_ms: int
-    """When, on the driver's clock: milliseconds since the epoch. In a simulation this is simulated time."""
+    """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
-    """About how long the operation still takes, seconds; absent where nobody knows."""
+    """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     kind: Literal['warning']
     problem: Problem
-    """What."""
+    """The warning."""
 
 
 class Exclusion(TypedDict):
@@ -1244,16 +1258,16 @@ class Features(Data):
 
 
 class Figures(Data):
-    """The figures of an operation: those that a plan promises and that can be seen from outside."""
+    """The measurable figures of an operation, either planned or observed."""
 
     duration_s: int
-    """How long it takes, seconds."""
+    """The duration in seconds."""
     min_available: dict[str, int]
-    """Fewest nodes available at any time, by `"cluster/pool"`."""
+    """The minimum number of available nodes, by `"cluster/pool"`."""
     new_nodes: dict[str, int]
-    """New nodes, by `"cluster/pool"`."""
+    """The number of new nodes, by `"cluster/pool"`."""
     peak_machines: dict[str, int]
-    """Most machines held at once, by `"cluster/pool"`."""
+    """The maximum number of machines allocated at once, by `"cluster/pool"`."""
 
 
 class Finding(Data):
@@ -1351,34 +1365,34 @@ class GatewayDocument(Data):
 
 
 class GatewayQuestion(Data):
-    """A question of the guide."""
+    """A question of the gateway wizard."""
 
     before: str | None = None
-    """The question before, by its place: taking its answer out goes back to it."""
+    """The path of the previous question. Remove its answer to go back."""
     choices: list[Choice] = default([])
-    """What there is to choose from."""
+    """The available choices."""
     explanation: str
-    """What the answer decides."""
+    """An explanation of the answer's effect."""
     kind: AnswerKind
-    """What an answer looks like."""
+    """The type of answer that a wizard question expects."""
     path: str
-    """The place in the document that the answer fills, and its name among the answers."""
+    """The JSON pointer of the document field, which is also the key of the answer."""
     problems: list[Problem] = default([])
-    """What is wrong with the answer that was given."""
+    """The validation errors of the answer that was given."""
     proposal: Any | None = None
-    """What to take if nothing else is said; `null`: nothing."""
+    """The default answer, or `null` if there is none."""
     text: str
-    """The question, in a few words."""
+    """The short prompt."""
 
 
 class GatewayStepAsk(Data, of='GatewayStep'):
-    """This has to be answered."""
+    """The question to ask next."""
 
     ask: GatewayQuestion
 
 
 class GatewayStepDone(Data, of='GatewayStep'):
-    """All is said."""
+    """The finished document."""
 
     done: GatewayDocument
 
@@ -1432,12 +1446,14 @@ class Guard(Data):
 
 
 class Holder(Data):
-    """Who holds a machine, as MAAS tells it. Two clusters may use one MAAS user, and not everybody annotates: each part may be missing, and only
-    two that contradict each other say that a machine has changed hands.
+    """The owner of a machine according to MAAS.
+
+    Each part can be missing, because clusters can share a MAAS user and not every client writes annotations. Only
+    contradicting values show that a machine has a new owner.
     """
 
     annotations: dict[str, str] = default({})
-    """Those workload annotations that name the cluster."""
+    """The workload annotations that identify the cluster."""
     owner: str | None = None
     """The MAAS user."""
 
@@ -1464,22 +1480,22 @@ class ImageRegistry(Data):
 
 
 class InstalledGateway(Data):
-    """A gateway that was installed."""
+    """The result of installing or updating a gateway."""
 
     account_uid: str
-    """The cloud account that came with it."""
+    """The UID of the gateway's cloud account."""
     changes: list[ClusterChange] = default([])
-    """What was changed of a gateway that had been installed before."""
+    """The changes made to a gateway that was already installed."""
     cluster_uid: str
-    """The cluster that it runs on."""
+    """The UID of the cluster that runs the gateway."""
     created: Created
-    """What exists now because of this."""
+    """The resources that the operation created."""
     duration_s: int
-    """How long it took, seconds on the driver's clock."""
+    """The duration of the operation in seconds, on the driver's clock."""
     name: str
-    """Its name."""
+    """The gateway name."""
     uid: str
-    """Its uid in Palette."""
+    """The cluster's UID in Palette."""
 
 
 class KubernetesWorkers(Data):
@@ -1488,18 +1504,18 @@ class KubernetesWorkers(Data):
     context: str | None = None
     """Name of the kubeconfig context to use. Default: the current context."""
     kubeconfig: str
-    """Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token or a client
-    certificate.
+    """Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token, a client
+    certificate or an `exec` credential plugin.
     """
 
 
 class Leftover(Data):
-    """Something that should be gone and is not."""
+    """A resource that still exists after a deletion."""
 
     detail: str
-    """Why it counts as left over."""
+    """The reason why it counts as a leftover."""
     resource: Resource
-    """What."""
+    """The remaining resource."""
 
 
 class Limits(TypedDict):
@@ -1514,43 +1530,45 @@ class Limits(TypedDict):
 
 
 class Look(Data):
-    """A cluster as Palette and MAAS show it at one moment."""
+    """A snapshot of the status of a cluster or machine pools."""
 
     abort_started_ms: int | None = None
-    """When its abort began, as Palette says."""
+    """When the abort started, in milliseconds since the epoch."""
     at_ms: int
-    """When, on the driver's clock."""
+    """The time of the snapshot, in milliseconds since the epoch on the driver's clock."""
     conditions: list[ConditionSeen]
-    """Provisioning conditions."""
+    """The provisioning conditions."""
     deletion_started_ms: int | None = None
-    """When its deletion began, as Palette says."""
+    """When the deletion started, in milliseconds since the epoch."""
     health: str | None = None
-    """Palette's word for the health."""
+    """The health as Palette names it."""
     machines: list[MachineSeen]
-    """The machines in MAAS that are, or during this operation were, its nodes."""
+    """The MAAS machines that back the nodes, or did so earlier in this operation."""
     nodes: list[NodeSeen]
-    """Its nodes as Palette lists them."""
+    """The nodes."""
     repave_pending: bool
-    """Whether replacing nodes waits for approval."""
+    """Whether replacing nodes is waiting for approval."""
     state: str | None = None
-    """Palette's word for the state; absent while Palette does not say, `Deleted` also for a cluster that is not there any more."""
+    """The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists."""
 
 
 class Lost(Data):
-    """Something in use that may be lost: given back, installed anew or deleted."""
+    """A resource in use that an operation may release, redeploy or delete."""
 
     installation: int | None = None
-    """Of a machine of pools: which installation runs on it, as MAAS counts them."""
+    """The MAAS ID of the current installation on a machine in a machine pool."""
     kind: ResourceKind
-    """What kind of thing."""
+    """The kind of resource."""
     name: str
-    """The name a user knows it by."""
+    """The name of the resource."""
     pool: str | None = None
-    """Of a machine: its pool."""
+    """The pool of a machine."""
     taken_ms: int | None = None
-    """Of a machine of pools: when it was taken. MAAS keeps the id of a machine that changes hands."""
+    """When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
+    because the system ID stays the same.
+    """
     uid: str
-    """Its id: of a machine of pools that of MAAS, else that of Palette or Kubernetes."""
+    """The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes."""
 
 
 class MaasAccess(Data):
@@ -1749,22 +1767,22 @@ class MachineRequirements(Data):
 
 
 class MachineSeen(Data):
-    """A machine as MAAS lists it."""
+    """The observed state of a MAAS machine."""
 
     back: bool
-    """Whether MAAS has it back: it can be taken again, or somebody else has taken it since."""
+    """Whether the machine is released: it is free, or another user has allocated it since."""
     hostname: str
-    """Host name."""
+    """The hostname."""
     label: str
     """The status as MAAS labels it."""
     pool: str
-    """Pool of the cluster that it serves or served."""
+    """The pool that the machine belongs or belonged to."""
     since_ms: int
-    """Since when this status is seen."""
+    """When this status was first observed, in milliseconds since the epoch."""
     status: MachineStatus
-    """The status."""
+    """The MAAS status."""
     system_id: str
-    """MAAS's id."""
+    """The MAAS system ID."""
 
 
 class MachineSetMachine(TypedDict):
@@ -1786,14 +1804,14 @@ class MachineSetZone(TypedDict):
 
 
 class Manifests(Data):
-    """A cluster as manifests for Cluster API."""
+    """The Cluster API manifests of a cluster."""
 
     objects: list[Any]
-    """The same objects as values."""
+    """The objects in `yaml`, as values."""
     warnings: list[Problem] = default([])
-    """What of the document they cannot say: where it stands there, what is missing then, and the way round."""
+    """Fields of the document that the manifests cannot express, each with its position, the effect and a workaround."""
     yaml: str
-    """The text for `kubectl apply -f`, Argo or Flux."""
+    """The YAML text for `kubectl apply -f`, Argo or Flux."""
 
 
 class MassFailure(Data):
@@ -1970,26 +1988,26 @@ class NodeMemory(Data):
 
 
 class NodeSeen(Data):
-    """A node as Palette lists it, or a machine of a pool as MAAS does."""
+    """The observed state of a cluster node, or of a machine in a machine pool."""
 
     addresses: list[str]
-    """Its IP addresses."""
+    """The IP addresses of the node."""
     cordoned: bool
-    """Whether it is cordoned for maintenance."""
+    """Whether the node is cordoned for maintenance."""
     created_ms: int | None = None
-    """When it was created."""
+    """When the node was created, in milliseconds since the epoch."""
     name: str
-    """Host name: the node's name."""
+    """The name of the node, which is the machine's hostname."""
     pool: str
-    """Pool."""
+    """The pool of the node."""
     ready: bool
-    """Whether it is ready."""
+    """Whether the node is ready."""
     state: str
-    """Palette's word for its state; for a machine of a pool that of MAAS, or `Running` when it is ready."""
+    """The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready."""
     uid: str
-    """Palette's id of the machine; for a machine of a pool that of MAAS."""
+    """The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool."""
     zone: str | None = None
-    """Zone."""
+    """The MAAS zone."""
 
 
 class Observed(TypedDict):
@@ -2121,16 +2139,16 @@ class PendingAction(TypedDict):
 
 
 class Place(Data):
-    """Where something is."""
+    """The endpoints that a saved plan is valid for."""
 
     maas: str
-    """The address of MAAS."""
+    """The MAAS URL."""
     management_cluster: str | None = None
-    """The uid of the management cluster of Cluster API: that of its namespace `kube-system`."""
+    """The UID of the `kube-system` namespace of the Cluster API management cluster."""
     palette: str | None = None
-    """That of Palette."""
+    """The Palette URL."""
     project: str | None = None
-    """The project of Palette; empty outside all projects."""
+    """The Palette project. Empty for the tenant scope."""
 
 
 class Plan(Data):
@@ -2345,6 +2363,10 @@ class PoolSpec(TypedDict):
     """Kubernetes taints for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
     changes.
     """
+    unusable_machines: NotRequired[dict[str, str]]
+    """Machines that this pool cannot use even if they meet its constraints: the reason, keyed by system ID. The pool
+    does not allocate them, but other pools can. Listing a machine that is in use does not replace its node.
+    """
 
 
 class PoolStatus(Data):
@@ -2400,28 +2422,28 @@ class PoolsDocument(Data):
 
 
 class PoolsPreview(Data):
-    """What `apply` would do."""
+    """The plan for applying a machine pools document."""
 
     agreement: Agreement | None = None
-    """What may be taken and lost, to agree to; absent if it cannot be carried out."""
+    """The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible."""
     blockers: list[Problem]
-    """Why it cannot be carried out."""
+    """The problems that prevent the plan from being applied."""
     feasible: bool
-    """Whether it can be carried out: nothing is in `blockers`."""
+    """Whether the plan can be applied. If not, `blockers` has the reasons."""
     got_by: str | None = None
-    """Who got the machines that pools of this name have already, from which host, and when. Absent if there are none."""
+    """Describes who allocated the existing machines, from which host and when. Absent if there are none."""
     in_use: int
-    """How many machines are in use now."""
+    """The number of machines that are in use now."""
     name: str
-    """Whose the machines are."""
+    """The name of the document."""
     plan: Plan
-    """The same step by step, with its risks."""
+    """The engine's detailed plan, with its risks."""
     releases: list[str]
-    """The host names of the machines that are replaced or given back."""
+    """The hostnames of the machines that will be replaced or released."""
     steps: list[list[Any]]
-    """What happens when, in words: seconds after the beginning, and the steps."""
+    """The steps as text, each with its estimated start in seconds after the beginning."""
     warnings: list[Problem]
-    """Machines that stay as they are: they are locked or in maintenance, or nobody knows their pool."""
+    """Warnings, for example about machines that are skipped because they are locked or in maintenance."""
 
 
 class Position(Data):
@@ -2434,14 +2456,14 @@ class Position(Data):
 
 
 class Preflight(Data):
-    """What `check` or `preflight` found."""
+    """The results of `check` or `preflight`."""
 
     addresses: NetworkOwner | None = None
-    """Addresses that the cluster needs: while nothing is replaced, and at most."""
+    """The number of IP addresses that the cluster needs, normally and at peak."""
     checks: list[Check]
-    """The checks, in the order in which to read them."""
+    """The checks in display order."""
     ok: bool
-    """Whether nothing stands in the way."""
+    """Whether no check found an error."""
 
 
 class PreviewOptions(TypedDict):
@@ -2458,22 +2480,22 @@ class PreviewOptions(TypedDict):
 
 
 class Problem(Data):
-    """A finding with a stable code and, where it concerns the document, its place there."""
+    """An error or warning with a stable code and, if it concerns the document, a position."""
 
     args: dict[str, Any] = default({})
-    """The values in the message."""
+    """The values that the message mentions, by name."""
     code: str
-    """The stable code: `E_…` and `W_…` of the rules, or a client's, such as `UNAUTHORIZED`."""
+    """The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`."""
     hint: str = ''
-    """What to do."""
+    """The suggested fix."""
     message: str
-    """What is the matter."""
+    """The description of the problem."""
     path: str = ''
-    """JSON pointer into the document; empty if it does not concern the document."""
+    """A JSON pointer into the document. Empty if the problem does not concern the document."""
     position: Position | None = None
-    """Line and column in the document, if it was text."""
+    """The line and column, if the document was parsed from text."""
     severity: Severity
-    """Error or warning."""
+    """Whether this is an error or a warning."""
 
 
 class Progress(Data):
@@ -2552,14 +2574,14 @@ class Refusal(Data):
 
 
 class ReleasedPools(Data):
-    """Pools whose machines were given back; without machines, what an earlier run had left of them is gone."""
+    """The result of deleting machine pools."""
 
     duration_s: int
-    """How long it took, seconds on the driver's clock."""
+    """The duration of the operation, in seconds."""
     machines: list[str]
-    """The host names."""
+    """The hostnames of the released machines. Empty if only the tags of an interrupted deletion were left."""
     name: str
-    """Whose they were."""
+    """The name of the document."""
 
 
 class Repair(Data):
@@ -2598,29 +2620,29 @@ class Repair(Data):
 
 
 class RepairPreview(Data):
-    """What `repair` would do."""
+    """The planned steps of `repair`."""
 
     machines: list[SilentServer]
-    """Those that do not answer."""
+    """The unhealthy machines, and the machines that were requested by hostname."""
     name: str
-    """Whose the servers are."""
+    """The name of the cluster or machine pools document."""
     warnings: list[Problem]
-    """Why none of them is touched."""
+    """Warnings, such as skipped machines or a pool with too many unhealthy machines to repair."""
 
 
 class RepairedServers(Data):
-    """Servers that answer."""
+    """The result of a repair."""
 
     duration_s: int
-    """How long it took, seconds on the driver's clock."""
+    """The duration of the repair in seconds, measured by the driver's clock."""
     machines: list[str]
-    """The host names of those that were brought back."""
+    """Hostnames of the machines that recovered."""
     name: str
-    """Whose they are."""
+    """The name of the cluster or machine pools document."""
     replaced: list[str]
-    """Those of servers that could not be, and whose place others have taken."""
+    """Hostnames of the machines that did not recover and were replaced."""
     silent: list[str]
-    """Those of servers that did not answer, and with which nothing may be done."""
+    """Hostnames of the unhealthy machines for which the policy allowed no step."""
 
 
 class RequestAbort(TypedDict):
@@ -2774,18 +2796,18 @@ class RequestUpgradePcg(TypedDict):
 
 
 class Resource(Data):
-    """Something in Palette or MAAS."""
+    """A resource in Palette, MAAS or a management cluster."""
 
     holder: Holder | None = None
-    """Of a machine: who held it for the cluster, as far as MAAS told."""
+    """The owner of a machine, as far as MAAS reports it."""
     kind: ResourceKind
-    """What kind of thing."""
+    """The kind of resource."""
     name: str
-    """The name a user knows it by."""
+    """The name of the resource."""
     namespace: str | None = None
-    """Of a cluster and its objects in a management cluster of Cluster API: their namespace."""
+    """The namespace of a cluster or an object in a Cluster API management cluster."""
     uid: str | None = None
-    """Its id on its server; absent: it was asked for and nobody knows whether it exists."""
+    """The ID on its server. Absent if the resource was requested and the outcome is unknown."""
 
 
 class RolloutFrozen(Data, of='Rollout'):
@@ -2852,50 +2874,50 @@ class SecretSourceFile(Data, of='SecretSource'):
 
 
 class ServicePreview(Data):
-    """What `service` would do."""
+    """The plan of `service`."""
 
     agreement: Agreement | None = None
-    """Which servers may be switched off, to agree to; absent if it cannot be carried out."""
+    """The plan to approve, which lists the machines that may be powered off. Absent if there are blockers."""
     blockers: list[Problem]
-    """Why nothing can begin."""
+    """Problems that prevent the operation from starting."""
     done: list[str]
-    """Those that an earlier call of this kind has finished."""
+    """Hostnames of the machines that an earlier identical call has finished."""
     machines: list[str]
-    """The host names of those that are serviced, in their order."""
+    """Hostnames of the machines to service, in order."""
     most_s: int
-    """How long it takes at most, if each script takes the time that it has; seconds."""
+    """Maximum duration in seconds, assuming that every script runs until its timeout."""
     name: str
-    """Whose the servers are."""
+    """The name of the cluster or machine pools document."""
     warnings: list[Problem]
-    """Servers that are left alone, because they are locked or in maintenance."""
+    """Warnings, such as machines that are skipped because they are locked or in maintenance."""
 
 
 class ServicedPools(Data):
-    """Servers that were serviced."""
+    """The result of a rolling restart or rolling hardware tests."""
 
     duration_s: int
-    """How long it took, seconds on the driver's clock."""
+    """The duration of the operation in seconds, measured by the driver's clock."""
     machines: list[str]
-    """The host names, also of those that an earlier call had finished."""
+    """Hostnames of the serviced machines, including machines that an earlier call finished."""
     name: str
-    """Whose they are."""
+    """The name of the cluster or machine pools document."""
 
 
 class SilentServer(Data):
-    """A server that does not answer, or that somebody has named."""
+    """A machine that is unhealthy, or whose repair was requested by hostname."""
 
     name: str
-    """Its host name."""
+    """The machine's hostname."""
     next: str | None = None
-    """What comes next: `restart`, `power_cycle`, `test`, `replace`; absent if nothing is allowed."""
+    """The next step: `restart`, `power_cycle`, `test` or `replace`. Absent if the policy allows no further step."""
     next_ms: int | None = None
-    """When, milliseconds since 1970."""
+    """The time at which the next step is due, in milliseconds since the Unix epoch."""
     pool: str
-    """Its pool."""
+    """The name of the machine's pool."""
     since_ms: int | None = None
-    """Since when, as far as that is noted; milliseconds since 1970."""
+    """The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch."""
     why: str
-    """What it lacks."""
+    """The reason why the machine needs repair."""
 
 
 class Status(Data):
@@ -3036,35 +3058,37 @@ class Unblock(Data):
 
 
 class UpdatePreview(Data):
-    """What an update would do."""
+    """The changes and the plan for a cluster update."""
 
     changes: list[ClusterChange]
-    """What differs between the cluster and the document."""
+    """The differences between the cluster and the document."""
     needs_approval: bool = False
-    """Whether Palette asks for an approval before it replaces nodes: see `approve_repave`."""
+    """Whether Palette will ask for approval before it replaces nodes. See
+    `approve_repave`.
+    """
     plan: Plan
-    """Step by step, by the rules that Palette follows."""
+    """The steps that Palette is expected to take."""
     warnings: list[Problem] = default([])
-    """What should be known before: risks, and fields of the document that change nothing on a running cluster or cannot be compared."""
+    """Risks, and document fields that have no effect on a running cluster or cannot be compared."""
 
 
 class UpdatedCluster(Data):
-    """An update that was carried out."""
+    """The result of updating a cluster."""
 
     changes: list[ClusterChange]
-    """What was changed; nothing if the cluster was as the document says."""
+    """The changes that were made. Empty if the cluster was up to date."""
     comparison: Comparison
-    """The plan beside what happened."""
+    """A comparison of the plan with the actual run."""
     look: Look
-    """The cluster as it was seen last."""
+    """The last observed status of the cluster."""
     name: str
-    """The cluster's name."""
+    """The cluster name."""
     plan: Plan
-    """What had been planned."""
+    """The plan from before the update."""
     uid: str
-    """Its uid in Palette."""
+    """The cluster's UID in Palette."""
     warnings: list[Problem] = default([])
-    """What was to be known before; see `warnings`."""
+    """The warnings from before the update. See `warnings`."""
 
 
 class WorkerPoolDocument(Data):
@@ -3149,6 +3173,10 @@ class World(TypedDict):
 
     desired: NotRequired[Desired]
     """Desired state of all clusters and gateways."""
+    display_names: NotRequired[dict[str, str]]
+    """Names to show in messages and subjects instead of IDs, such as hostnames. The key is a machine's system ID, or
+    `{cluster}/{node}` for a node. Actions, status and memory always use IDs. Default: show the IDs.
+    """
     memory: NotRequired[Memory | Mapping[str, Any]]
     """The `memory` from the engine's previous decision, which holds timers and failure counts. You can safely omit it."""
     now_ms: int
@@ -3166,23 +3194,23 @@ Execute the action only if no pending action has the same `id` and its `Guard` h
 safe to repeat as long as its guard holds.
 """
 AnswerKind = Literal['text', 'texts', 'yes_no', 'one', 'several', 'secret']
-"""What an answer looks like."""
+"""The type of answer that a wizard question expects."""
 Arch = Literal['amd64', 'arm64']
 """CPU architecture of a pool's machines."""
 Change = Literal['other_strategy', 'one_more_spare']
 """How an alternative plan differs from the requested one."""
 CheckName = Literal['document', 'maas_server', 'palette_server', 'maas_key', 'palette_key', 'project', 'gateway', 'cloud_account', 'cluster_profile', 'name', 'dns', 'clocks', 'backups', 'domain', 'image', 'placement', 'machines', 'network', 'plan']
-"""What is looked at."""
+"""The subject of a preflight check."""
 CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
-"""How a check ended."""
+"""The outcome of a preflight check."""
 ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings"]
-"""One difference."""
+"""One difference between a cluster and its document."""
 Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind']
 """Types of status conditions for clusters and gateways."""
 Created = list[Resource]
-"""The ledger of an operation: everything that exists, or may exist, because of it. In the order in which it should be removed."""
+"""The resources that an operation created or may have created, in the order in which to remove them."""
 DeployMode = Literal['init', 'join_control_plane', 'join_worker']
 """How a newly deployed node enters its cluster."""
 DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded']
@@ -3196,15 +3224,16 @@ Erase = Literal['none', 'quick', 'secure']
 Etcd = Literal['stacked', 'external', 'opaque']
 """Where a cluster's etcd runs, and whether its members are observable."""
 Event = Union["EventStep", "EventCreated", "EventReused", "EventRemoved", "EventState", "EventProgress", "EventCondition", "EventPaletteEvent", "EventNode", "EventMachine", "EventRepavePending", "EventWarning", "EventApplyManifest", "EventLookFailed", "EventDifference"]
-"""Something that happened, and when.
+"""A timestamped event of an operation.
 
-As JSON one flat object: `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
+The JSON form is one flat object:
+`{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
 skip kinds that they do not know.
 """
 Figure = Literal['peak_machines', 'min_available', 'new_nodes', 'duration']
-"""Which figure differs."""
+"""A figure of an operation that can differ from the plan."""
 GatewayStep = Union["GatewayStepAsk", "GatewayStepDone"]
-"""What comes next."""
+"""The next step of the gateway wizard."""
 IncludeClusterResources = Literal['always', 'auto', 'never']
 """Whether a backup includes cluster-scoped (non-namespaced) resources."""
 MachineSet = Union["MachineSetMachine", "MachineSetZone", "MachineSetTag"]
@@ -3234,7 +3263,7 @@ PoolRole = Literal['control_plane', 'worker']
 Power = Literal['on', 'off', 'error', 'unknown']
 """A machine's power state."""
 Purpose = Literal['apply', 'delete', 'service']
-"""What an agreement is for."""
+"""The operation that a saved plan is for."""
 RecordField = Literal['joined_ms', 'provisioned_ms', 'update_started_ms', 'requested_ms']
 """Identifies which timestamp a `Record` action stores."""
 Repave = Literal['approved', 'pending', 'reverted']
@@ -3246,7 +3275,7 @@ Pass it to `preview`) to simulate it, or to `admit` to validate it and get the
 new desired state.
 """
 ResourceKind = Literal['cluster', 'machine', 'cloud_account', 'gateway', 'dns_name', 'object']
-"""What kind of thing a `Resource` is."""
+"""The kind of a `Resource`."""
 Role = Literal['tenant_admin', 'project_admin', 'other']
 """Palette role of the user who makes a request. Only admins can force-delete a cluster."""
 Rollout = Union["Literal['idle', 'awaiting_approval', 'progressing', 'complete', 'complete_except_locked', 'paused']", "RolloutWaiting", "RolloutFrozen"]
@@ -3266,7 +3295,7 @@ Tri = Literal[True, False, 'unknown']
 UnblockKind = Literal['time', 'machine', 'node', 'etcd', 'control_plane', 'gateway', 'approval', 'operator']
 """What the engine is waiting for."""
 Unfinished = Literal['creation', 'change']
-"""What of a cluster was begun and is not done yet."""
+"""An operation on a cluster that is still in progress."""
 Verdict = Literal['did', 'waiting', 'blocked', 'refused']
 """Outcome of a rule for a cluster, pool or node."""
 Version = str

@@ -203,7 +203,11 @@ class InterfaceDescription(TypedDict):
     min_link_speed: NotRequired[int]
     """Minimum link speed of the interface, in Mbit/s."""
     vlan: NotRequired[int | maas.Vlan]
-    """The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet."""
+    """The interface's VLAN. Default: the VLAN of its first subnet.
+
+    A number is first looked up as a MAAS VLAN ID (the VLAN's `id`). If no VLAN has that ID, the number is a VID
+    (802.1Q tag): of a VLAN in the interface's fabric, or else of the only VLAN in the region with that VID.
+    """
     mtu: NotRequired[int]
     """The interface's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
@@ -294,7 +298,11 @@ class VlanDescription(TypedDict):
     parent: str
     """The name of the parent interface."""
     vlan: int | maas.Vlan
-    """The VLAN, as a VID or a MAAS VLAN ID."""
+    """The VLAN to tag traffic for.
+
+    A number is first looked up as a MAAS VLAN ID (the VLAN's `id`). If no VLAN has that ID, the number is a VID
+    (802.1Q tag): of a VLAN in the interface's fabric, or else of the only VLAN in the region with that VID.
+    """
     mtu: NotRequired[int]
     """The VLAN interface's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]

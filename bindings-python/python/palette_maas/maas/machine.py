@@ -4229,8 +4229,9 @@ class Machines(Calls):
     ) -> builtins.list[maas.Applied]:
         """Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
 
-        An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not
-        for a description that changes disks or interfaces or removes anything.
+        Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
+        required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or
+        `only`.
 
         Args:
             hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
@@ -5779,8 +5780,9 @@ class AsyncMachines(Calls):
     ) -> builtins.list[maas.Applied]:
         """Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
 
-        An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not
-        for a description that changes disks or interfaces or removes anything.
+        Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
+        required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or
+        `only`.
 
         Args:
             hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.

@@ -33,13 +33,13 @@ A newer server may return other values.
 
 
 NotificationType = Literal["NotificationPackUpdate", "NotificationPackRegistryUpdate", "NotificationNone"]
-"""The subject of a notification. Mirrors `v1Notification.type`.
+"""The kind of update that a Palette notification announces. Mirrors `v1Notification.type`.
 
 A newer server may return other values.
 
 * `NotificationPackUpdate`: Newer pack versions are available.
 * `NotificationPackRegistryUpdate`: A registry has newer packs.
-* `NotificationNone`: The notification has no specific subject.
+* `NotificationNone`: The notification does not announce a pack or registry update.
 """
 
 
