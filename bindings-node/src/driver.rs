@@ -245,7 +245,7 @@ impl NativeOperation {
                         match told {
                             OperationItem::Event(event) => asked.tell.tell("event", &event),
                             OperationItem::Question(question) => {
-                                asked.tell.tell("question", &question)
+                                asked.tell.tell("question", &question);
                             }
                         }
                     }

@@ -285,7 +285,7 @@ impl<'a> Remediator<'a> {
                     }
                     Some(reason) => {
                         self.reject_label_request(machine, "NotReplaced", &reason)
-                            .await?
+                            .await?;
                     }
                 }
                 continue;
