@@ -76,7 +76,9 @@ impl ClusterMembership {
             match pools {
                 Ok(pools) => clusters.add_node_pools(&name, pools),
                 Err(error) => {
-                    log_missing_data_warning(&format!("the nodes of {name} are not known: {error}"))
+                    log_missing_data_warning(&format!(
+                        "the nodes of {name} are not known: {error}"
+                    ));
                 }
             }
             names.push(name);
