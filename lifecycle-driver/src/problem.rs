@@ -59,12 +59,13 @@ impl Problem {
             args: Args::new(),
             typed_texts: Vec::new(),
         };
-        problem.message = problem.store_suggestions(message![prefix.unwrap_or_default(), message]);
+        problem.message =
+            problem.extract_suggestions(message![prefix.unwrap_or_default(), message]);
         problem.hint(error.hint_message().cloned().unwrap_or_default())
     }
 
     /// Stores the suggestions of a message or hint, and returns its default text.
-    fn store_suggestions(&mut self, message: Message) -> String {
+    fn extract_suggestions(&mut self, message: Message) -> String {
         let text = message.as_str().to_owned();
         if message.suggestions().next().is_some() {
             self.typed_texts.push(message);
@@ -87,7 +88,7 @@ impl Problem {
     }
 
     /// Sets the JSON pointer.
-    pub(crate) fn at(mut self, path: impl Into<String>) -> Self {
+    pub(crate) fn with_path(mut self, path: impl Into<String>) -> Self {
         self.path = path.into();
         self
     }
@@ -98,7 +99,7 @@ impl Problem {
     }
 
     pub(crate) fn hint(mut self, hint: impl Into<Message>) -> Self {
-        self.hint = self.store_suggestions(hint.into());
+        self.hint = self.extract_suggestions(hint.into());
         self
     }
 

@@ -1,10 +1,10 @@
 //! [`AnyDriver`]: one interface over the three drivers. Only this module selects the driver for a kind of document.
 
 mod document;
-mod output;
+mod preview_and_outcome;
 
 pub use self::document::{AnyDocument, Described, DocumentKind};
-pub use self::output::{AnyOutcome, AnyPreview};
+pub use self::preview_and_outcome::{AnyOutcome, AnyPreview};
 
 use std::path::Path;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use maas_client::Client;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, Suggestion, message};
 
-use crate::cluster_api::{ClusterApiDriver, check_maas_only};
+use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
 use crate::manifests::with_addons;
 use crate::plan::render;
 use crate::plan::safety_limits::OperationLimits;
@@ -337,7 +337,7 @@ pub async fn check_without_management(
     why: &Error,
 ) -> Result<Preflight, Error> {
     let cluster = inline_addon_files(document)?;
-    Ok(check_maas_only(maas, (&cluster).into(), why).await)
+    Ok(run_only_maas_checks(maas, (&cluster).into(), why).await)
 }
 
 fn inline_addon_files(document: &AnyDocument) -> Result<ClusterFile, Error> {

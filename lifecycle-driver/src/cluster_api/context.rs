@@ -44,7 +44,7 @@ impl Context {
     }
 
     /// Identifies the management cluster by the UID of `kube-system`, or by its address if that is unreadable.
-    pub(super) async fn identify_cluster(&self) -> Result<Place, Error> {
+    pub(super) async fn management_cluster_id(&self) -> Result<Place, Error> {
         let path = "/api/v1/namespaces/kube-system";
         let found = self.api.get::<Object>("kubernetes.get", path).await;
         let found = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
@@ -75,7 +75,11 @@ impl Context {
         Ok((Some(object), now_ms))
     }
 
-    pub(super) async fn get(&self, kind: &Kind, name: &str) -> Result<Option<Object>, Error> {
+    pub(super) async fn get_object(
+        &self,
+        kind: &Kind,
+        name: &str,
+    ) -> Result<Option<Object>, Error> {
         Ok(self.get_with_server_time(kind, name).await?.0)
     }
 

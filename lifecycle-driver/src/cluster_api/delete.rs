@@ -6,10 +6,10 @@ use lifecycle_core::Code;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::context::{Context, FIELD_MANAGER};
-use super::maintenance::{check_not_in_maintenance, clear_remediation_holds};
+use super::machine_maintenance::{check_not_in_maintenance, clear_remediation_holds};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
-use super::observe::{ClusterState, Snapshot, join_lines, observe_existing, read_status};
-use super::watch::{ClusterWatcher, machine_resource};
+use super::observe::{ClusterState, Snapshot, join_lines, observe_existing_cluster, read_status};
+use super::watch::{ClusterWatcher, machine_to_resource};
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
 };
@@ -39,7 +39,7 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 }
 
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
-    let (observed, cluster) = &observe_existing(ctx, name).await?;
+    let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     let before = read_status(ctx, observed, &Look::default()).await?;
     let held = before.unreleased_machines();
     let held = held.map(|machine| &*machine.system_id).collect();
@@ -51,7 +51,7 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
     ];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let needed = saved_plan_for_delete(observed, name, cluster, ctx.identify_cluster().await?);
+    let needed = saved_plan_for_delete(observed, name, cluster, ctx.management_cluster_id().await?);
     Ok(DeletionPreview::new(needed, blockers))
 }
 
@@ -61,7 +61,7 @@ async fn delete_cluster(
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
     report.report_step(format!("looking at {name}"));
-    let (observed, cluster) = &observe_existing(ctx, name).await?;
+    let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     if !cluster.is_deleting() {
         check_deletable(ctx, name, cluster, observed).await?;
     }
@@ -73,14 +73,14 @@ async fn delete_cluster(
         check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
         check_no_guest_vms(&ctx.maas, &held, &consequence).await?;
     }
-    let needed = saved_plan_for_delete(observed, name, cluster, ctx.identify_cluster().await?);
+    let needed = saved_plan_for_delete(observed, name, cluster, ctx.management_cluster_id().await?);
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
     let permit = ctx.limits.authorize_request(&needed, None)?;
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
     report.update_created(|created| created.put(resource.clone()));
-    AllocationTracker::default().track_allocations(&before, machine_resource, report);
-    report.announce(format!("deleting {name}")).await;
+    AllocationTracker::default().track_allocations(&before, machine_to_resource, report);
+    report.report_now(format!("deleting {name}")).await;
     clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
         "Cluster API goes on deleting {name}: {} again waits for it",
@@ -101,7 +101,7 @@ async fn delete_cluster(
         name: name.to_owned(),
         uid: Some(cluster.uid().to_owned()),
         duration_s: report.duration_s(),
-        leftovers: find_unreleased_machines(&look, machine_resource),
+        leftovers: find_unreleased_machines(&look, machine_to_resource),
         machines: look.machines.clone(),
         dns_names: find_leftover_dns_names(ctx, name, host, report).await,
         objects: find_leftover_objects(ctx, name).await?,
@@ -234,6 +234,6 @@ fn saved_plan_for_delete(
     place: Place,
 ) -> Agreement {
     let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-    needed.add_removed_nodes(&observed.nodes_in_use());
+    needed.add_removed_nodes(&observed.nodes_with_machines());
     needed.sort_and_compute_id()
 }

@@ -14,20 +14,20 @@ use super::context::Context;
 use super::object::{
     CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, template_refs,
 };
-use super::observe::{observe_existing, read_status};
+use super::observe::{observe_existing_cluster, read_status};
 use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
 use crate::{Look, Problem};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
-    let (observed, cluster) = observe_existing(ctx, name).await?;
+    let (observed, cluster) = observe_existing_cluster(ctx, name).await?;
     let infrastructure = (
         cluster.str_at("/spec/infrastructureRef/name"),
         &MAAS_CLUSTER,
     );
     let named = observed.pool_objects().flat_map(template_refs);
     let named = named.chain([infrastructure]);
-    let templates = try_join_all(named.map(|(name, kind)| ctx.get(kind, name)));
+    let templates = try_join_all(named.map(|(name, kind)| ctx.get_object(kind, name)));
     let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
     let (templates, others) = tokio::try_join!(templates, ctx.list_by_kinds(&others, name))?;
     let mut objects: Vec<Value> = Vec::new();
@@ -47,7 +47,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
 }
 
 pub(super) async fn current_status(ctx: &Context, name: &str) -> Result<Look, Error> {
-    let (observed, _) = observe_existing(ctx, name).await?;
+    let (observed, _) = observe_existing_cluster(ctx, name).await?;
     for stall in find_rollout_stalls(&observed) {
         warn(&stall.to_warning(observed.at_ms).to_string());
     }
@@ -55,9 +55,11 @@ pub(super) async fn current_status(ctx: &Context, name: &str) -> Result<Look, Er
 }
 
 pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubeconfig, Error> {
-    let secret = ctx.get(&SECRET, &format!("{name}-kubeconfig")).await?;
+    let secret = ctx
+        .get_object(&SECRET, &format!("{name}-kubeconfig"))
+        .await?;
     let Some(secret) = secret else {
-        observe_existing(ctx, name).await?;
+        observe_existing_cluster(ctx, name).await?;
         let message = format!("{name} has no kubeconfig yet");
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint("Cluster API writes it as soon as the address of the API server is known"));

@@ -53,7 +53,7 @@ const NODE_LABELS: &str = "labels";
 /// Stands for all fields that a node reads only at bootstrap.
 const KUBEADM_SETTINGS: &str = "settings of kubeadm";
 
-fn pool_field_for_pointer(pointer: &str) -> Option<&'static str> {
+fn pool_field_for_json_pointer(pointer: &str) -> Option<&'static str> {
     let within = pointer.strip_prefix("/template/");
     let within = within.or(pointer.strip_prefix('/'));
     let others = POOL_FIELDS.iter();
@@ -148,7 +148,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
         }));
     }
     for pointer in pointers {
-        match pool_field_for_pointer(&pointer) {
+        match pool_field_for_json_pointer(&pointer) {
             Some(field) => {
                 fields.insert(field.to_owned());
                 replaces |= change_replaces_machines(field);

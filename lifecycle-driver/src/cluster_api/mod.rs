@@ -7,7 +7,7 @@ mod context;
 mod delete;
 mod describe;
 mod diff;
-mod maintenance;
+mod machine_maintenance;
 mod object;
 mod observe;
 mod plan;
@@ -19,7 +19,7 @@ mod stall_detection;
 mod watch;
 mod worker_machines;
 
-pub(crate) use self::preview::check_maas_only;
+pub(crate) use self::preview::run_only_maas_checks;
 
 pub use self::preflight::check;
 

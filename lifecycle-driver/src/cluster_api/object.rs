@@ -60,16 +60,16 @@ impl Object {
         self.kind() == "Secret" && self.str_at("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
 
-    pub(super) fn key(&self) -> (String, String) {
+    pub(super) fn kind_and_name(&self) -> (String, String) {
         (self.kind().to_owned(), self.name().to_owned())
     }
 
-    fn metadata_entry(&self, list: &str, name: &str) -> Option<&str> {
+    fn label_or_annotation(&self, list: &str, name: &str) -> Option<&str> {
         self.0.get("metadata")?.get(list)?.get(name)?.as_str()
     }
 
     pub(super) fn label(&self, name: &str) -> Option<&str> {
-        self.metadata_entry("labels", name)
+        self.label_or_annotation("labels", name)
     }
 
     pub(super) fn labels(&self) -> Labels {
@@ -79,7 +79,7 @@ impl Object {
     }
 
     pub(super) fn annotation(&self, name: &str) -> Option<&str> {
-        self.metadata_entry("annotations", name)
+        self.label_or_annotation("annotations", name)
     }
 
     pub(super) fn created_ms(&self) -> Option<Millis> {
@@ -95,7 +95,7 @@ impl Object {
         self.deleted_at_ms().is_some()
     }
 
-    pub(super) fn is_status_current(&self) -> bool {
+    pub(super) fn is_generation_observed(&self) -> bool {
         let observed = self.number_at("/status/observedGeneration");
         observed.is_some() && observed >= self.number_at("/metadata/generation")
     }

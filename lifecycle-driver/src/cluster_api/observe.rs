@@ -13,7 +13,7 @@ use super::object::{
     Object, WORKER_TEMPLATE_REF, is_control_plane,
 };
 use crate::inventory::{
-    is_being_released, is_free, is_in_use, list_machines_by_filter, to_engine_status,
+    convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
 use crate::status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
@@ -69,7 +69,7 @@ fn reports_rollout_complete(owner: &Object) -> bool {
     let is_changing = is_rolling_out
         || owner.is_condition_true("ScalingUp")
         || owner.is_condition_true("ScalingDown");
-    owner.is_status_current()
+    owner.is_generation_observed()
         && !is_changing
         && !owner.is_deleting()
         && count("replicas") == wanted
@@ -90,7 +90,7 @@ pub(super) fn pool_name(object: &Object) -> &str {
         .unwrap_or(object.name())
 }
 
-fn machine_owner_names(machine: &Object) -> impl Iterator<Item = &str> {
+fn owning_pool_names(machine: &Object) -> impl Iterator<Item = &str> {
     let labels = [DEPLOYMENT_LABEL, "cluster.x-k8s.io/control-plane-name"];
     labels.into_iter().filter_map(|label| machine.label(label))
 }
@@ -131,7 +131,7 @@ impl Snapshot {
     /// Replica counts lag behind a change, so this also compares each machine with its pool.
     fn is_pool_rolled_out(&self, owner: &Object) -> bool {
         let owned_by =
-            |machine: &&Object| machine_owner_names(machine).any(|name| name == owner.name());
+            |machine: &&Object| owning_pool_names(machine).any(|name| name == owner.name());
         let (version, template) = match is_control_plane(owner) {
             true => ("/spec/version", CONTROL_PLANE_TEMPLATE_REF),
             false => ("/spec/template/spec/version", WORKER_TEMPLATE_REF),
@@ -150,7 +150,7 @@ impl Snapshot {
     pub(super) fn is_rollout_complete(&self) -> bool {
         let cluster = self.cluster.as_ref();
         cluster.is_some_and(|cluster| {
-            cluster.is_status_current() && cluster.is_condition_true("Available")
+            cluster.is_generation_observed() && cluster.is_condition_true("Available")
         }) && self.is_control_plane_rolled_out()
             && self
                 .deployments
@@ -224,7 +224,7 @@ impl Snapshot {
     }
 
     pub(super) fn is_machine_in_pools(&self, uid: &str, owners: &BTreeSet<String>) -> bool {
-        let mut names = self.machine(uid).into_iter().flat_map(machine_owner_names);
+        let mut names = self.machine(uid).into_iter().flat_map(owning_pool_names);
         names.any(|name| owners.contains(name))
     }
 
@@ -362,7 +362,7 @@ impl Snapshot {
         observed
     }
 
-    pub(super) fn nodes_in_use(&self) -> Vec<NodeSeen> {
+    pub(super) fn nodes_with_machines(&self) -> Vec<NodeSeen> {
         let mut nodes = self.nodes();
         nodes.retain(|node| self.has_maas_machine(&node.uid));
         nodes
@@ -407,7 +407,7 @@ pub(super) async fn read_status(
     let ids: Vec<String> = pools.keys().cloned().collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;
     let machines = machines.into_iter().map(|machine| {
-        let status = to_engine_status(machine.status);
+        let status = convert_machine_status(machine.status);
         let is_taken = allocated.contains_key(&machine.system_id);
         // If the provider no longer has the machine and it is in use, another user has allocated it.
         let is_released =
@@ -422,7 +422,7 @@ pub(super) async fn read_status(
     })
 }
 
-pub(super) async fn observe_existing(
+pub(super) async fn observe_existing_cluster(
     ctx: &Context,
     name: &str,
 ) -> Result<(Snapshot, Object), Error> {

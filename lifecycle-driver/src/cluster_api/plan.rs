@@ -15,7 +15,7 @@ use super::diff::{
     ObjectDiff, Templates, deployments_dropping_on_delete_strategy, list_changes,
     pools_needing_rollout, use_document_field_names,
 };
-use super::maintenance::check_machines_to_release;
+use super::machine_maintenance::check_machines_to_release;
 use super::object::{
     CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
     MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool,
@@ -104,7 +104,7 @@ pub(super) async fn plan_changes(
         step_objects.push((step, objects));
     }
     let others = list_cluster_objects(ctx, &observed).await?;
-    let surplus = find_prunable(&objects, &others, &mut warnings);
+    let surplus = objects_to_prune(&objects, &others, &mut warnings);
     let (leaving, unknown) = select_scale_down_targets(&document, &objects, &observed);
     warnings.extend(unknown);
     let mut staged = StagedChanges {
@@ -150,7 +150,7 @@ pub(super) async fn plan_changes(
         let now: Vec<Object> = cluster.chain(earlier).chain(others).collect();
         use_document_field_names(&mut staged.changes, &now, &objects);
         let differing = pairs.iter().filter(|pair| pair.has_changes());
-        staged.differing = differing.map(|pair| pair.after.key()).collect();
+        staged.differing = differing.map(|pair| pair.after.kind_and_name()).collect();
         for target in &staged.leaving {
             target.add_to_changes(&mut staged.changes);
         }
@@ -186,7 +186,9 @@ async fn fetch_pools_and_templates(
         .filter(|(name, _)| !name.is_empty())
         .filter(|(name, _)| objects.iter().all(|it| it.name() != *name))
         .collect();
-    let named = named.into_iter().map(|(name, kind)| ctx.get(kind, name));
+    let named = named
+        .into_iter()
+        .map(|(name, kind)| ctx.get_object(kind, name));
     let named = try_join_all(named).await?;
     objects.extend(named.into_iter().flatten());
     objects.extend(observed.pool_objects().cloned());
@@ -227,7 +229,9 @@ async fn dry_run_objects<'o>(
     report: Option<&Reporter>,
 ) -> Result<Vec<ObjectDiff>, Error> {
     let outcomes = objects.map(|object| async move {
-        let before = ctx.get(Kind::for_object(object)?, object.name()).await?;
+        let before = ctx
+            .get_object(Kind::for_object(object)?, object.name())
+            .await?;
         let after = ctx.apply_with_retry(object, None, report).await;
         Ok::<_, Error>((object, before, after))
     });
@@ -266,7 +270,7 @@ async fn fetch_templates(
     let used = used.flat_map(template_refs);
     let wanted_names: BTreeSet<&str> = wanted.iter().map(Object::name).collect();
     let unknown = used.filter(|(name, _)| !wanted_names.contains(name));
-    let found = unknown.map(|(name, kind)| ctx.get(kind, name));
+    let found = unknown.map(|(name, kind)| ctx.get_object(kind, name));
     let found = try_join_all(found).await?;
     let all = found.into_iter().flatten().chain(wanted.iter().cloned());
     Ok(all.map(|it| (it.name().to_owned(), it)).collect())
@@ -287,9 +291,17 @@ async fn list_cluster_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<
 }
 
 /// Returns the driver's objects that the document no longer contains. Warns about pools that other tools manage.
-fn find_prunable(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem>) -> Vec<Object> {
+fn objects_to_prune(
+    wanted: &[Object],
+    others: &[Object],
+    warnings: &mut Vec<Problem>,
+) -> Vec<Object> {
     let found = others.iter().cloned();
-    let is_wanted = |object: &Object| wanted.iter().any(|it| it.key() == object.key());
+    let is_wanted = |object: &Object| {
+        wanted
+            .iter()
+            .any(|it| it.kind_and_name() == object.kind_and_name())
+    };
     let (ours, foreign): (Vec<Object>, Vec<Object>) = found
         .filter(|object| !is_wanted(object) && !object.is_deleting())
         .partition(|object| object.field_managers().contains(&FIELD_MANAGER));

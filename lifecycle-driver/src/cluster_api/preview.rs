@@ -17,7 +17,7 @@ use crate::plan::plan_update;
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::status::count;
-use crate::status::engine_input::{EngineInput, current_spec};
+use crate::status::planning_input::{EngineInput, current_spec};
 use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
 pub(super) fn preview_apply<'a>(
@@ -60,9 +60,10 @@ pub(super) fn preview_apply<'a>(
             _ => None,
         };
         preview.feasible = staged.blockers.is_empty();
-        preview.in_use = count(staged.observed.nodes_in_use().iter());
+        preview.in_use = count(staged.observed.nodes_with_machines().iter());
         if preview.feasible {
-            preview.agreement = Some(staged.to_saved_plan(document, ctx.identify_cluster().await?));
+            preview.agreement =
+                Some(staged.to_saved_plan(document, ctx.management_cluster_id().await?));
         }
         if !preview.is_new {
             preview.changes = staged.changes;
@@ -172,7 +173,7 @@ pub(super) fn check_document<'a>(
 }
 
 /// Runs only the MAAS checks, when no management cluster is configured. `reason` explains the skipped check.
-pub(crate) async fn check_maas_only(
+pub(crate) async fn run_only_maas_checks(
     maas: &maas_client::Client,
     source: DocumentRef<'_>,
     reason: &Error,

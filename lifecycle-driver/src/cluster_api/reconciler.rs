@@ -107,7 +107,7 @@ impl<'a> ApplyReconciler<'a> {
         report: &Reporter,
     ) -> Result<(), Error> {
         let (ctx, name) = (self.ctx, self.source.name());
-        report.announce(stage.description).await;
+        report.report_now(stage.description).await;
         let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
         if !exists {
@@ -123,7 +123,7 @@ impl<'a> ApplyReconciler<'a> {
             self.applied.insert(object.name().to_owned());
             applied.push(object);
         }
-        let cluster = ctx.get(&CLUSTER, name).await?;
+        let cluster = ctx.get_object(&CLUSTER, name).await?;
         let uid = cluster.as_ref().map_or("", Object::uid);
         if exists && uid != self.uid {
             // The cluster was deleted concurrently, so the objects that were just applied are orphans.
@@ -242,7 +242,7 @@ impl Reconciler for ApplyReconciler<'_> {
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
                 let message = format!("removing {}", names.join(", "));
-                report.announce(message).await;
+                report.report_now(message).await;
                 for object in &surplus {
                     self.ctx.delete(object, permit).await?;
                 }
@@ -288,10 +288,10 @@ async fn apply_document(
     if !blockers.is_empty() {
         return Err(problems_to_error(&blockers));
     }
-    let place = ctx.identify_cluster().await?;
+    let place = ctx.management_cluster_id().await?;
     let document = source.document();
     let needed = staged.to_saved_plan(document, place.clone());
-    let in_use = count(staged.observed.nodes_in_use().iter());
+    let in_use = count(staged.observed.nodes_with_machines().iter());
     ctx.limits.check(&needed, in_use, document.max_lost)?;
     let (replacement, _) = staged.replacement_to_approve(document);
     let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
@@ -351,7 +351,7 @@ async fn approve_node_replacement(
     if !is_approved && !options.approve_repave && !ctx.limits.plan_approves_replacement() {
         return Err(approval_missing_error(name, &nodes));
     }
-    report.announce(describe_replacement(name, &nodes)).await;
+    report.report_now(describe_replacement(name, &nodes)).await;
     if !is_approved {
         let annotation = replacement.to_string();
         let result = ctx.set_approval_annotation(name, Some(&annotation)).await;

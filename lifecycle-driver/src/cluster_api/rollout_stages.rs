@@ -36,7 +36,7 @@ pub(super) struct StagedChanges {
 impl StagedChanges {
     pub(super) fn is_stage_pending(&self, stage: &Stage) -> bool {
         let mut objects = stage.objects.iter();
-        objects.any(|object| self.differing.contains(&object.key()))
+        objects.any(|object| self.differing.contains(&object.kind_and_name()))
     }
 
     /// Returns whether the provider may allocate machines: for a new cluster, a change or an unfinished rollout.
@@ -98,7 +98,7 @@ impl StagedChanges {
     pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Place) -> Agreement {
         let mut needed = Agreement::for_apply(document, place);
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
-        let nodes = self.observed.nodes_in_use();
+        let nodes = self.observed.nodes_with_machines();
         let outdated = self.observed.outdated_nodes();
         let is_lost = |node: &NodeSeen| self.replaces_node(node) || outdated.contains(&node.name);
         let plan = document.plan();

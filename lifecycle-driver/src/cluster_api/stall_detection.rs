@@ -55,7 +55,7 @@ impl Stall {
         self
     }
 
-    fn report_after(mut self, after_ms: Millis) -> Self {
+    fn warn_after(mut self, after_ms: Millis) -> Self {
         self.after_ms = after_ms;
         self
     }
@@ -128,7 +128,7 @@ fn powered_off_stall(machine: &Object, maas_machine: &Object, subject: &str) -> 
         return None;
     }
     let help = "the provider tries to switch it on every minute; one whose power MAAS cannot tell (type `manual`) never gets ready";
-    let stall = Stall::new(subject, "its machine is off", help).report_after(2 * MINUTE_MS);
+    let stall = Stall::new(subject, "its machine is off", help).warn_after(2 * MINUTE_MS);
     Some(stall.since(machine.condition("Ready")?.since_ms))
 }
 
@@ -175,7 +175,7 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
     } else {
         let help = "MAAS shows the machine's events and its console; `palette-maas maas machine diagnose ID` reads them";
         let reason = format!("the provider has got as far as {reason}");
-        Stall::new(subject, reason, help).report_after(SLOW_DEPLOYMENT_MS)
+        Stall::new(subject, reason, help).warn_after(SLOW_DEPLOYMENT_MS)
     };
     Some(stall.since(condition.since_ms))
 }
@@ -199,7 +199,7 @@ fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
     } else {
         return None;
     };
-    Some(stall.since(condition.since_ms).report_after(MINUTE_MS))
+    Some(stall.since(condition.since_ms).warn_after(MINUTE_MS))
 }
 
 fn unready_node_stall(machine: &Object, subject: &str) -> Option<Stall> {
@@ -214,7 +214,7 @@ fn unready_node_stall(machine: &Object, subject: &str) -> Option<Stall> {
         Stall::new(subject, "its node has no network plugin", help)
     } else {
         let help = "the image must contain containerd, kubelet and kubeadm of this version; /var/log/cloud-init-output.log on the machine says how joining went";
-        Stall::new(subject, message, help).report_after(SLOW_STEP_MS)
+        Stall::new(subject, message, help).warn_after(SLOW_STEP_MS)
     };
     Some(stall.since(condition.since_ms))
 }
@@ -233,7 +233,7 @@ fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
     };
     let stall = Stall::new(subject, join_lines(condition.message), help);
     let has_message = !condition.message.is_empty();
-    has_message.then(|| stall.since(Some(since_ms)).report_after(5 * MINUTE_MS))
+    has_message.then(|| stall.since(Some(since_ms)).warn_after(5 * MINUTE_MS))
 }
 
 /// Returns each cause once for each pool, oldest first.

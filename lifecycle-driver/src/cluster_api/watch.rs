@@ -7,7 +7,7 @@ use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::observe::{Snapshot, observe_cluster, observe_existing, read_status};
+use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_status};
 use super::stall_detection::{Stall, find_rollout_stalls};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
@@ -48,7 +48,7 @@ fn stalls_to_report<'w>(
     due
 }
 
-pub(super) fn machine_resource(machine: &MachineSeen) -> Resource {
+pub(super) fn machine_to_resource(machine: &MachineSeen) -> Resource {
     Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
 }
 
@@ -93,7 +93,7 @@ impl<'a> ClusterWatcher<'a> {
         let changes = self.failures.explain_failures(&self.last, &look).await;
         changes.into_iter().for_each(|change| report.emit(change));
         self.allocations
-            .track_allocations(&look, machine_resource, report);
+            .track_allocations(&look, machine_to_resource, report);
         self.last = look;
         self.observed.clone_from(&observed);
         let stalls = find_rollout_stalls(&observed);
@@ -136,7 +136,7 @@ impl<'a> ClusterWatcher<'a> {
 pub(super) fn follow_cluster(ctx: &Context, name: &str) -> Operation<()> {
     let (ctx, name) = (ctx.clone(), name.to_owned());
     Operation::start(ctx.clock.clone(), |report| async move {
-        let (observed, _) = observe_existing(&ctx, &name).await?;
+        let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
         let initial = read_status(&ctx, &observed, &Look::default()).await?;
         let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));
         // Report the current state as the first changes.

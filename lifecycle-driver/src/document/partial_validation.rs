@@ -57,7 +57,7 @@ pub(super) fn validate_parsable_fields<D>(
     for _ in 0..MAX_ROUNDS {
         for Located { item, .. } in &remaining {
             let path: Vec<String> = item.path.split('/').skip(1).map(unescape_pointer).collect();
-            patch_invalid_value(&mut root, &path, item.code, &placeholders);
+            stub_out_invalid_value(&mut root, &path, item.code, &placeholders);
             // An unknown field is not a path in the document, so it hides no findings.
             if item.code != Code::UnknownField {
                 patched.insert(item.path.clone());
@@ -88,7 +88,7 @@ fn json_pointers_overlap(a: &str, b: &str) -> bool {
     within(a, b) || within(b, a)
 }
 
-fn patch_invalid_value(root: &mut Node, path: &[String], code: Code, placeholders: &Node) {
+fn stub_out_invalid_value(root: &mut Node, path: &[String], code: Code, placeholders: &Node) {
     if matches!(code, Code::UnknownField | Code::DuplicateField) {
         remove_entry_at_path(root, path);
     } else if let Some(placeholder) = find_placeholder_value(placeholders, path) {

@@ -29,7 +29,7 @@ impl DocumentArg {
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
     }
 
-    pub(super) fn read_for(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
+    pub(super) fn parse_for_driver(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
         self.parse_as_kind(match driver {
             AnyDriver::Pools(_) => DocumentKind::Pools,
             AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,

@@ -68,7 +68,7 @@ fn parse_saved_plan(arguments: &Value) -> Result<Agreement, Error> {
     read.map_err(|error| error.with_hint("expected a preview or its `agreement`"))
 }
 
-pub(super) fn apply_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
+pub(super) fn driver_with_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
     let agreed = limits.agreed.as_ref().map(parse_saved_plan).transpose()?;
     let driver = driver.with_limits(agreed.as_ref(), limits.max_lost);
     Ok(match limits.timeout_ms {
@@ -116,7 +116,7 @@ pub(super) fn resolve_target_machines(
     match target {
         Target::Name(name) => driver.servers(name, None),
         Target::Document(source) => {
-            let document = source.read_for(driver)?;
+            let document = source.parse_for_driver(driver)?;
             driver.servers(document.name(), Some(&document))
         }
     }
@@ -130,14 +130,14 @@ fn dispatch(
     let palette = || driver.palette(call_name);
     Ok(match request {
         OperationRequest::Apply(source, options) => {
-            let document = source.read_for(driver)?;
+            let document = source.parse_for_driver(driver)?;
             driver
                 .apply(&document, &options, Path::new(""))?
                 .into_json()
         }
         OperationRequest::Delete(Target::Name(name)) => driver.delete(&name, None)?.into_json(),
         OperationRequest::Delete(Target::Document(source)) => {
-            let document = source.read_for(driver)?;
+            let document = source.parse_for_driver(driver)?;
             driver.delete(document.name(), Some(&document))?.into_json()
         }
         OperationRequest::Create(source) => {
@@ -170,7 +170,7 @@ fn dispatch(
         OperationRequest::Watch(source) => {
             let source: PoolsSource = match source {
                 WatchSource::File(path) => path.into(),
-                WatchSource::Document(source) => source.read_for(driver)?.pools()?.into(),
+                WatchSource::Document(source) => source.parse_for_driver(driver)?.pools()?.into(),
             };
             driver.pools(call_name)?.keep(source).into_json()
         }

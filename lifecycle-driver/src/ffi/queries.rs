@@ -62,16 +62,18 @@ pub(super) async fn run_query(
                 (AnyDriver::Clusters(_), DocumentKind::Gateway) => {
                     source.parse_as_kind(DocumentKind::Gateway)?
                 }
-                _ => source.read_for(driver)?,
+                _ => source.parse_for_driver(driver)?,
             };
             to_json(&driver.check(&document).await?)
         }
-        Query::Preview(source) => to_json(&driver.preview(&source.read_for(driver)?).await?),
+        Query::Preview(source) => {
+            to_json(&driver.preview(&source.parse_for_driver(driver)?).await?)
+        }
         Query::PreviewDelete(Target::Name(name)) => {
             to_json(&driver.preview_delete(&name, None).await?)
         }
         Query::PreviewDelete(Target::Document(source)) => {
-            let document = source.read_for(driver)?;
+            let document = source.parse_for_driver(driver)?;
             to_json(
                 &driver
                     .preview_delete(document.name(), Some(&document))

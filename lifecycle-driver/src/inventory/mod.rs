@@ -326,7 +326,7 @@ pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     Machine {
         system_id: machine.system_id.clone(),
         hostname: machine.hostname.clone(),
-        status: to_engine_status(machine.status),
+        status: convert_machine_status(machine.status),
         status_since_ms: None,
         locked: machine.locked,
         zone: zone.unwrap_or_default(),
@@ -346,7 +346,7 @@ pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     }
 }
 
-pub(crate) fn to_engine_status(status: NodeStatus) -> MachineStatus {
+pub(crate) fn convert_machine_status(status: NodeStatus) -> MachineStatus {
     serde_json::from_value(status.name().into()).unwrap_or_default()
 }
 

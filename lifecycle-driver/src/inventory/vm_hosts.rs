@@ -240,7 +240,7 @@ impl Guests {
     }
 
     /// Returns a blocker if machines with guests may be removed without replacement, or a warning if they are replaced.
-    pub(crate) fn check_host_removal<'s>(
+    pub(crate) fn check_vm_host_removal<'s>(
         &self,
         leaving: impl IntoIterator<Item = &'s str>,
         replaced: impl IntoIterator<Item = &'s str>,

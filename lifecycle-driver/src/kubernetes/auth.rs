@@ -194,7 +194,7 @@ impl IssuedCredentials {
 
 impl ExecPlugin {
     pub(super) fn load(exec: &Value, user: Entry<'_>, test_command: String) -> Result<Self, Error> {
-        let file = user.file();
+        let file = user.source_path();
         // `args` and `env` often hold secrets, which serde's own message would repeat.
         let mut plugin: Self =
             input::from_json("", &exec.to_string(), Quoting::Never).map_err(|error| {
@@ -361,7 +361,7 @@ const HEADER_NAME_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
 /// Converts `as`, `as-uid`, `as-groups` and `as-user-extra` to request headers. Returns no headers without `as`.
 pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<HeaderMap, Error> {
     let invalid = |field: &str, problem: &str| {
-        let file = user.file();
+        let file = user.source_path();
         Error::invalid_input(format!(
             "`{field}` of the user {user_name} in {file} {problem}"
         ))

@@ -28,8 +28,8 @@ impl Kubeconfig {
         let test_command = files.kubectl_check_command(context);
         let context = files.find_entry("context", &name)?;
         let cluster =
-            files.find_entry("cluster", &context.string("cluster").unwrap_or_default())?;
-        let user_name = context.string("user").unwrap_or_default();
+            files.find_entry("cluster", &context.str_field("cluster").unwrap_or_default())?;
+        let user_name = context.str_field("user").unwrap_or_default();
         let user = files.find_entry("user", &user_name)?;
         let server = server_url(cluster)?;
         let mut tls = TlsOptions::new();
@@ -37,7 +37,7 @@ impl Kubeconfig {
         if let Some(pem) = &ca_pem {
             tls = tls.ca_pem(pem.clone()).only_these_ca();
         }
-        if let Some(name) = cluster.string("tls-server-name") {
+        if let Some(name) = cluster.str_field("tls-server-name") {
             tls = tls.server_name(name);
         }
         if cluster.value["insecure-skip-tls-verify"] == true {
@@ -50,8 +50,8 @@ impl Kubeconfig {
             let pem = [certificate, key].map(|pem| String::from_utf8_lossy(&pem).into_owned());
             tls = tls.client_identity_pem(pem.join("\n"));
         }
-        let token = user.string("token").map(|token| token.trim().into());
-        let credentials = if let Some(path) = user.string("tokenFile") {
+        let token = user.str_field("token").map(|token| token.trim().into());
+        let credentials = if let Some(path) = user.str_field("tokenFile") {
             Credentials::TokenFile(user.resolve_path(path), token)
         } else if let Some(token) = token {
             Credentials::Token(token)
@@ -72,19 +72,19 @@ impl Kubeconfig {
             server,
             tls,
             user: User {
-                file: user.file(),
+                file: user.source_path(),
                 credentials,
                 impersonation: impersonation_headers(user, &user_name)?,
             },
-            namespace: context.string("namespace"),
+            namespace: context.str_field("namespace"),
         })
     }
 }
 
 fn server_url(cluster: Entry<'_>) -> Result<Url, Error> {
-    let file = cluster.file();
+    let file = cluster.source_path();
     let server = cluster
-        .string("server")
+        .str_field("server")
         .and_then(|server| Url::parse(&server).ok());
     let Some(server) = server.filter(Url::has_host) else {
         let message = format!("{file} has no URL of an API server");
@@ -100,7 +100,7 @@ fn server_url(cluster: Entry<'_>) -> Result<Url, Error> {
 }
 
 fn no_credentials_error(user: Entry<'_>, name: &str) -> Error {
-    let file = user.file();
+    let file = user.source_path();
     let has = |field: &str| user.value.get(field).is_some();
     let unknown = ["auth-provider", "username"]
         .into_iter()

@@ -193,12 +193,12 @@ impl<'a> Entry<'a> {
         Self { value, path }
     }
 
-    pub(super) fn file(self) -> String {
+    pub(super) fn source_path(self) -> String {
         self.path.display().to_string()
     }
 
     /// Returns a string field unless it is empty.
-    pub(super) fn string(self, name: &str) -> Option<String> {
+    pub(super) fn str_field(self, name: &str) -> Option<String> {
         non_empty_string(self.value, name)
     }
 
@@ -208,17 +208,20 @@ impl<'a> Entry<'a> {
 
     /// Returns the PEM data in the field `NAME-data`, or in the file that the field `NAME` refers to.
     pub(super) fn pem_data(self, name: &str) -> Result<Option<Vec<u8>>, Error> {
-        if let Some(data) = self.string(&format!("{name}-data")) {
+        if let Some(data) = self.str_field(&format!("{name}-data")) {
             let decoded = STANDARD.decode(data.split_whitespace().collect::<String>());
             return decoded.map(Some).map_err(|_| {
-                Error::invalid_input(format!("`{name}-data` of {} is no base64", self.file()))
+                Error::invalid_input(format!(
+                    "`{name}-data` of {} is no base64",
+                    self.source_path()
+                ))
             });
         }
-        let Some(path) = self.string(name).map(|path| self.resolve_path(path)) else {
+        let Some(path) = self.str_field(name).map(|path| self.resolve_path(path)) else {
             return Ok(None);
         };
         sdk_transport::file::read(&path).map(Some).map_err(|error| {
-            let (file, path) = (self.file(), path.display());
+            let (file, path) = (self.source_path(), path.display());
             Error::invalid_input(format!("`{name}` of {file}: cannot read {path}: {error}"))
         })
     }
@@ -264,19 +267,22 @@ mod tests {
         };
         let current = files.current_context().unwrap();
         let context = files.find_entry("context", &current).unwrap();
-        assert_eq!(context.string("namespace").unwrap(), "clusters");
+        assert_eq!(context.str_field("namespace").unwrap(), "clusters");
         let cluster = files
-            .find_entry("cluster", &context.string("cluster").unwrap())
+            .find_entry("cluster", &context.str_field("cluster").unwrap())
             .unwrap();
-        assert_eq!(cluster.string("server").unwrap(), "https://[fd00::1]:443");
+        assert_eq!(
+            cluster.str_field("server").unwrap(),
+            "https://[fd00::1]:443"
+        );
         assert_eq!(
             cluster.pem_data("certificate-authority").unwrap().unwrap(),
             b"PEM"
         );
         let user = files
-            .find_entry("user", &context.string("user").unwrap())
+            .find_entry("user", &context.str_field("user").unwrap())
             .unwrap();
-        let token = user.resolve_path(user.string("tokenFile").unwrap());
+        let token = user.resolve_path(user.str_field("tokenFile").unwrap());
         assert_eq!(token, folder.path().join("token"));
     }
 }

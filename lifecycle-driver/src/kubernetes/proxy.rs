@@ -14,8 +14,8 @@ pub(super) fn select_proxy(
     server: &Url,
     environment: Environment<'_>,
 ) -> Result<Proxy, Error> {
-    if let Some(url) = cluster.string("proxy-url") {
-        return parse_proxy_url(&url, &format!("`proxy-url` in {}", cluster.file()));
+    if let Some(url) = cluster.str_field("proxy-url") {
+        return parse_proxy_url(&url, &format!("`proxy-url` in {}", cluster.source_path()));
     }
     // Upper-case names take precedence.
     let variable = |names: [&'static str; 2]| {

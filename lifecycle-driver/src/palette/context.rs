@@ -8,7 +8,7 @@ use crate::WatchOptions;
 use crate::plan::preview::describe_project;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{Place, normalize_url};
-use crate::status::engine_input::EngineInput;
+use crate::status::planning_input::EngineInput;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Project {
@@ -120,7 +120,7 @@ impl Context {
         }
     }
 
-    pub(crate) fn build_engine_world(&self, parts: EngineInput<'_>) -> World {
+    pub(crate) fn build_planning_input(&self, parts: EngineInput<'_>) -> World {
         parts.into_world(self.now_ms(), &self.policy)
     }
 

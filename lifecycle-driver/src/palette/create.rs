@@ -12,7 +12,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 use super::context::Context;
 use super::guarded_requests::saved_plan_for_create;
 use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
-use super::plan::{engine_input_for_new_cluster, reject_blocked_plan};
+use super::plan::{new_cluster_planning_input, reject_blocked_plan};
 use super::preflight::{fetch_inventories, run_preflight_checks};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
@@ -138,7 +138,7 @@ pub(crate) async fn plan_creation(
     let preflight = run_preflight_checks(context, document, positions, &maas, &palette).await;
     let planned = maas.and_then(|maas| {
         let palette = palette?;
-        let world = engine_input_for_new_cluster(context, maas, &palette)?;
+        let world = new_cluster_planning_input(context, maas, &palette)?;
         let request = Request::create(document.plan());
         let refusal = admit(&request, &world).err().map(rejection_to_error);
         let plan = preview(&world, Some(&request), &PreviewOptions::default());
@@ -213,7 +213,7 @@ async fn ensure_cloud_account(
         .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
     let resource = Resource::cloud_account(&desired.name, None);
     report
-        .announce(format!("creating the cloud account {}", desired.name))
+        .report_now(format!("creating the cloud account {}", desired.name))
         .await;
     report.add_pending_resource(&resource);
     let outcome = context.palette.cloud_accounts().create(&options).await;
@@ -243,7 +243,7 @@ async fn send_create_cluster(
 ) -> Result<String, Error> {
     let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
     report
-        .announce(format!("creating the cluster {name}"))
+        .report_now(format!("creating the cluster {name}"))
         .await;
     report.add_pending_resource(&resource);
     let outcome = permit.create_cluster(&clusters, options).await;

@@ -11,7 +11,7 @@ use super::guarded_requests::{
     authorize_deletion, saved_plan_for_delete, saved_plan_for_orphaned_account,
 };
 use super::inventory::list_cloud_accounts;
-use super::maintenance::check_not_in_maintenance;
+use super::machine_maintenance::check_not_in_maintenance;
 use super::project::{
     context_for_new_cluster, find_cluster_and_project, find_cluster_or_fail,
     project_context_or_default,
@@ -30,8 +30,8 @@ use crate::inventory::{is_being_released, is_free};
 use crate::plan::safety_limits::Permit;
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, rejection_to_error};
 use crate::reconcile::Reporter;
-use crate::status::engine_input::EngineInput;
 use crate::status::machine_tracking::AllocationTracker;
+use crate::status::planning_input::EngineInput;
 use crate::status::{Look, count};
 use crate::{Created, Operation, Resource, ResourceKind};
 
@@ -67,7 +67,7 @@ pub(crate) async fn filter_to_existing_resources(
                     if machine.back {
                         back.insert(machine.system_id.clone());
                     } else {
-                        exists.put(watch.machine_resource(machine));
+                        exists.put(watch.machine_to_resource(machine));
                     }
                 }
             }
@@ -97,7 +97,7 @@ async fn is_machine_released(
     let Some(machine) = none_if_not_found(context.maas.machine(system_id).get().await)? else {
         return Ok(true);
     };
-    let status = crate::inventory::to_engine_status(machine.status);
+    let status = crate::inventory::convert_machine_status(machine.status);
     let lost = resource.holder.as_ref().is_some_and(|holder| {
         holder.has_owner_changed(machine.owner.as_deref(), &machine.workload_annotations)
     });
@@ -221,7 +221,7 @@ async fn delete_existing_cluster(
     report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
     AllocationTracker::default().track_allocations(
         &before,
-        |machine| watch.machine_resource(machine),
+        |machine| watch.machine_to_resource(machine),
         report,
     );
     let account_uid = stored
@@ -238,7 +238,7 @@ async fn delete_existing_cluster(
         DeletionMode::Abort => format!("aborting {name}"),
         DeletionMode::Force { reason } => format!("force-deleting {name}: {reason}"),
     };
-    report.announce(message).await;
+    report.report_now(message).await;
     report.set_resume_hint(format!(
         "Palette goes on deleting {name}: {} again waits for it and removes what is left",
         Suggestion::Delete
@@ -263,7 +263,7 @@ async fn delete_existing_cluster(
     report.report_step("looking for anything that is left over");
     leftovers.extend(find_leftover_cluster(context, name).await?);
     leftovers.extend(find_unreleased_machines(&look, |machine| {
-        watch.machine_resource(machine)
+        watch.machine_to_resource(machine)
     }));
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
@@ -316,7 +316,7 @@ fn check_deletion_allowed(
         Some(stored) => stored.to_cluster_spec(),
         None => lifecycle_core::ClusterSpec::new(name).managed_by_palette(),
     };
-    let world = context.build_engine_world(EngineInput {
+    let world = context.build_planning_input(EngineInput {
         spec: Some(&spec),
         look: Some(look),
         ..EngineInput::default()
@@ -399,7 +399,7 @@ async fn delete_account_if_unused(
 ) -> Result<Option<Leftover>, Error> {
     report.update_created(|created| created.put(account.clone()));
     report
-        .announce(format!("deleting the cloud account {}", account.name))
+        .report_now(format!("deleting the cloud account {}", account.name))
         .await;
     let uid = account.uid.as_deref().unwrap_or_default();
     let handle = context.palette.cloud_account(uid);

@@ -221,7 +221,7 @@ impl ChangeSet {
     }
 
     /// Returns whether a version upgrade applies to this pool, ignoring `skip_update`. A new pool needs no upgrade.
-    pub(crate) fn upgrades_pool(&self, pool: &str) -> bool {
+    pub(crate) fn upgrade_applies_to_pool(&self, pool: &str) -> bool {
         let is_new = |step: &ChangeStep| matches!(&step.change, Change::NewPool { pool: new, .. } if new == pool);
         let is_update = |step: &ChangeStep| step.replaces == ReplacedNodes::Updated;
         !self.steps.iter().any(is_new)
@@ -321,8 +321,8 @@ impl UpdateSender<'_> {
     }
 
     /// Reports the next request, and how to resume if the operation is interrupted.
-    pub(crate) async fn announce(&self, message: &str) {
-        self.report.announce(message).await;
+    pub(crate) async fn report_now(&self, message: &str) {
+        self.report.report_now(message).await;
         let name = &self.document.name;
         let call = match is_gateway_cluster(self.document) {
             true => Suggestion::InstallGateway,

@@ -28,7 +28,7 @@ use super::gateway::require_gateway_context;
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
-use super::plan::{UpdatePreview, observe_engine_input};
+use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
 use super::preview::{check_document, preview_apply};
 use super::project::describe_cluster_project;
@@ -392,7 +392,7 @@ impl Driver {
     /// # Errors
     /// Any error from the MAAS or Palette client.
     pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
-        observe_engine_input(&self.context, document).await
+        fetch_planning_input(&self.context, document).await
     }
 
     /// Rewrites a plan for display: each action becomes a sentence with hostnames, and internal actions are omitted.

@@ -12,7 +12,7 @@ mod driver;
 pub mod gateway;
 mod guarded_requests;
 mod inventory;
-mod maintenance;
+mod machine_maintenance;
 mod plan;
 mod preflight;
 mod preview;

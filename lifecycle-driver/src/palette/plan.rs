@@ -16,7 +16,7 @@ use super::inventory::{
     BackupLocation, PaletteInventory, ProfileLookup, find_profile, list_backup_locations,
     list_gateways, missing_profile_problem,
 };
-use super::maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
+use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
 use super::project::find_cluster_and_project;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::with_autoscaled_sizes;
@@ -31,7 +31,7 @@ use crate::inventory::{MaasInventory, system_ids_in_maintenance};
 use crate::plan::plan_update;
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, problems_to_error, rejection_to_error};
-use crate::status::engine_input::{EngineInput, current_spec};
+use crate::status::planning_input::{EngineInput, current_spec};
 use crate::{Change, DocumentRef, Look, Problem};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
@@ -252,7 +252,7 @@ fn diff_cluster(
     // The cluster uses addresses only from its own subnet.
     let mut subnets = observed.subnets;
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
-    let world = context.build_engine_world(EngineInput {
+    let world = context.build_planning_input(EngineInput {
         spec: Some(&spec),
         look: Some(&look),
         machines: Some(observed.machines),
@@ -312,7 +312,7 @@ fn current_cluster_spec(
     current_spec(target, workers, is_replaced, |pool| {
         if let Some(current) = stored.pool(&pool.id) {
             let before = pool.clone();
-            pool_from_palette(current).copy_palette_fields_to(pool);
+            pool_from_palette(current).copy_into_pool_spec(pool);
             if (&before.labels, &before.taints, before.allow_workloads)
                 != (&pool.labels, &pool.taints, pool.allow_workloads)
             {
@@ -333,7 +333,9 @@ fn update_stage_documents(document: &ClusterDocument, changes: &ChangeSet) -> Ve
     let order = &document.update_order;
     let mut groups_by_rank = BTreeMap::<usize, BTreeSet<&str>>::new();
     let pools = document.workers.iter().filter(|pool| !pool.skip_update);
-    for pool in pools.filter(|pool| !order.is_empty() && changes.upgrades_pool(&pool.name)) {
+    for pool in
+        pools.filter(|pool| !order.is_empty() && changes.upgrade_applies_to_pool(&pool.name))
+    {
         let rank = order.iter().position(|name| *name == pool.name);
         let rank = groups_by_rank
             .entry(rank.unwrap_or(order.len()))
@@ -357,7 +359,7 @@ fn update_stage_documents(document: &ClusterDocument, changes: &ChangeSet) -> Ve
     stages.collect()
 }
 
-pub(crate) async fn observe_engine_input(
+pub(crate) async fn fetch_planning_input(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<World, Error> {
@@ -370,15 +372,15 @@ pub(crate) async fn observe_engine_input(
         MaasInventory::fetch(&scoped.maas, document),
         PaletteInventory::fetch(&scoped.palette, document),
     )?;
-    engine_input_for_new_cluster(&scoped, maas, &palette)
+    new_cluster_planning_input(&scoped, maas, &palette)
 }
 
-pub(crate) fn engine_input_for_new_cluster(
+pub(crate) fn new_cluster_planning_input(
     context: &Context,
     maas: MaasInventory,
     palette: &PaletteInventory,
 ) -> Result<World, Error> {
-    Ok(context.build_engine_world(EngineInput {
+    Ok(context.build_planning_input(EngineInput {
         machines: Some(maas.machines?),
         subnets: maas.subnets?,
         gateways: palette.gateways.as_deref().unwrap_or_default(),

@@ -11,7 +11,7 @@ use super::inventory::{
     PaletteInventory, ProfileLookup, describe_palette_user, missing_backup_location,
     missing_profile_problem,
 };
-use super::maintenance::warn_if_maintenance_machines_allocatable;
+use super::machine_maintenance::warn_if_maintenance_machines_allocatable;
 use super::project::project_context_or_default;
 use super::sections::cluster_settings::check_managed_by_palette;
 use super::sections::node_pools::ignored_field_warnings;
@@ -274,7 +274,7 @@ fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) 
             taken(message).hint(hint).arg("uid", cluster.uid.clone())
         }
         Err(error) => {
-            let problem = Problem::from_error(error).at("/name");
+            let problem = Problem::from_error(error).with_path("/name");
             return Check::failed(NAME, "cannot be used", problem);
         }
     };

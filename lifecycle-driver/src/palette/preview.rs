@@ -13,7 +13,7 @@ use super::reconciler::UpdateReconciler;
 use super::repave::{Approval, needs_user_approval};
 use super::stored_cluster::ClusterState;
 use crate::deletion::being_deleted_error;
-use crate::plan::blockers_with_positions;
+use crate::plan::blockers_with_source_positions;
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
@@ -69,7 +69,7 @@ pub(crate) async fn preview_existing_cluster(
         Ok(update) => {
             // A replacement in progress may be using the spare machines, which is not a blocker.
             if !diff.resumes_approved_repave() {
-                result.blockers = blockers_with_positions(source, &update.plan);
+                result.blockers = blockers_with_source_positions(source, &update.plan);
             }
             result.warnings = update.warnings;
             if let Some(problem) = diff.machine_in_maintenance_error() {

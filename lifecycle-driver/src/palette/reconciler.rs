@@ -186,7 +186,7 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// Returns whether there are unsent changes, and the changes that were sent but still differ.
-    fn partition_changes_by_sent(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
+    fn split_sent_and_unsent_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
         let steps = diff.changes.steps.iter();
         let steps = steps.filter(|step| step.request != UpdateRequest::RemovePool);
         let (sent, new): (Vec<_>, Vec<_>) = steps.partition(|it| self.was_sent(&it.request, diff));
@@ -195,7 +195,7 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// Counts consecutive drift and blockers. At the limit, fails with `StateConflict` or `FailedState` respectively.
-    fn check_drift(
+    fn fail_on_persistent_drift(
         &mut self,
         drifted: &[Change],
         plan: &UpdatePlan,
@@ -382,7 +382,7 @@ impl Reconciler for UpdateReconciler<'_> {
         let is_reached = self.goal.is_reached(look);
         let mut drifted = Vec::new();
         for (stage, diff) in plan.stages.iter().chain(once(final_diff)).enumerate() {
-            let (has_new, sent) = self.partition_changes_by_sent(diff);
+            let (has_new, sent) = self.split_sent_and_unsent_changes(diff);
             if has_new {
                 // Palette cannot update a cluster during creation, and each stage must finish before the next.
                 let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
@@ -396,7 +396,7 @@ impl Reconciler for UpdateReconciler<'_> {
             drifted = sent;
         }
         if observation.is_drift_check_due {
-            self.check_drift(&drifted, &plan, look)?;
+            self.fail_on_persistent_drift(&drifted, &plan, look)?;
         }
         if !drifted.is_empty() || !is_reached {
             return Ok(Next::Wait);

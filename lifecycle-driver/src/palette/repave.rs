@@ -67,7 +67,7 @@ pub(crate) async fn palette_requires_approval(
 }
 
 /// Determines whether the operation may proceed, without changing anything. Fails with `APPROVAL_NEEDED` if not.
-pub(crate) async fn resolve_approval(
+pub(crate) async fn check_repave_approval(
     context: &Context,
     diff: &ClusterDiff,
     options: &UpdateOptions,
@@ -111,7 +111,7 @@ pub(crate) async fn reapprove_if_nodes_changed(
     if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
         return Ok(None);
     }
-    let renewed = resolve_approval(context, diff, &approval.requested).await?;
+    let renewed = check_repave_approval(context, diff, &approval.requested).await?;
     report_and_save_approval(context, diff, &renewed, report).await;
     Ok(Some(renewed))
 }
@@ -127,7 +127,7 @@ pub(crate) async fn report_and_save_approval(
         return;
     }
     report
-        .announce(describe_replacement(&diff.stored.name, &approval.nodes))
+        .report_now(describe_replacement(&diff.stored.name, &approval.nodes))
         .await;
     let is_saved = diff.is_replacement_approved(&approval.replacement);
     if approval.is_stored_in_annotation() && approval.options.approve_repave && !is_saved {
@@ -210,7 +210,7 @@ pub(crate) async fn handle_pending_repave(
         ));
         return Ok(true);
     }
-    report.announce("approving that nodes are replaced").await;
+    report.report_now("approving that nodes are replaced").await;
     match permit.approve_repave(&cluster).await {
         // The next poll shows whether the approval arrived. If not, it is sent again.
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),

@@ -129,7 +129,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
     Ok(StoredCluster {
-        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_apply_deferred),
+        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_profile_deferred),
         config_uid,
         account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
         account_name: account.name,
@@ -183,7 +183,7 @@ impl StoredCluster {
     }
 }
 
-fn is_apply_deferred(status: &ApplyStatus) -> bool {
+fn is_profile_deferred(status: &ApplyStatus) -> bool {
     let is_applied = status.patch_applied_time.is_some_and(|applied| {
         let changed = status.last_modified_time;
         changed.is_none_or(|changed| changed <= applied)

@@ -18,8 +18,8 @@ use super::plan::{UpdatePreview, build_update_plan, fetch_required_profile, reje
 use super::project::{find_cluster_and_project, find_cluster_or_fail};
 use super::reconciler::UpdateReconciler;
 use super::repave::{
-    UpdateOptions, clear_approval, palette_requires_approval, report_and_save_approval,
-    resolve_approval,
+    UpdateOptions, check_repave_approval, clear_approval, palette_requires_approval,
+    report_and_save_approval,
 };
 use super::sections::packs::with_cidr_overrides;
 use super::sections::profile::profile_swap_request;
@@ -69,7 +69,7 @@ pub(crate) async fn update_cluster(
     let (diff, outcome) = (plan.diff, plan.outcome);
     if matches!(&outcome, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
         // Report a missing approval now, before the caller waits for the creation to finish.
-        resolve_approval(context, &diff, options).await?;
+        check_repave_approval(context, &diff, options).await?;
     }
     let preview = outcome?;
     let document = source.document();
@@ -107,7 +107,7 @@ pub(crate) async fn update_cluster(
     if !nothing_differs && !options.despite_blockers && !diff.resumes_approved_repave() {
         reject_blocked_plan(&preview.plan)?;
     }
-    let approval = resolve_approval(context, &diff, options).await?;
+    let approval = check_repave_approval(context, &diff, options).await?;
     let needs_annotation = approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
     if nothing_differs && reconciler.is_complete(&diff.look) {

@@ -16,7 +16,7 @@ use super::stored_cluster::{
     ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found,
 };
 use crate::inventory::{
-    is_being_released, is_free, is_in_use, list_machines_by_filter, to_engine_status,
+    convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
@@ -132,7 +132,7 @@ impl<'a> ClusterWatch<'a> {
             self.emit_events(events, &look, report);
             let changes = self.failures.explain_failures(&self.last, &look).await;
             changes.into_iter().for_each(|change| report.emit(change));
-            let resource_of = |machine: &MachineSeen| self.machine_resource(machine);
+            let resource_of = |machine: &MachineSeen| self.machine_to_resource(machine);
             self.allocations
                 .track_allocations(&look, resource_of, report);
         }
@@ -156,7 +156,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    pub(crate) fn machine_resource(&self, machine: &MachineSeen) -> Resource {
+    pub(crate) fn machine_to_resource(&self, machine: &MachineSeen) -> Resource {
         let holder = self
             .ownership
             .get(&machine.system_id)
@@ -222,7 +222,7 @@ impl<'a> ClusterWatch<'a> {
         self.foreign.clear();
         let mut machines = Vec::with_capacity(found.len());
         for mut machine in found {
-            let status = to_engine_status(machine.status);
+            let status = convert_machine_status(machine.status);
             let annotations = machine.workload_annotations.take().unwrap_or_default();
             let owner = machine.owner.as_deref();
             let foreign = self.cluster_annotations.iter().any(|key| {
@@ -240,7 +240,7 @@ impl<'a> ClusterWatch<'a> {
                     .holder
                     .merge(Holder::from_machine(owner, &annotations, &ids));
             }
-            let back = ownership.update_and_check_released(lost, status);
+            let back = ownership.observe_whether_released(lost, status);
             let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
             let previous = (&self.last, at_ms);
@@ -336,7 +336,7 @@ struct MachineOwnership {
 impl MachineOwnership {
     /// Records the latest status and returns whether the cluster has released the machine. `lost` means it has a new
     /// owner.
-    fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
+    fn observe_whether_released(&mut self, lost: bool, status: MachineStatus) -> bool {
         // A deployed machine that is deploying again must have been released in between.
         let is_reallocated = self.status == MachineStatus::Deployed
             && matches!(status, MachineStatus::Allocated | MachineStatus::Deploying);
@@ -473,7 +473,7 @@ mod tests {
                 ownership
                     .holder
                     .merge(Holder::from_machine(Some(owner), &none, &[]));
-                last = ownership.update_and_check_released(lost, *status);
+                last = ownership.observe_whether_released(lost, *status);
             }
             assert_eq!(last, back, "{history:?}");
         }

@@ -42,7 +42,7 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
     planned(target)
 }
 
-pub(crate) fn blockers_with_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
+pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
     let document = source.document();
     let workers = document.workers.iter().enumerate();
     let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));

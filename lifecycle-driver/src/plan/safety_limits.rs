@@ -22,7 +22,7 @@ pub(crate) struct PoolSize {
 }
 
 impl PoolSize {
-    fn describe_overrun(&self, agreed: &Agreement) -> Option<String> {
+    fn describe_excess_over_plan(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
         let is_in_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
         let named =
@@ -232,7 +232,7 @@ impl OperationLimits {
             excess.extend(
                 pools
                     .iter()
-                    .filter_map(|pool| pool.describe_overrun(agreed)),
+                    .filter_map(|pool| pool.describe_excess_over_plan(agreed)),
             );
             needed.lost.clear();
             needed.chosen.clear();

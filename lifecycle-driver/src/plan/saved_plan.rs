@@ -173,7 +173,7 @@ impl Agreement {
     }
 
     /// A deletion identifies its target by name, so it has no document fingerprint.
-    pub(crate) fn with_purpose(self, purpose: Purpose) -> Self {
+    pub(crate) fn with_operation_kind(self, purpose: Purpose) -> Self {
         let document = match purpose {
             Purpose::Delete => String::new(),
             Purpose::Apply | Purpose::Service => self.document.clone(),

@@ -64,14 +64,14 @@ pub(super) async fn annotate_auto_ips(ctx: &Context, machine: &Machine) -> Resul
     write_ip_annotation(ctx, machine, ADDRESSES, auto_assigned_addresses(machine)).await
 }
 
-pub(super) fn has_recorded_ips(machine: &Machine) -> bool {
+pub(super) fn has_ip_annotation(machine: &Machine) -> bool {
     machine.workload_annotations.contains_key(ADDRESSES)
 }
 
 /// Returns the recorded addresses that MAAS has released and that are not reserved yet.
 ///
 /// If every automatic link has an address, the network configuration was changed on purpose.
-pub(super) fn unreserved_lost_ips(machine: &Machine) -> Vec<&str> {
+pub(super) fn released_ips_to_reserve(machine: &Machine) -> Vec<&str> {
     if auto_assign_links(machine).all(|link| link.ip_address.is_some()) {
         return Vec::new();
     }
@@ -85,14 +85,14 @@ pub(super) fn unreserved_lost_ips(machine: &Machine) -> Vec<&str> {
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) if an address cannot be reserved. The machine must then stay off.
-pub(super) async fn reserve_lost_ips(
+pub(super) async fn reserve_released_ips(
     ctx: &Context,
     machine: &Machine,
     report: &Reporter,
 ) -> Result<(), Error> {
     let name = &machine.hostname;
     let mut reserved = read_ip_annotation(machine, RESERVED_ADDRESSES);
-    for address in unreserved_lost_ips(machine) {
+    for address in released_ips_to_reserve(machine) {
         reserve_ip(ctx, machine, address).await?;
         reserved.insert(address);
         write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;

@@ -9,9 +9,9 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::context::Context;
-use super::desired::{DesiredState, PoolsFile};
-use super::guard::SavedPlanDrift;
-use super::preflight::{check_preconditions, resolve_document};
+use super::desired_state::{DesiredState, PoolsFile};
+use super::guarded_requests::SavedPlanDrift;
+use super::preflight::{check_preconditions, resolve_images_and_sizes};
 use super::preview::{PoolsPreview, preview_with_options, skipped_machine_warnings};
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
@@ -55,7 +55,7 @@ pub(super) async fn run_apply(
     purpose: Purpose,
     report: &Reporter,
 ) -> Result<AppliedPools, Error> {
-    let file = &*resolve_document(ctx, file).await?;
+    let file = &*resolve_images_and_sizes(ctx, file).await?;
     check_user_data_size(file)?;
     let desired = DesiredState::from_file(file)?;
     let name = &desired.spec.id;
@@ -71,7 +71,7 @@ pub(super) async fn run_apply(
     let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
         return Err(problems_to_error(&preview.blockers));
     };
-    let needed = &needed.with_purpose(purpose);
+    let needed = &needed.with_operation_kind(purpose);
     // A deletion releases all machines, so the document's limit does not apply.
     let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
     ctx.limits.check_saved_plan(needed)?;
@@ -79,7 +79,7 @@ pub(super) async fn run_apply(
     ctx.limits.check_max_lost(&counted, preview.in_use, limit)?;
     state.drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), needed, &snapshot);
     if purpose != Purpose::Apply {
-        state.limiter.ignore_document_limit();
+        state.limiter.ignore_document_max_lost();
     }
     // The limit has been checked above, as it applies to this purpose.
     let warnings = preview.warnings.into_iter();

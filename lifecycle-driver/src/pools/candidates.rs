@@ -11,7 +11,7 @@ use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::desired::{PreservedDisks, deploy_options};
+use super::desired_state::{PreservedDisks, deploy_options};
 use super::same_machine::preserved_disks::identify_preserved_disks;
 use super::snapshot::Snapshot;
 use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
@@ -81,12 +81,12 @@ impl Candidates {
         deploy_errors.is_some_and(|deploy_errors| *deploy_errors >= MAX_DEPLOY_ERRORS)
     }
 
-    pub(super) fn forget_departed(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(super) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
         self.deploy_errors.retain(|id, _| is_member(id));
     }
 
-    /// Reads the data that [`Self::hide_unfit`] needs. Makes no request unless a pool may need another machine.
-    pub(super) async fn load_deploy_facts(
+    /// Reads the data that [`Self::hide_unusable`] needs. Makes no request unless a pool may need another machine.
+    pub(super) async fn load_deploy_requirements(
         &mut self,
         ctx: &Context,
         document: &PoolsDocument,
@@ -112,7 +112,7 @@ impl Candidates {
         Ok(())
     }
 
-    pub(super) fn hide_unfit(
+    pub(super) fn hide_unusable(
         &mut self,
         document: &PoolsDocument,
         snapshot: &Snapshot,

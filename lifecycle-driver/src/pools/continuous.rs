@@ -9,16 +9,17 @@ use maas_client::user_data_problems;
 use sdk_transport::{Clock, Error};
 
 use super::context::{Context, Mode};
-use super::desired::{DesiredState, PoolsFile};
+use super::desired_state::{DesiredState, PoolsFile};
 use super::nodes::check_cluster_access;
 use super::observe::FULL_POLL_INTERVAL;
 use super::preflight::{
-    check_preconditions, missing_images, resolve_document, unlisted_pools_problem,
+    check_preconditions, missing_images, resolve_images_and_sizes, undeclared_pools_problem,
 };
 use super::preview::{preview_apply, skipped_machine_warnings};
 use super::reconcile_state::ReconcileState;
 use super::reconciler::{
-    TickPlan, execute_tick, persist_tick, plan_tick, prepare_tick, sleep_until_next_tick, sync_tick,
+    TickPlan, cancel_vetoed_drains, execute_plan, persist_state, plan_next_actions,
+    sleep_until_next_poll, sync_state,
 };
 use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
@@ -92,7 +93,7 @@ pub(super) async fn run_continuously(
         reported: BTreeSet::new(),
         desired: None,
         within_limit: None,
-        is_rescaled: false,
+        has_pool_size_changed: false,
         failures: 0,
         last: None,
     };
@@ -112,38 +113,40 @@ struct ContinuousReconciler<'a> {
     /// The fingerprint of the document whose plan has passed the check against `max_lost`.
     within_limit: Option<String>,
     /// Whether the last plan was discarded because a pool had been scaled.
-    is_rescaled: bool,
+    has_pool_size_changed: bool,
     failures: u32,
     last: Option<Box<TickPlan>>,
 }
 
 impl ContinuousReconciler<'_> {
     /// Starts a tick, after validating the document if it is new or the last tick failed.
-    async fn begin_tick(&mut self, report: &Reporter) -> Result<(), Error> {
+    async fn begin_iteration(&mut self, report: &Reporter) -> Result<(), Error> {
         let observer = &mut self.state.observer;
         observer.init_event_cursor(&self.ctx.maas).await?;
         let desired = match self.desired.take() {
             Some(desired) => desired,
             None => self.load_desired_state().await?,
         };
-        prepare_tick(self.ctx, &desired, &mut self.state, report).await;
+        cancel_vetoed_drains(self.ctx, &desired, &mut self.state, report).await;
         self.desired = Some(desired);
         Ok(())
     }
 
     /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
-    fn catch_failure<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
+    fn report_if_failed<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
         let record = |error| self.record_failure(&error, report);
         result.map_err(record).ok()
     }
 
     async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
         let ctx = self.ctx;
-        let file = &resolve_document(ctx, &self.loaded.0).await?.into_owned();
+        let file = &resolve_images_and_sizes(ctx, &self.loaded.0)
+            .await?
+            .into_owned();
         check_user_data_size(file)?;
         let mut snapshot = check_preconditions(ctx, file).await?;
         let mut problems = missing_images(ctx, file).await?;
-        problems.extend(unlisted_pools_problem(file, &snapshot));
+        problems.extend(undeclared_pools_problem(file, &snapshot));
         problems.extend(check_cluster_access(file, &mut snapshot).await?);
         let has_had_members = self.state.observer.has_had_members();
         problems.extend(snapshot.other_owner_blocker().filter(|_| !has_had_members));
@@ -193,7 +196,7 @@ impl ContinuousReconciler<'_> {
         let members: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
         for _ in 0..polls {
             let sleep = self.ctx.clock.sleep(IDLE_INTERVAL);
-            self.state.repairs.poll_while_idle(sleep).await;
+            self.state.repairs.drive_during_sleep(sleep).await;
             let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
             match self.state.observer.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(is_relevant) => {}
@@ -271,11 +274,11 @@ impl Reconciler for ContinuousReconciler<'_> {
     type Step = Box<TickPlan>;
 
     async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
-        if !std::mem::take(&mut self.is_rescaled) {
+        if !std::mem::take(&mut self.has_pool_size_changed) {
             self.reload_document(report);
         }
-        let result = Box::pin(self.begin_tick(report)).await;
-        self.catch_failure(result, report);
+        let result = Box::pin(self.begin_iteration(report)).await;
+        self.report_if_failed(result, report);
         Ok(())
     }
 
@@ -284,7 +287,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             return Ok(None);
         };
         let result = Box::pin(self.state.observer.read_snapshot(self.ctx, desired)).await;
-        Ok(self.catch_failure(result, report).map(Box::new))
+        Ok(self.report_if_failed(result, report).map(Box::new))
     }
 
     async fn sync(
@@ -295,16 +298,16 @@ impl Reconciler for ContinuousReconciler<'_> {
         let (Some(mut snapshot), Some(desired)) = (snapshot, &self.desired) else {
             return Ok(None);
         };
-        let syncing = sync_tick(self.ctx, desired, &mut snapshot, &mut self.state, report);
+        let syncing = sync_state(self.ctx, desired, &mut snapshot, &mut self.state, report);
         let result = Box::pin(syncing).await;
-        Ok(self.catch_failure(result, report).map(|()| snapshot))
+        Ok(self.report_if_failed(result, report).map(|()| snapshot))
     }
 
     fn plan(&mut self, snapshot: Self::Observation) -> Result<Next<Self::Step>, Error> {
         let (Some(snapshot), Some(desired)) = (snapshot, &self.desired) else {
             return Ok(Next::Wait);
         };
-        let plan = plan_tick(self.ctx, desired, *snapshot, &mut self.state);
+        let plan = plan_next_actions(self.ctx, desired, *snapshot, &mut self.state);
         Ok(Next::Execute(plan))
     }
 
@@ -317,26 +320,26 @@ impl Reconciler for ContinuousReconciler<'_> {
             return Ok(next);
         };
         let state = &mut self.state;
-        let result = Box::pin(persist_tick(self.ctx, desired, plan, state, report)).await;
-        self.is_rescaled = result.is_ok() && plan.is_rescaled(desired);
+        let result = Box::pin(persist_state(self.ctx, desired, plan, state, report)).await;
+        self.has_pool_size_changed = result.is_ok() && plan.has_pool_size_changed(desired);
         Ok(self
-            .catch_failure(result, report)
+            .report_if_failed(result, report)
             .map_or(Next::Wait, |()| next))
     }
 
     async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
-        if self.is_rescaled {
+        if self.has_pool_size_changed {
             self.desired = None;
             return Ok(Requeue::Now);
         }
         if let Some(desired) = &self.desired {
-            let executing = execute_tick(self.ctx, desired, &mut plan, &mut self.state, report);
+            let executing = execute_plan(self.ctx, desired, &mut plan, &mut self.state, report);
             if let Err(error) = Box::pin(executing).await {
                 self.record_failure(&error, report);
                 return Ok(Requeue::AfterInterval);
             }
         }
-        if let Some(error) = plan.take_blocker(&mut self.state.limiter) {
+        if let Some(error) = plan.take_blocking_error(&mut self.state.limiter) {
             let problem = Problem::from_error(&error);
             self.state.reported.warn(problem, report);
         }
@@ -361,7 +364,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         };
         let state = &mut self.state;
         if plan.is_progressing && !plan.is_done {
-            let sleep = sleep_until_next_tick(self.ctx, plan.is_waiting_for_maas(), state, report);
+            let sleep = sleep_until_next_poll(self.ctx, plan.is_waiting_for_maas(), state, report);
             Box::pin(sleep).await;
         } else {
             Box::pin(self.wait_for_change(&plan)).await;

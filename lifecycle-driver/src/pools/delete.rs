@@ -8,9 +8,9 @@ use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
 use super::context::Context;
-use super::desired::{DesiredState, PoolsFile};
+use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
-use super::guard::{SavedPlanDrift, add_machines_to_plan};
+use super::guarded_requests::{SavedPlanDrift, add_members_to_saved_plan};
 use super::observe::read_snapshot;
 use super::preview::preview_apply;
 use super::reconcile_state::ReconcileState;
@@ -80,7 +80,7 @@ pub(super) async fn preview_delete(
     name: &str,
     file: Option<&PoolsFile>,
 ) -> Result<DeletionPreview, Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_any_owner();
+    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users();
     let members = snapshot.require_members();
     let releasable = members.and_then(|_| snapshot.check_none_in_maintenance());
     let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
@@ -97,7 +97,7 @@ pub(super) async fn preview_delete(
 fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> Agreement {
     let (name, endpoints) = (&snapshot.name, ctx.endpoints());
     let agreement = Agreement::new(Purpose::Delete, name, endpoints, String::new());
-    add_machines_to_plan(agreement, snapshot, |_| true)
+    add_members_to_saved_plan(agreement, snapshot, |_| true)
 }
 
 pub(super) async fn release_all_machines(
@@ -118,13 +118,13 @@ pub(super) async fn release_all_machines(
     let mut spec = snapshot.to_zero_size_spec();
     spec.delete_requested_ms = Some(started);
     let step = format!("giving back the machines of {name}");
-    report.announce(step).await;
+    report.report_now(step).await;
     report.set_resume_hint(format!("machines of {name} may be left: {Retry} goes on"));
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
     state.memory.set_provisioned_time(started);
     state.drift = drift;
-    state.limiter.ignore_document_limit();
+    state.limiter.ignore_document_max_lost();
     let desired = DesiredState {
         fingerprint: DELETION_FINGERPRINT.to_owned(),
         ..DesiredState::without_document(spec)

@@ -215,7 +215,7 @@ impl HookRuns {
         self.runs.retain(|(_, id), _| id != system_id);
     }
 
-    pub(super) fn forget_departed(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(super) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
         self.runs.retain(|(_, system_id), run| {
             is_member(system_id) || matches!(run, HookState::Running { .. })
         });
@@ -226,7 +226,7 @@ impl HookRuns {
     }
 
     /// Drives the running hooks until `sleep` completes or a hook finishes.
-    pub(super) async fn poll_while_idle(
+    pub(super) async fn drive_during_sleep(
         &mut self,
         sleep: impl Future<Output = ()>,
         report: &Reporter,

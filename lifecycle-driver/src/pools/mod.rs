@@ -3,20 +3,20 @@
 //! All state is stored in MAAS, in agent names and workload annotations, so any process can resume an operation.
 
 mod addresses;
-mod admin;
+mod admin_commands;
 mod apply;
 mod candidates;
 mod context;
 mod continuous;
 mod delete;
-mod desired;
-mod engine_input;
+mod desired_state;
 mod error_codes;
 mod execute;
-mod guard;
+mod guarded_requests;
 mod hooks;
 mod nodes;
 mod observe;
+mod planning_input;
 mod preflight;
 mod preview;
 mod readiness;
@@ -24,9 +24,9 @@ mod reconcile_state;
 mod reconciler;
 mod release_limit;
 mod repair;
+mod rolling_restart;
 mod same_machine;
 mod scale;
-mod servicing;
 mod snapshot;
 mod status_queries;
 mod store;
@@ -36,13 +36,13 @@ pub use self::addresses::addresses_of;
 pub use self::apply::AppliedPools;
 pub use self::continuous::PoolsSource;
 pub use self::delete::ReleasedPools;
-pub use self::desired::PoolsFile;
+pub use self::desired_state::PoolsFile;
 pub use self::error_codes::CODES;
 pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::preview::PoolsPreview;
 pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
-pub use self::servicing::options::{ServiceOptions, ServicePreview, ServicedPools};
-pub use self::servicing::targets::ServiceTargets;
+pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
+pub use self::rolling_restart::targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::ownership::{agent_name_of, owner_of};
 
@@ -63,7 +63,7 @@ use maas_client::Client;
 use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
 
-use self::admin::{
+use self::admin_commands::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
     scale_pool,
 };
@@ -74,7 +74,7 @@ use self::delete::{preview_delete, release_all_machines, release_document_machin
 use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::repair::state::Repairs;
-use self::servicing::targets::targets_for_machine;
+use self::rolling_restart::targets::targets_for_machine;
 use self::status_queries::{
     check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
     read_status,

@@ -7,7 +7,7 @@ use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::desired::DesiredState;
+use super::desired_state::DesiredState;
 use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
 use super::store::annotations::{JOINED, agent_name, parse_owner, pool_tag};
@@ -106,7 +106,7 @@ async fn list_machines_into_snapshot(
     claimed.extend(fixed);
     claimed.extend(returning.into_iter().filter(is_annotated));
     let caller = ctx.identity.resolve_caller(&claimed).await?;
-    snapshot.add_claimed_members(claimed, &caller);
+    snapshot.classify_annotated_machines(claimed, &caller);
     deduplicate_node_names(&snapshot.machines, &mut snapshot.owners);
     for machine in free {
         snapshot.add_machine(machine, None);
@@ -115,7 +115,10 @@ async fn list_machines_into_snapshot(
 }
 
 /// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
-pub(super) async fn read_snapshot_and_warn(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
+pub(super) async fn read_members_and_log_foreign(
+    ctx: &Context,
+    name: &str,
+) -> Result<Snapshot, Error> {
     let snapshot = read_snapshot(ctx, name, None).await?;
     for warning in snapshot.other_user_warnings() {
         warn(&format!(
@@ -149,7 +152,7 @@ pub(super) async fn add_just_allocated_members(
             listed => {
                 let claimed = listed?.complete()?;
                 let caller = ctx.identity.resolve_caller(&claimed).await?;
-                snapshot.add_claimed_members(claimed, &caller);
+                snapshot.classify_annotated_machines(claimed, &caller);
             }
         }
     }
@@ -281,7 +284,7 @@ impl Observer {
         machines_with_new_events(maas, &mut self.last_event_id).await
     }
 
-    pub(super) fn take_departed_machines(&mut self, snapshot: &Snapshot) -> Hosts {
+    pub(super) fn take_former_members(&mut self, snapshot: &Snapshot) -> Hosts {
         let previous = self.last_status.machines.iter();
         let mut departed = std::mem::take(&mut self.initial_machines);
         departed.extend(previous.map(|it| (it.system_id.clone(), it.hostname.clone())));
@@ -289,7 +292,7 @@ impl Observer {
         departed
     }
 
-    pub(super) fn update_has_had_members(&mut self, snapshot: &Snapshot) {
+    pub(super) fn remember_if_members_exist(&mut self, snapshot: &Snapshot) {
         self.has_had_members |= !snapshot.owners.is_empty();
     }
 

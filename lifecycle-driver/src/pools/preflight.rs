@@ -8,12 +8,12 @@ use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::desired::PoolsFile;
+use super::desired_state::PoolsFile;
 use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
 use super::execute::hardware_tests::{list_test_scripts, unknown_test_names};
 use super::observe::read_snapshot;
-use super::scale::resolve_sizes;
-use super::servicing::preflight::check_repair_tests;
+use super::rolling_restart::preflight::check_repair_tests;
+use super::scale::load_size_overrides;
 use super::snapshot::{Snapshot, paused_error};
 use super::store::annotations::pause_tag;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
@@ -42,11 +42,11 @@ pub(super) async fn check_preconditions(
 }
 
 /// Returns the document with the image names that MAAS uses and the sizes that `scale` has set.
-pub(super) async fn resolve_document<'a>(
+pub(super) async fn resolve_images_and_sizes<'a>(
     ctx: &Context,
     file: &'a PoolsFile,
 ) -> Result<Cow<'a, PoolsFile>, Error> {
-    resolve_sizes(ctx, resolve_image_names(ctx, file).await?).await
+    load_size_overrides(ctx, resolve_image_names(ctx, file).await?).await
 }
 
 /// Replaces release numbers with the names that MAAS reports for machines, such as `jammy` for `22.04`.
@@ -104,7 +104,7 @@ pub(super) async fn check_maas_support(
     check_admin_rights(ctx, document).await
 }
 
-fn admin_only_field(pool: &MachinePool) -> Option<&'static str> {
+fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
     let has_repair_tests = pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty());
     let fields = [
         ("same_machine", pool.same_machine),
@@ -167,7 +167,7 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
 }
 
 async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
-    let needs = |pool: &MachinePool| Some((pool.name.clone(), admin_only_field(pool)?));
+    let needs = |pool: &MachinePool| Some((pool.name.clone(), field_requiring_admin(pool)?));
     let Some((pool, field)) = document.pools.iter().find_map(needs) else {
         return Ok(());
     };
@@ -227,7 +227,7 @@ pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result
 }
 
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.
-pub(super) fn unlisted_pools_problem(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
+pub(super) fn undeclared_pools_problem(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
     let is_listed = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
     let members = snapshot.members();

@@ -11,16 +11,18 @@ use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped, write_line};
 
 use super::context::Context;
-use super::desired::PoolsFile;
-use super::engine_input::build_engine_input;
+use super::desired_state::PoolsFile;
 use super::error_codes::LEFT_ALONE;
 use super::execute::hardware_tests::test_duration_warning;
-use super::guard::{add_allocations_to_plan, add_machines_to_plan, ids_to_release, is_in_service};
+use super::guarded_requests::{
+    add_allocations_to_saved_plan, add_members_to_saved_plan, ids_to_release, is_in_service,
+};
 use super::nodes::check_cluster_access;
 use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use super::observe::{add_just_allocated_members, read_snapshot};
+use super::planning_input::build_planning_input;
 use super::preflight::{
-    maas_support_blocker, missing_images, resolve_document, unlisted_pools_problem,
+    maas_support_blocker, missing_images, resolve_images_and_sizes, undeclared_pools_problem,
 };
 use super::reconcile_state::ReconcileState;
 use super::release_limit::plan_without_repairs;
@@ -153,13 +155,13 @@ pub(super) fn preview_with_options<'a>(
     options: PreviewOptions,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
     Box::pin(async move {
-        let file = &*resolve_document(ctx, file).await?;
+        let file = &*resolve_images_and_sizes(ctx, file).await?;
         let spec = file.to_spec()?;
         let texts = file.user_data()?;
         let missing = missing_images(ctx, file).await?;
         let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
         add_just_allocated_members(ctx, &file.document, &mut snapshot).await?;
-        let mut snapshot = snapshot.or_any_owner();
+        let mut snapshot = snapshot.or_other_users();
         let no_access = check_cluster_access(file, &mut snapshot).await?;
         let foreign = snapshot.other_owner_blocker();
         let unsupported = maas_support_blocker(ctx, &file.document).await?;
@@ -173,12 +175,14 @@ pub(super) fn preview_with_options<'a>(
         state.memory.load(&snapshot);
         let (document, candidates) = (&file.document, &mut state.candidates);
         candidates
-            .load_deploy_facts(ctx, document, &spec, &snapshot)
+            .load_deploy_requirements(ctx, document, &spec, &snapshot)
             .await?;
-        let mut world = build_engine_input(&snapshot, ctx, spec, &state);
+        let mut world = build_planning_input(&snapshot, ctx, spec, &state);
         // A pool with too few machines of its own will allocate others later.
         pin_tagged_machines(document, &mut world, false);
-        state.candidates.hide_unfit(document, &snapshot, &mut world);
+        state
+            .candidates
+            .hide_unusable(document, &snapshot, &mut world);
         let mut plan = preview(&world, None, &options);
         let decision = decide(&world);
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
@@ -190,8 +194,8 @@ pub(super) fn preview_with_options<'a>(
         let name = &file.document.name;
         let agreement = Agreement::new(Purpose::Apply, name, ctx.endpoints(), document);
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
-        let agreement = add_machines_to_plan(agreement, &snapshot, is_released);
-        let agreement = add_allocations_to_plan(agreement, &plan);
+        let agreement = add_members_to_saved_plan(agreement, &snapshot, is_released);
+        let agreement = add_allocations_to_saved_plan(agreement, &plan);
         let mut warnings: Vec<Problem> = snapshot.unknown_pool_warnings().collect();
         warnings.extend(snapshot.other_user_warnings());
         warnings.extend(skipped_machine_warnings(&decision));
@@ -223,7 +227,7 @@ pub(super) fn preview_with_options<'a>(
         let blockers = plan.blockers.iter().cloned().map(Problem::from);
         let missing = missing.into_iter().chain(unsupported).chain(no_access);
         let missing = missing.chain(foreign).chain(unusable);
-        let missing = missing.chain(unlisted_pools_problem(file, &snapshot));
+        let missing = missing.chain(undeclared_pools_problem(file, &snapshot));
         let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
         state.candidates.add_unusable_reasons(&mut blockers);
         let feasible = plan.feasible && blockers.is_empty();

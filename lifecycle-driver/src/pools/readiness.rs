@@ -9,7 +9,7 @@ use maas_client::Machine;
 use tokio::net::TcpStream;
 
 use super::context::Context;
-use super::desired::DesiredState;
+use super::desired_state::DesiredState;
 use super::hooks::{Hook, HookRuns};
 use super::observe::Tick;
 use super::repair::state::Repairs;
@@ -28,7 +28,7 @@ pub(super) struct Readiness {
 }
 
 impl Readiness {
-    pub(super) fn has_machine_within_timeout(&self, now: Millis) -> bool {
+    pub(super) fn is_waiting_for_any_machine(&self, now: Millis) -> bool {
         self.unready.values().any(|it| !it.is_overdue(now))
     }
 
@@ -83,7 +83,7 @@ impl Readiness {
                     },
                 }
             } else {
-                let hook = run_hook(tick, hooks, Hook::AfterDeploy, &machine.uid);
+                let hook = run_hook_if_due(tick, hooks, Hook::AfterDeploy, &machine.uid);
                 if has_joined || hook.await {
                     continue;
                 }
@@ -98,7 +98,7 @@ impl Readiness {
 }
 
 /// Starts a member's hook if it is due and the caller still owns the machine. Returns whether it has succeeded.
-pub(super) async fn run_hook(
+pub(super) async fn run_hook_if_due(
     tick: Tick<'_>,
     runs: &mut HookRuns,
     hook: Hook,
@@ -149,7 +149,7 @@ async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
 }
 
 /// Checks the machine's status, power state, ready checks and Node. Returns the reason if it is not ready.
-pub(super) async fn unready_reason_for(
+pub(super) async fn machine_unready_reason(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,

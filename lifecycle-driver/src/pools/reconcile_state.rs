@@ -5,7 +5,7 @@ use lifecycle_core::{Decision, Millis, Verdict};
 use super::candidates::Candidates;
 use super::context::{Context, ReportOnce};
 use super::execute::release::Releases;
-use super::guard::SavedPlanDrift;
+use super::guarded_requests::SavedPlanDrift;
 use super::hooks::HookRuns;
 use super::nodes::drain::Drains;
 use super::observe::Observer;
@@ -43,8 +43,8 @@ impl ReconcileState {
 
     /// Whether the operation is waiting for something that ends without intervention.
     pub(super) fn has_pending_work(&self, ctx: &Context, now: Millis) -> bool {
-        self.readiness.has_machine_within_timeout(now)
-            || self.lease.awaits_annotations(now)
+        self.readiness.is_waiting_for_any_machine(now)
+            || self.lease.may_annotate_new_machines(now)
             || self.hooks.has_pending_hooks(now)
             || self.releases.has_pending_retry(now)
             || self.repairs.is_busy()

@@ -7,13 +7,13 @@ use maas_client::NodeStatus;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use super::context::{Context, is_worth_retrying};
-use super::desired::DesiredState;
-use super::engine_input::{build_engine_input, repair_only_spec};
+use super::desired_state::DesiredState;
 use super::error_codes::STUCK;
 use super::execute::Executor;
 use super::execute::release::{drop_drain_lease, release_own_allocations, renew_drain_leases};
-use super::guard::Guard;
+use super::guarded_requests::Guard;
 use super::observe::Tick;
+use super::planning_input::{build_planning_input, spec_without_scaling};
 use super::reconcile_state::ReconcileState;
 use super::release_limit::ReleaseLimiter;
 use super::repair::state::Repairs;
@@ -54,19 +54,21 @@ impl TickPlan {
         self.is_progressing && !self.is_draining && self.decision.actions.is_empty()
     }
 
-    pub(super) fn is_rescaled(&self, desired: &DesiredState) -> bool {
+    pub(super) fn has_pool_size_changed(&self, desired: &DesiredState) -> bool {
         desired.document.clone().is_some_and(|mut document| {
             apply_size_overrides(&self.snapshot, &mut document, &desired.document_sizes)
         })
     }
 
-    pub(super) fn take_blocker(&mut self, limiter: &mut ReleaseLimiter) -> Option<Error> {
-        limiter.take_blocker().or(self.user_data_error.take())
+    pub(super) fn take_blocking_error(&mut self, limiter: &mut ReleaseLimiter) -> Option<Error> {
+        limiter
+            .take_blocking_error()
+            .or(self.user_data_error.take())
     }
 }
 
 /// Starts a tick. Cancels the drains whose `before_release` hook has failed, before the machines are read.
-pub(super) async fn prepare_tick(
+pub(super) async fn cancel_vetoed_drains(
     ctx: &Context,
     desired: &DesiredState,
     state: &mut ReconcileState,
@@ -101,7 +103,7 @@ async fn normalize_snapshot(
 }
 
 /// The `sync` phase: restores annotations, detects other controllers, renews leases and completes the snapshot.
-pub(super) async fn sync_tick(
+pub(super) async fn sync_state(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -109,7 +111,7 @@ pub(super) async fn sync_tick(
     report: &Reporter,
 ) -> Result<(), Error> {
     Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
-    state.observer.update_has_had_members(snapshot);
+    state.observer.remember_if_members_exist(snapshot);
     for warning in snapshot.foreign.warnings(&snapshot.name) {
         state.reported.warn(warning, report);
     }
@@ -120,7 +122,7 @@ pub(super) async fn sync_tick(
         }
     }
     // This read follows the recovery, which determines the members.
-    let mut departed = state.observer.take_departed_machines(snapshot);
+    let mut departed = state.observer.take_former_members(snapshot);
     departed.retain(|(id, _)| !state.releases.forget_released_machine(id));
     let releases = Box::pin(find_releases_by_others(ctx, snapshot, departed)).await?;
     let lease = &mut state.lease;
@@ -131,9 +133,9 @@ pub(super) async fn sync_tick(
     // The remaining reads follow the renewal, because ready checks can be slow and must not delay it.
     Box::pin(observe_readiness(ctx, desired, snapshot, state, report)).await?;
     let is_member = |id: &str| snapshot.owners.contains_key(id);
-    state.hooks.forget_departed(is_member);
-    state.candidates.forget_departed(is_member);
-    state.releases.forget_departed(is_member);
+    state.hooks.forget_former_members(is_member);
+    state.candidates.forget_former_members(is_member);
+    state.releases.forget_former_members(is_member);
     state.memory.load_provisioned_time(snapshot);
     if let Some(document) = &desired.document {
         let (mut spec, repairs) = (desired.spec.clone(), &state.repairs);
@@ -142,7 +144,7 @@ pub(super) async fn sync_tick(
         Box::pin(
             state
                 .candidates
-                .load_deploy_facts(ctx, document, &spec, snapshot),
+                .load_deploy_requirements(ctx, document, &spec, snapshot),
         )
         .await?;
     }
@@ -171,14 +173,14 @@ async fn observe_readiness(
         let checked = stale.running_ids();
         (snapshot.unready, snapshot.workers) = (stale.unready, stale.workers);
         if desired.document.is_some() {
-            snapshot.mark_unchecked_unready(&checked);
+            snapshot.mark_unchecked_machines_unready(&checked);
         }
     }
     Ok(())
 }
 
 /// The `plan` phase: runs the engine. Performs no I/O.
-pub(super) fn plan_tick(
+pub(super) fn plan_next_actions(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: Snapshot,
@@ -186,14 +188,16 @@ pub(super) fn plan_tick(
 ) -> Box<TickPlan> {
     let (document, is_repair_only) = (desired.document.as_ref(), state.repairs.is_repair_only());
     let spec = match is_repair_only {
-        true => repair_only_spec(desired, &snapshot),
+        true => spec_without_scaling(desired, &snapshot),
         false => desired.spec.clone(),
     };
-    let mut world = build_engine_input(&snapshot, ctx, spec, state);
+    let mut world = build_planning_input(&snapshot, ctx, spec, state);
     state.repairs.hide_out_of_scope_pools(&mut world);
     if let Some(document) = document {
         pin_tagged_machines(document, &mut world, true);
-        state.candidates.hide_unfit(document, &snapshot, &mut world);
+        state
+            .candidates
+            .hide_unusable(document, &snapshot, &mut world);
     }
     let up_to_date = count(world.observed.nodes.iter().filter(|node| {
         let pool = desired.spec.pool(&node.pool);
@@ -248,7 +252,7 @@ fn is_settled(snapshot: &Snapshot, state: &ReconcileState) -> bool {
 }
 
 /// Stores the engine's memory and the pool sizes in MAAS, then reports the changes since the last tick.
-pub(super) async fn persist_tick(
+pub(super) async fn persist_state(
     ctx: &Context,
     desired: &DesiredState,
     plan: &TickPlan,
@@ -269,7 +273,7 @@ pub(super) async fn persist_tick(
 }
 
 /// The `execute` phase: runs repairs and the engine's actions, and drains Kubernetes Nodes.
-pub(super) async fn execute_tick(
+pub(super) async fn execute_plan(
     ctx: &Context,
     desired: &DesiredState,
     plan: &mut TickPlan,
@@ -297,7 +301,7 @@ pub(super) async fn execute_tick(
 }
 
 /// Sleeps until the next tick, while hooks and repairs run. If only MAAS has work to do, its events end the sleep.
-pub(super) async fn sleep_until_next_tick(
+pub(super) async fn sleep_until_next_poll(
     ctx: &Context,
     is_waiting_for_maas: bool,
     state: &mut ReconcileState,
@@ -313,8 +317,8 @@ pub(super) async fn sleep_until_next_tick(
         let must_poll = !is_waiting_for_maas || state.has_pending_work(ctx, report.now_ms());
         for _ in 0..checks {
             let sleep = ctx.clock.sleep(ctx.watch.poll_interval() / checks);
-            let sleep = state.repairs.poll_while_idle(sleep);
-            state.hooks.poll_while_idle(sleep, report).await;
+            let sleep = state.repairs.drive_during_sleep(sleep);
+            state.hooks.drive_during_sleep(sleep, report).await;
             if must_poll && !awaits_redeploy {
                 return;
             }
@@ -365,7 +369,7 @@ impl<'a> PoolsReconciler<'a> {
         outcome?;
         let mut plan = self.last_plan.take().ok_or_else(|| self.timeout_error())?;
         let state = &mut self.state;
-        Box::pin(execute_tick(ctx, desired, &mut plan, state, report)).await?;
+        Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
         Ok(plan)
     }
 
@@ -383,7 +387,7 @@ impl Reconciler for PoolsReconciler<'_> {
     async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
         self.last_plan = None;
         let state = &mut self.state;
-        Box::pin(prepare_tick(self.ctx, self.desired, state, report)).await;
+        Box::pin(cancel_vetoed_drains(self.ctx, self.desired, state, report)).await;
         Ok(())
     }
 
@@ -398,12 +402,12 @@ impl Reconciler for PoolsReconciler<'_> {
         report: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
         let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
-        Box::pin(sync_tick(ctx, desired, &mut snapshot, state, report)).await?;
+        Box::pin(sync_state(ctx, desired, &mut snapshot, state, report)).await?;
         Ok(snapshot)
     }
 
     fn plan(&mut self, snapshot: Box<Snapshot>) -> Result<Next<Self::Step>, Error> {
-        let plan = plan_tick(self.ctx, self.desired, *snapshot, &mut self.state);
+        let plan = plan_next_actions(self.ctx, self.desired, *snapshot, &mut self.state);
         if plan.is_done {
             self.last_plan = Some(plan);
             return Ok(Next::Done);
@@ -420,7 +424,7 @@ impl Reconciler for PoolsReconciler<'_> {
         let final_plan = self.last_plan.take();
         if let (Next::Execute(plan), _) | (_, Some(plan)) = (&next, &final_plan) {
             let state = &mut self.state;
-            Box::pin(persist_tick(self.ctx, self.desired, plan, state, report)).await?;
+            Box::pin(persist_state(self.ctx, self.desired, plan, state, report)).await?;
         }
         self.last_plan = final_plan;
         Ok(next)
@@ -428,11 +432,11 @@ impl Reconciler for PoolsReconciler<'_> {
 
     async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
         let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
-        Box::pin(execute_tick(ctx, desired, &mut plan, state, report)).await?;
+        Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
         // A repair would wait forever for a replacement that cannot be deployed.
         let is_blocked = plan.user_data_error.is_some() && !state.repairs.has_running_steps();
         let drift = state.drift.to_error(&desired.spec.id);
-        let error = drift.or_else(|| plan.take_blocker(&mut state.limiter));
+        let error = drift.or_else(|| plan.take_blocking_error(&mut state.limiter));
         if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {
             return Err(error);
         }
@@ -453,7 +457,7 @@ impl Reconciler for PoolsReconciler<'_> {
     async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
         let (plan, state) = (self.last_plan.as_deref(), &mut self.state);
         let is_waiting = plan.is_some_and(TickPlan::is_waiting_for_maas);
-        Box::pin(sleep_until_next_tick(self.ctx, is_waiting, state, report)).await;
+        Box::pin(sleep_until_next_poll(self.ctx, is_waiting, state, report)).await;
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {

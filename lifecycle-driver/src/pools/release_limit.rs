@@ -9,8 +9,8 @@ use lifecycle_core::{Action, ClusterSpec, Decision, Millis, Node, Verb, World, d
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::desired::DesiredState;
-use super::guard::is_in_service;
+use super::desired_state::DesiredState;
+use super::guarded_requests::is_in_service;
 use super::snapshot::Snapshot;
 use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, parse_timestamp};
 use super::store::ownership::RELEASE_STATUSES;
@@ -83,11 +83,11 @@ pub(super) struct ReleaseLimiter {
 
 impl ReleaseLimiter {
     /// For deletions, to which the limit of a document does not apply.
-    pub(super) fn ignore_document_limit(&mut self) {
+    pub(super) fn ignore_document_max_lost(&mut self) {
         self.ignores_document_limit = true;
     }
 
-    pub(super) fn take_blocker(&mut self) -> Option<Error> {
+    pub(super) fn take_blocking_error(&mut self) -> Option<Error> {
         self.error.take()
     }
 
@@ -189,7 +189,7 @@ impl ReleaseLimiter {
             Verb::Allocate { .. } => !pending
                 .full_pools
                 .contains(action.pool().unwrap_or_default()),
-            _ => removal_target(action, snapshot)
+            _ => machine_removed_by_action(action, snapshot)
                 .is_none_or(|it| !pending.starting.contains(&allocation_key(it))),
         });
     }
@@ -217,7 +217,9 @@ impl ReleaseLimiter {
         let nodes = world.observed.nodes.iter();
         let nodes = nodes.filter_map(|node| Some((node.system_id.as_deref()?, node)));
         let nodes: BTreeMap<&str, &Node> = nodes.collect();
-        let victims = actions.iter().filter_map(|it| removal_target(it, snapshot));
+        let victims = actions
+            .iter()
+            .filter_map(|it| machine_removed_by_action(it, snapshot));
         let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
         let members = snapshot.members();
         let present = members.filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
@@ -329,9 +331,9 @@ struct Pending {
     full_pools: BTreeSet<String>,
 }
 
-fn removal_target<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
+fn machine_removed_by_action<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
     match action.verb {
-        Verb::Drain { .. } | Verb::Release { .. } => snapshot.action_target(action),
+        Verb::Drain { .. } | Verb::Release { .. } => snapshot.machine_for_action(action),
         _ => None,
     }
 }

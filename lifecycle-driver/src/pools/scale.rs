@@ -9,8 +9,8 @@ use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
 use super::context::{Context, is_worth_retrying};
-use super::desired::{DesiredState, DocumentSizes, PoolsFile};
-use super::observe::{read_snapshot, read_snapshot_and_warn};
+use super::desired_state::{DesiredState, DocumentSizes, PoolsFile};
+use super::observe::{read_members_and_log_foreign, read_snapshot};
 use super::snapshot::Snapshot;
 use super::store::annotations::SIZES;
 use super::store::{annotate_if_owned, annotate_machines};
@@ -88,7 +88,7 @@ pub(super) async fn write_size_override(
     pool: Option<&str>,
     size: u32,
 ) -> Result<String, Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    let snapshot = read_members_and_log_foreign(ctx, name).await?;
     snapshot.check_owner("nothing is scaled")?;
     let mut sizes = size_overrides(&snapshot);
     let pool = match pool {
@@ -114,7 +114,7 @@ pub(super) async fn write_size_override(
     Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply its document first"))
 }
 
-pub(super) async fn resolve_sizes<'a>(
+pub(super) async fn load_size_overrides<'a>(
     ctx: &Context,
     file: Cow<'a, PoolsFile>,
 ) -> Result<Cow<'a, PoolsFile>, Error> {

@@ -11,17 +11,17 @@ use super::addresses;
 use super::context::Context;
 use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
-use super::servicing::annotation::is_being_serviced;
+use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::store::annotations::{
     CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
     parse_timestamp,
 };
 use super::store::ownership::{
     Caller, ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names,
-    has_left_pool, is_in_use, is_running, is_writable_and_staying, runs_other_image,
+    has_left_pool, is_in_use, is_running, is_writable_and_not_leaving, runs_other_image,
 };
 use crate::cluster_manager::ManagedWorkers;
-use crate::inventory::to_engine_status;
+use crate::inventory::convert_machine_status;
 use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
@@ -44,14 +44,14 @@ pub(super) struct Snapshot {
     pub(super) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. They are never changed.
     pub(super) foreign: ForeignMachines,
-    /// Whether the foreign machines are shown as members: see [`Snapshot::or_any_owner`].
+    /// Whether the foreign machines are shown as members: see [`Snapshot::or_other_users`].
     pub(super) shows_foreign: bool,
     maintenance_tag: String,
 }
 
 impl Snapshot {
     /// For read-only calls: if the caller owns no member, shows the machines of other users instead.
-    pub(super) fn or_any_owner(mut self) -> Self {
+    pub(super) fn or_other_users(mut self) -> Self {
         if self.belongs_to_other_user() {
             self.shows_foreign = true;
             for machine in self.foreign.clone().machines() {
@@ -149,7 +149,7 @@ impl Snapshot {
     }
 
     /// Sorts machines that have the agent name or annotations of these pools into members and foreign machines.
-    pub(super) fn add_claimed_members(&mut self, machines: Vec<Machine>, caller: &Caller) {
+    pub(super) fn classify_annotated_machines(&mut self, machines: Vec<Machine>, caller: &Caller) {
         for machine in machines {
             let owner = annotated_owner(&self.name, &machine);
             // Deploying a machine that is already allocated overwrites its agent name.
@@ -165,7 +165,7 @@ impl Snapshot {
     }
 
     pub(super) fn add_machine(&mut self, mut machine: Machine, owner: Option<Owner>) {
-        if is_being_serviced(&machine.workload_annotations) {
+        if is_restart_or_test_running(&machine.workload_annotations) {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
         // A machine whose status changes between two requests can be in both responses.
@@ -196,7 +196,7 @@ impl Snapshot {
 
     pub(super) fn writable_members(&self) -> impl Iterator<Item = &Machine> {
         self.member_machines()
-            .filter(|it| is_writable_and_staying(it))
+            .filter(|it| is_writable_and_not_leaving(it))
     }
 
     pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
@@ -214,7 +214,7 @@ impl Snapshot {
         found.map(|(machine, _)| machine)
     }
 
-    pub(super) fn action_target(&self, action: &Action) -> Option<&Machine> {
+    pub(super) fn machine_for_action(&self, action: &Action) -> Option<&Machine> {
         match &action.verb {
             Verb::Allocate { system_id, .. }
             | Verb::Deploy { system_id, .. }
@@ -249,7 +249,7 @@ impl Snapshot {
             status.machines.push(MachineSeen {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
-                status: to_engine_status(machine.status),
+                status: convert_machine_status(machine.status),
                 label: machine.status_name.clone(),
                 pool: owner.pool.clone().unwrap_or_default(),
                 since_ms: self.at_ms,
@@ -351,7 +351,7 @@ impl Snapshot {
 
     pub(super) fn check_none_in_maintenance(&self) -> Result<(), Error> {
         // `add_machine` gives machines that are being serviced the maintenance tag, but they do not block a deletion.
-        let is_serviced = |it: &&Machine| is_being_serviced(&it.workload_annotations);
+        let is_serviced = |it: &&Machine| is_restart_or_test_running(&it.workload_annotations);
         let members = self.member_machines().filter(|it| !is_serviced(it));
         let in_maintenance = members.filter(|it| self.is_in_maintenance(it));
         let hostnames = in_maintenance.map(|it| &*it.hostname).collect();
@@ -372,7 +372,7 @@ impl Snapshot {
     }
 
     /// Treats new machines that finished deploying during the ready checks as unready until the next tick checks them.
-    pub(super) fn mark_unchecked_unready(&mut self, checked: &BTreeSet<String>) {
+    pub(super) fn mark_unchecked_machines_unready(&mut self, checked: &BTreeSet<String>) {
         let has_joined = |machine: &Machine| machine.workload_annotations.contains_key(JOINED);
         let new = self.members().filter(|(machine, _)| {
             is_running(machine) && !has_joined(machine) && !checked.contains(&machine.system_id)
@@ -387,7 +387,7 @@ impl Snapshot {
     pub(super) fn has_orphaned_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
             let is_leftover = |it: &Machine| {
-                to_engine_status(it.status).is_returning() && workers.has_node(&it.system_id)
+                convert_machine_status(it.status).is_returning() && workers.has_node(&it.system_id)
             };
             !workers.left_over.is_empty() || self.member_machines().any(is_leftover)
         })
@@ -432,7 +432,7 @@ impl Unready {
     }
 
     /// Whether the pool must replace the machine with a different one.
-    pub(super) fn must_be_excluded(&self, now: Millis) -> bool {
+    pub(super) fn needs_different_machine(&self, now: Millis) -> bool {
         self.on_timeout == TimeoutAction::Replace && self.is_overdue(now)
     }
 }

@@ -12,9 +12,9 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::context::{Context, ReportOnce};
-use super::desired::pool_fields_from_machine;
+use super::desired_state::pool_fields_from_machine;
 use super::observe::{
-    FULL_POLL_INTERVAL, machines_with_new_events, read_snapshot, read_snapshot_and_warn,
+    FULL_POLL_INTERVAL, machines_with_new_events, read_members_and_log_foreign, read_snapshot,
 };
 use super::preflight::check_not_paused_by_tag;
 use super::same_machine::list_pool_tags;
@@ -42,8 +42,8 @@ const MEMBER_STATUSES: [NodeStatus; 11] = [
 ];
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
-    Ok(snapshot.or_any_owner().to_status_with_pause())
+    let snapshot = read_members_and_log_foreign(ctx, name).await?;
+    Ok(snapshot.or_other_users().to_status_with_pause())
 }
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
@@ -59,8 +59,8 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, 
     }
     let statuses = by_name.into_iter().map(|(name, machines)| {
         let mut snapshot = Snapshot::empty(ctx, &name);
-        snapshot.add_claimed_members(machines, &caller);
-        (name, snapshot.or_any_owner().to_status_with_pause())
+        snapshot.classify_annotated_machines(machines, &caller);
+        (name, snapshot.or_other_users().to_status_with_pause())
     });
     Ok(statuses.collect())
 }
@@ -71,7 +71,7 @@ pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Lo
 }
 
 pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_any_owner();
+    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users();
     // After an interrupted deletion, only the tags may remain.
     if snapshot.members().next().is_some() || !list_pool_tags(ctx, name).await?.is_empty() {
         return Ok(());
@@ -90,7 +90,9 @@ pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
 }
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?.or_any_owner();
+    let snapshot = read_members_and_log_foreign(ctx, name)
+        .await?
+        .or_other_users();
     let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
         let is_staying = !machine.workload_annotations.contains_key(LEAVING)
@@ -229,7 +231,7 @@ impl Reconciler for StatusFollower<'_> {
         }
         let mut status = match self.follows_own {
             Some(true) => snapshot.to_status_with_pause(),
-            _ => snapshot.or_any_owner().to_status_with_pause(),
+            _ => snapshot.or_other_users().to_status_with_pause(),
         };
         // The status of pools that are not paused has no state.
         status.state.get_or_insert_with(|| "Active".to_owned());

@@ -6,7 +6,7 @@ use lifecycle_core::{Action, Code, Plan, Verb, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
-use super::desired::{DesiredState, PoolsFile};
+use super::desired_state::{DesiredState, PoolsFile};
 use crate::plan::render::plan_has_action;
 use crate::problem::{Problem, problems_to_error};
 

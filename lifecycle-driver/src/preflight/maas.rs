@@ -13,7 +13,7 @@ use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
 use crate::inventory::vm_hosts::{host_matches_pool, is_vm_pool};
 use crate::problem::{Problem, suggest_name};
-use crate::status::engine_input::EngineInput;
+use crate::status::planning_input::EngineInput;
 
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};

@@ -130,7 +130,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut failures = 0;
     let mut has_started = false;
     loop {
-        let planned = match observe_and_sync(reconciler, report).await {
+        let planned = match run_observation_phases(reconciler, report).await {
             Ok(observation) => {
                 let next = reconciler.plan(observation)?;
                 reconciler.after_plan(next, report).await
@@ -183,7 +183,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
     }
 }
 
-async fn observe_and_sync<R: Reconciler>(
+async fn run_observation_phases<R: Reconciler>(
     reconciler: &mut R,
     report: &Reporter,
 ) -> Result<R::Observation, Error> {

@@ -377,7 +377,7 @@ impl Reporter {
     }
 
     /// Reports a step and yields, so that the consumer receives the event before the change is made.
-    pub(crate) async fn announce(&self, message: impl Into<String>) {
+    pub(crate) async fn report_now(&self, message: impl Into<String>) {
         self.report_step(message);
         tokio::task::yield_now().await;
     }
@@ -387,8 +387,8 @@ impl Reporter {
         self.send_event(EventKind::Step { message }, true);
     }
 
-    /// Like [`Reporter::announce`], for a step whose result gets its own event.
-    pub(crate) async fn announce_detail(&self, message: String) {
+    /// Like [`Reporter::report_now`], for a step whose result gets its own event.
+    pub(crate) async fn report_detail_now(&self, message: String) {
         self.report_detail(message);
         tokio::task::yield_now().await;
     }

@@ -1,8 +1,8 @@
 //! Status snapshots of a cluster or machine pools, the events between two snapshots, and progress estimates.
 
 pub(crate) mod created_resources;
-pub(crate) mod engine_input;
 pub(crate) mod machine_tracking;
+pub(crate) mod planning_input;
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
 use crate::EventKind;
-use crate::inventory::{MachineSummary, to_engine_status};
+use crate::inventory::{MachineSummary, convert_machine_status};
 
 /// A snapshot of the status of a cluster or machine pools.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -263,7 +263,7 @@ impl MachineSeen {
             pool,
             back,
             since_ms: known.map_or(at_ms, |it| it.since_ms),
-            status: to_engine_status(machine.status),
+            status: convert_machine_status(machine.status),
             label: machine.status_name,
             system_id: machine.system_id,
             hostname: machine.hostname,

@@ -7,7 +7,7 @@ use crate::deletion::{DeletedCluster, find_unreleased_machines};
 use crate::palette::context::Context;
 use crate::palette::delete::wait_for_deletion;
 use crate::palette::guarded_requests::authorize_deletion;
-use crate::palette::maintenance::check_not_in_maintenance;
+use crate::palette::machine_maintenance::check_not_in_maintenance;
 use crate::palette::stored_cluster::fetch_cluster;
 use crate::palette::watch::{ClusterWatch, poll_status_once};
 use crate::problem::none_if_not_found;
@@ -92,11 +92,11 @@ async fn run_gateway_deletion(
         report.update_created(|created| created.put(resource.clone()));
         AllocationTracker::default().track_allocations(
             &before,
-            |machine| watch.machine_resource(machine),
+            |machine| watch.machine_to_resource(machine),
             report,
         );
         report
-            .announce(format!("giving back the machines of {name}"))
+            .report_now(format!("giving back the machines of {name}"))
             .await;
         report.set_resume_hint(format!(
             "Palette goes on giving back the machines of {name}: {Retry} waits for it"
@@ -104,11 +104,11 @@ async fn run_gateway_deletion(
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
         let look = wait_for_deletion(context, &mut watch, report).await?;
-        leftovers = find_unreleased_machines(&look, |machine| watch.machine_resource(machine));
+        leftovers = find_unreleased_machines(&look, |machine| watch.machine_to_resource(machine));
         machines = look.machines;
     }
     report
-        .announce(format!("deleting the gateway {name}"))
+        .report_now(format!("deleting the gateway {name}"))
         .await;
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);

@@ -133,7 +133,7 @@ async fn run_gateway_install(
     let mut handle = context.palette.gateway(&gateway.metadata.uid);
     if gateway.spec.cloud_account_uid.is_empty() {
         report
-            .announce("creating the gateway's cloud account")
+            .report_now("creating the gateway's cloud account")
             .await;
         let maas = document.maas.as_ref();
         let options = GatewayAccountOptions::new()
@@ -168,7 +168,7 @@ async fn run_gateway_install(
         }
         // Registration allocates no machines, so the permit is needed only from here on.
         let permit = context.limits.authorize_request(&required, None)?;
-        report.announce("creating the gateway's cluster").await;
+        report.report_now("creating the gateway's cluster").await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
         let config = gateway_config_options(document, profile);
         let result = permit.install_gateway(&handle, &config).await;
@@ -304,7 +304,7 @@ async fn register_gateway(
     for other in &waiting {
         report.warn(unrelated_gateway_warning(name, other));
     }
-    report.announce("asking Palette for a pairing code").await;
+    report.report_now("asking Palette for a pairing code").await;
     let code = gateways.pairing_code().await?;
     let text = gateways.manifest(&code).await?;
     let new = parse_gateway_uid(text.expose());

@@ -63,7 +63,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
 }
 
 /// Returns whether `source` means the key that the driver already has, which need not have come from `variable`.
-fn refers_to_current_api_key(source: &SecretSource, variable: &str) -> bool {
+fn is_api_key_already_loaded(source: &SecretSource, variable: &str) -> bool {
     match source {
         SecretSource::Env(name) => name == variable,
         SecretSource::File(_) => false,
@@ -84,7 +84,7 @@ pub(crate) fn context_for_gateway(
     let is_ours =
         Url::parse(&access.url).is_ok_and(|theirs| is_same_palette_instance(&theirs, ours));
     let key = access.api_key.as_ref();
-    let Some(key) = key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY")) else {
+    let Some(key) = key.filter(|key| !is_api_key_already_loaded(key, "PALETTE_API_KEY")) else {
         if is_ours {
             return Ok(context.clone());
         }
@@ -107,7 +107,9 @@ pub(crate) fn context_for_gateway(
             palette,
             ..context.clone()
         }),
-        Err(error) => Err(Box::new(Problem::from_error(&error).at("/palette/api_key"))),
+        Err(error) => Err(Box::new(
+            Problem::from_error(&error).with_path("/palette/api_key"),
+        )),
     }
 }
 
@@ -143,7 +145,7 @@ pub(crate) fn gateway_maas_credentials(
         return context.maas_credentials();
     };
     let own = context.account.as_ref();
-    let key = match own.filter(|_| refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY")) {
+    let key = match own.filter(|_| is_api_key_already_loaded(&maas.api_key, "MAAS_API_KEY")) {
         Some((_, key)) => key.clone(),
         None => read_secret("maas/api_key", &maas.api_key)?,
     };

@@ -145,7 +145,7 @@ fn check_gateway_maas_key(
     let key = gateway_maas_credentials(context, gateway)
         .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
     if let Err(error) = key {
-        let problem = Problem::from_error(&error).at("/maas/api_key");
+        let problem = Problem::from_error(&error).with_path("/maas/api_key");
         return Check::failed(NAME, "the gateway has none", problem);
     }
     Check::passed(NAME, inventory.describe_user())

@@ -63,7 +63,7 @@ pub(crate) fn with_metadata(document: &ClusterDocument, options: ClusterOptions)
 
 pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
-    sender.announce("changing tags and description").await;
+    sender.report_now("changing tags and description").await;
     let cluster = sender.cluster();
     cluster.set_tags(&document.tags).await?;
     let description = document.description.as_deref().unwrap_or_default();
@@ -117,7 +117,7 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
         (true, false) => "having no more VM hosts made of the servers",
         _ => "changing SSH keys and NTP servers",
     };
-    sender.announce(message).await;
+    sender.report_now(message).await;
     let options = current.to_options();
     let options = options
         .ssh_keys(&document.ssh_keys)

@@ -24,7 +24,7 @@ use self::cluster_settings::{
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
     GATEWAY_POOL_PATHS, compare_removed_pools, compare_skipped_pools, compare_unskipped_pools,
-    export_pools, send_pool,
+    export_pools, upsert_pool,
 };
 use self::packs::{kubernetes_version, published_packs};
 use self::profile::{
@@ -111,7 +111,7 @@ pub(crate) async fn send_update(
             send_schedule_update(sender, request).await
         }
         UpdateRequest::Access => send_ssh_and_ntp_update(sender).await,
-        UpdateRequest::Pool(pool) => send_pool(sender, pool).await,
+        UpdateRequest::Pool(pool) => upsert_pool(sender, pool).await,
         UpdateRequest::Profile => send_profile_update(sender).await,
         UpdateRequest::Variables => send_profile_variables(sender).await,
         UpdateRequest::RemovePool => Ok(()),

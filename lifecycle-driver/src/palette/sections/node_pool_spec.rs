@@ -257,11 +257,11 @@ impl NodePoolSpec {
             false => PoolRole::Worker,
         };
         let mut spec = PoolSpec::new(&self.document.name, role, self.document.size);
-        self.copy_palette_fields_to(&mut spec);
+        self.copy_into_pool_spec(&mut spec);
         spec
     }
 
-    pub(crate) fn copy_palette_fields_to(&self, spec: &mut PoolSpec) {
+    pub(crate) fn copy_into_pool_spec(&self, spec: &mut PoolSpec) {
         let pool = &self.document;
         *spec = PoolSpec {
             size: pool.size,

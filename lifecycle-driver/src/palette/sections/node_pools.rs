@@ -229,11 +229,16 @@ pub(crate) fn ignored_field_warnings(document: &ClusterDocument) -> Vec<Problem>
         .collect()
 }
 
-pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) -> Result<(), Error> {
+pub(crate) async fn upsert_pool(
+    sender: &UpdateSender<'_>,
+    pool: &NodePoolSpec,
+) -> Result<(), Error> {
     let (stored, palette) = (&sender.diff.stored, &sender.context.palette);
     let name = &pool.name;
     let Some(current) = stored.pool(name) else {
-        sender.announce(&format!("creating the pool {name}")).await;
+        sender
+            .report_now(&format!("creating the pool {name}"))
+            .await;
         let config = palette.cloud_config(&stored.config_uid);
         let options = pool.to_options(NodePoolOptions::default());
         return match sender.permit.create_pool(&config, &options).await {
@@ -245,7 +250,9 @@ pub(crate) async fn send_pool(sender: &UpdateSender<'_>, pool: &NodePoolSpec) ->
             created => created.map(drop),
         };
     };
-    sender.announce(&format!("changing the pool {name}")).await;
+    sender
+        .report_now(&format!("changing the pool {name}"))
+        .await;
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
@@ -272,7 +279,7 @@ pub(crate) async fn delete_removed_pools(
 ) -> Result<(), Error> {
     let config_uid = &diff.stored.config_uid;
     for pool in &diff.changes.removed_pools() {
-        report.announce(format!("removing the pool {pool}")).await;
+        report.report_now(format!("removing the pool {pool}")).await;
         let pool = context.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;
     }

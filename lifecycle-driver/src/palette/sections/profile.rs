@@ -255,7 +255,7 @@ pub(crate) async fn send_profile_update(sender: &UpdateSender<'_>) -> Result<(),
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
     sender
-        .announce(&format!("changing the profile to {name} {version}"))
+        .report_now(&format!("changing the profile to {name} {version}"))
         .await;
     let cluster = sender.cluster();
     match sender.permit.update_profiles(&cluster, &options).await {
@@ -489,7 +489,7 @@ fn changed_variables(
 }
 
 pub(crate) async fn send_profile_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
-    sender.announce("changing the profile's variables").await;
+    sender.report_now("changing the profile's variables").await;
     let profile = sender.document.cluster_profile.as_ref();
     let desired = profile.map(|profile| &profile.variables);
     let mut profiles: Vec<ProfileValuesOptions> = Vec::new();

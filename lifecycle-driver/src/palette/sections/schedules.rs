@@ -150,20 +150,20 @@ pub(crate) async fn send_schedule_update(
     let (cluster, features) = (sender.cluster(), &sender.document.features);
     match request {
         UpdateRequest::Patching => {
-            sender.announce("changing the patching of nodes").await;
+            sender.report_now("changing the patching of nodes").await;
             let policy = features.machine_management.clone().unwrap_or_default();
             cluster
                 .set_os_patch_policy(&to_os_patch_policy(&policy))
                 .await
         }
         UpdateRequest::Scans => {
-            sender.announce("changing the schedule of scans").await;
+            sender.report_now("changing the schedule of scans").await;
             let none = ScanDocument::default();
             let policy = features.scan_policy.as_ref().unwrap_or(&none);
             cluster.set_scan_policy(&to_scan_policy(policy)).await
         }
         _ => {
-            sender.announce("changing the schedule of backups").await;
+            sender.report_now("changing the schedule of backups").await;
             match &features.backup_policy {
                 Some(policy) => {
                     let location = find_backup_location(policy, &sender.diff.locations);

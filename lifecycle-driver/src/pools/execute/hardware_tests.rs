@@ -11,9 +11,9 @@ use sdk_transport::{Error, ErrorKind, WaitOptions};
 use crate::Problem;
 use crate::plan::render::plan_has_action;
 use crate::pools::context::Context;
-use crate::pools::desired::Template;
+use crate::pools::desired_state::Template;
 use crate::pools::error_codes::TESTED_FIRST;
-use crate::pools::guard::Guard;
+use crate::pools::guarded_requests::Guard;
 use crate::pools::observe::Tick;
 use crate::pools::store::annotations::{STARTED, TESTED, parse_timestamp};
 use crate::pools::store::ownership::is_same_allocation;
@@ -36,7 +36,7 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
     let (index, pool) = pools.find(|(_, pool)| is_tested(pool))?;
     let tests = pool.tests.join(", ");
     let message = format!("new machines first pass {tests}: the times leave that out");
-    Some(Problem::warning(TESTED_FIRST, message).at(format!("/pools/{index}/tests")))
+    Some(Problem::warning(TESTED_FIRST, message).with_path(format!("/pools/{index}/tests")))
 }
 
 /// Returns whether an allocated machine has passed its tests. Starts them if they are not running.
@@ -60,7 +60,7 @@ pub(super) async fn ensure_tests_passed(
         }
     }
     let message = format!("testing {}: {}", machine.hostname, tests.join(", "));
-    tick.report.announce(message).await;
+    tick.report.report_now(message).await;
     // The machine may have changed its owner in the meantime.
     let now = ctx.maas.machine(id).get().await?;
     if now.status != NodeStatus::Allocated || !is_same_allocation(machine, &now) {
@@ -73,7 +73,7 @@ pub(super) async fn ensure_tests_passed(
 }
 
 /// Whether MAAS accepts this result. It skips a script if the machine lacks the hardware to test.
-pub(crate) fn is_passing(status: ScriptStatus) -> bool {
+pub(crate) fn is_passed_or_skipped(status: ScriptStatus) -> bool {
     matches!(
         status,
         ScriptStatus::Passed | ScriptStatus::Skipped | ScriptStatus::Degraded
@@ -113,7 +113,7 @@ pub(crate) async fn has_passed_tests_since(
     let sets = test_results(ctx, system_id).await?;
     Ok(sets.iter().any(|set| {
         let ended_ms = set.ended.map(jiff::Timestamp::as_millisecond);
-        is_passing(set.status) && ended_ms.is_some_and(|at| at >= since_ms)
+        is_passed_or_skipped(set.status) && ended_ms.is_some_and(|at| at >= since_ms)
     }))
 }
 

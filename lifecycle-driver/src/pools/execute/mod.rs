@@ -14,12 +14,12 @@ use self::release::{acquire_drain_lease, cancel_drain, release_machine};
 use super::addresses;
 use super::candidates::is_deploy_rejected;
 use super::context::{Context, is_worth_retrying};
-use super::desired::Template;
+use super::desired_state::Template;
 use super::error_codes::TESTS_FAILED;
-use super::guard::Guard;
+use super::guarded_requests::Guard;
 use super::hooks::Hook;
 use super::observe::Tick;
-use super::readiness::run_hook;
+use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
 use super::repair::remediation::Remediator;
 use super::same_machine::preserved_disks::{
@@ -53,23 +53,24 @@ impl<'a> Executor<'a> {
     /// Does the work of each tick that is not an action of the engine.
     pub(super) async fn repair_and_retire_members(&mut self) -> Result<(), Error> {
         self.mark_test_failures_broken().await?;
-        Box::pin(self.reserve_lost_member_ips()).await?;
+        Box::pin(self.reserve_released_member_ips()).await?;
         let (repairs, reported) = (&mut self.state.repairs, &mut self.state.reported);
         Box::pin(Remediator::new(self.tick, repairs, reported).repair_unhealthy()).await
     }
 
-    async fn reserve_lost_member_ips(&mut self) -> Result<(), Error> {
+    async fn reserve_released_member_ips(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let at_risk = snapshot.member_machines().filter(|machine| {
             matches!(
                 machine.status,
                 NodeStatus::Deployed | NodeStatus::FailedTesting
             ) && !machine.locked
-                && !addresses::unreserved_lost_ips(machine).is_empty()
+                && !addresses::released_ips_to_reserve(machine).is_empty()
         });
         for machine in at_risk {
             if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
-                && let Err(error) = addresses::reserve_lost_ips(ctx, &now, self.tick.report).await
+                && let Err(error) =
+                    addresses::reserve_released_ips(ctx, &now, self.tick.report).await
             {
                 self.warn(Problem::from_error(&error));
             }
@@ -110,7 +111,7 @@ impl<'a> Executor<'a> {
         let (snapshot, report) = (self.tick.snapshot, self.tick.report);
         let mut acted = false;
         for action in &decision.actions {
-            let target = snapshot.action_target(action);
+            let target = snapshot.machine_for_action(action);
             let has_changed =
                 target.is_some_and(|it| self.state.repairs.changed_since_snapshot(&it.system_id));
             if has_changed || guard_holds(world, action).is_err() {
@@ -131,9 +132,9 @@ impl<'a> Executor<'a> {
             if let Some(message) = describe_action(snapshot, action) {
                 match action.verb {
                     Verb::Allocate { .. } | Verb::Release { .. } => {
-                        report.announce_detail(message).await;
+                        report.report_detail_now(message).await;
                     }
-                    _ => report.announce(message).await,
+                    _ => report.report_now(message).await,
                 }
                 self.state.drift.mark_action_executed();
                 acted = true;
@@ -154,7 +155,7 @@ impl<'a> Executor<'a> {
             return true;
         }
         let hooks = &mut self.state.hooks;
-        run_hook(self.tick, hooks, Hook::BeforeRelease, system_id).await
+        run_hook_if_due(self.tick, hooks, Hook::BeforeRelease, system_id).await
     }
 
     /// Executes one action. An error that another machine or a later tick may resolve becomes a warning.
@@ -189,7 +190,7 @@ impl<'a> Executor<'a> {
         let (tick, templates) = (self.tick, &self.tick.desired.templates);
         let template = action.pool().and_then(|pool| templates.get(pool));
         let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
-        match (&action.verb, snapshot.action_target(action)) {
+        match (&action.verb, snapshot.machine_for_action(action)) {
             (Verb::Allocate { .. }, Some(machine)) => {
                 Box::pin(self.allocate(action, machine, template)).await
             }
@@ -236,9 +237,9 @@ impl<'a> Executor<'a> {
         if handle.query_power_state().await? != PowerState::Off {
             return Ok(());
         }
-        addresses::reserve_lost_ips(ctx, &now, self.tick.report).await?;
+        addresses::reserve_released_ips(ctx, &now, self.tick.report).await?;
         let step = format!("switching {} on", now.hostname);
-        self.tick.report.announce(step).await;
+        self.tick.report.report_now(step).await;
         self.state.drift.mark_action_executed();
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
@@ -344,7 +345,7 @@ impl<'a> Executor<'a> {
             return Ok(());
         }
         let step = format!("deploying {}", now.hostname);
-        self.tick.report.announce_detail(step).await;
+        self.tick.report.report_detail_now(step).await;
         // The event consumer may block, so check ownership again.
         let now = reload_if_owned(ctx, snapshot, machine).await?;
         let Some(now) = now.filter(is_allocated) else {

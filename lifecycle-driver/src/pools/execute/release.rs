@@ -6,15 +6,15 @@ use lifecycle_core::{Erase, Millis};
 use maas_client::{Machine, NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::inventory::{self, to_engine_status};
+use crate::inventory::{self, convert_machine_status};
 use crate::pools::addresses;
 use crate::pools::context::Context;
-use crate::pools::desired::{DesiredState, Template};
-use crate::pools::guard::Guard;
+use crate::pools::desired_state::{DesiredState, Template};
+use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
 use crate::pools::observe::{Tick, read_snapshot};
 use crate::pools::preflight::{erase_conflict_error, region_erases_disks};
-use crate::pools::repair::policy::history_release_comment;
+use crate::pools::repair::policy::history_for_release_comment;
 use crate::pools::repair::remediation::mark_broken_if_replaced;
 use crate::pools::repair::state::Repairs;
 use crate::pools::same_machine::preserved_disks::parse_disk_lists;
@@ -56,7 +56,7 @@ impl Releases {
         count(self.released.iter())
     }
 
-    pub(crate) fn forget_departed(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(crate) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
         self.pending.retain(|id, _| is_member(id));
     }
 
@@ -175,8 +175,8 @@ pub(crate) async fn renew_drain_leases(tick: Tick<'_>, lease: &mut Lease) -> Res
     for machine in tick.snapshot.member_machines() {
         let annotations = &machine.workload_annotations;
         let is_own = annotations.get(BY) == Some(&own.to_string());
-        let is_leaving =
-            annotations.contains_key(LEAVING) && !to_engine_status(machine.status).is_returning();
+        let is_leaving = annotations.contains_key(LEAVING)
+            && !convert_machine_status(machine.status).is_returning();
         if is_own && is_leaving && !tick.snapshot.is_in_maintenance(machine) {
             acquire_drain_lease(tick, lease, machine).await?;
         }
@@ -268,7 +268,7 @@ pub(super) async fn release_machine(
     };
     // A release removes the annotations, but its comment stays in the event log.
     let mut comment = lease.holder_annotations(report).to_vec();
-    comment.extend(history_release_comment(machine, report.now_ms()));
+    comment.extend(history_for_release_comment(machine, report.now_ms()));
     let options = options.comment(encode_event_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
     if must_preserve && released.status == NodeStatus::DiskErasing {

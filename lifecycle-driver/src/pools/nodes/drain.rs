@@ -9,11 +9,11 @@ use sdk_transport::{Error, ErrorKind};
 use super::workers::{DrainBlocker, Worker, Workers, cordon_patch, is_cordoned_by_driver};
 use super::{GRANT_HINT, forces_drain, read_worker_nodes};
 use crate::Problem;
-use crate::inventory::to_engine_status;
+use crate::inventory::convert_machine_status;
 use crate::kubernetes::core_v1::Pod;
 use crate::kubernetes::drain::{self, PodAction, PodRules};
 use crate::pools::context::ReportOnce;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::PODS_END;
 use crate::pools::observe::Tick;
 use crate::pools::snapshot::Snapshot;
@@ -37,7 +37,7 @@ pub(crate) struct Drains {
 }
 
 impl Drains {
-    pub(crate) fn blocker(&self, system_id: &str) -> Option<&DrainBlocker> {
+    pub(crate) fn blocker_for_machine(&self, system_id: &str) -> Option<&DrainBlocker> {
         self.blocked.get(system_id)
     }
 
@@ -97,7 +97,7 @@ impl Drains {
                 actions.any(|action| action.node() == Some(node) && is_wanted(&action.verb))
             };
             let is_released = decided(|verb| matches!(verb, Verb::Release { .. }));
-            if to_engine_status(machine.status).is_returning() || is_released {
+            if convert_machine_status(machine.status).is_returning() || is_released {
                 continue;
             }
             let since = parse_timestamp(&machine.workload_annotations, LEAVING);
@@ -110,9 +110,9 @@ impl Drains {
             {
                 if is_leaving {
                     let step = format!("cordoning and draining {name}");
-                    report.announce(step).await;
+                    report.report_now(step).await;
                 } else if is_cordoned_by_driver(&worker.node) {
-                    report.announce(format!("uncordoning {name}")).await;
+                    report.report_now(format!("uncordoning {name}")).await;
                 }
                 workers.api.patch_node(&worker.node, &change).await?;
             }
@@ -165,7 +165,7 @@ async fn load_drain_rules(
 /// Evicts pods from a machine whose service began at `since_ms`. Returns `None` when it is drained.
 ///
 /// `initial_pods` has the UIDs of the pods at the first call. Pods that arrive after the cordon are ignored.
-pub(crate) async fn drain_for_servicing(
+pub(crate) async fn drain_before_restart(
     snapshot: &Snapshot,
     desired: &DesiredState,
     system_id: &str,

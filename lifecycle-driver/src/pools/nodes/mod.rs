@@ -17,7 +17,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use self::workers::{Worker, Workers};
 use super::addresses::addresses_of;
-use super::desired::{PoolsFile, load_kubernetes_client};
+use super::desired_state::{PoolsFile, load_kubernetes_client};
 use super::error_codes::OTHER_CLUSTER;
 use super::snapshot::Snapshot;
 use super::store::annotations::{
@@ -25,7 +25,7 @@ use super::store::annotations::{
 };
 use super::store::ownership::is_running;
 use crate::Problem;
-use crate::inventory::to_engine_status;
+use crate::inventory::convert_machine_status;
 use crate::kubernetes::ApiServer;
 use crate::kubernetes::core_v1::{Node, Pod};
 use crate::kubernetes::drain::{PodRules, count_volumes_to_detach};
@@ -68,7 +68,7 @@ pub(super) async fn read_worker_nodes(
     document: Option<&PoolsDocument>,
 ) -> Result<Workers, Error> {
     let matched = NodeMatches::new(&snapshot.machines, api.list_nodes().await?);
-    matched.check_is_same_cluster(snapshot, &api.file)?;
+    matched.check_cluster_identity(snapshot, &api.file)?;
     let NodeMatches {
         by_machine: mut found,
         others,
@@ -94,7 +94,8 @@ pub(super) async fn read_worker_nodes(
         .into_iter()
         .map(|(machine, owner, node)| async move {
             let since = parse_timestamp(&machine.workload_annotations, LEAVING);
-            let is_leaving = since.is_some() && !to_engine_status(machine.status).is_returning();
+            let is_leaving =
+                since.is_some() && !convert_machine_status(machine.status).is_returning();
             let pods = match is_leaving {
                 true => api.list_pods_on_node(&node).await?,
                 false => Vec::new(),
@@ -175,7 +176,7 @@ pub(super) async fn check_cluster_access(
         let message = format!("the user of {} may not {}", api.file, missing.join(", "));
         Error::new(ErrorKind::Forbidden, message).with_hint(GRANT_HINT)
     };
-    let problem = Problem::from_error(&error).at("/kubernetes/kubeconfig");
+    let problem = Problem::from_error(&error).with_path("/kubernetes/kubeconfig");
     Ok(Some(problem.with_position(&file.positions)))
 }
 
@@ -268,7 +269,7 @@ impl NodeMatches {
     ///
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) if a Node with a member's name runs on another machine, or no member has a Node.
-    fn check_is_same_cluster(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
+    fn check_cluster_identity(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
         let has_joined = |it: &&Machine| {
             let annotations = &it.workload_annotations;
             let is_leaving = annotations.contains_key(LEAVING) || annotations.contains_key(REMOVED);

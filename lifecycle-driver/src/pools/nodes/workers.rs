@@ -198,7 +198,7 @@ impl Workers {
     }
 
     /// Cordons a Node and marks it with the annotation `key`, or reverts that. A cordon set by a user is never removed.
-    pub(crate) async fn set_servicing_cordon(
+    pub(crate) async fn set_restart_cordon(
         &self,
         system_id: &str,
         key: &str,

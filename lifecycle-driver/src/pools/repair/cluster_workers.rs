@@ -10,7 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::state::Repairs;
 use crate::cluster_manager::ClusterManager;
-use crate::pools::admin::mark_free_machine_broken;
+use crate::pools::admin_commands::mark_free_machine_broken;
 use crate::pools::context::Context;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 
@@ -49,7 +49,7 @@ async fn move_to_resource_pool(
 }
 
 /// Finds machines that an earlier process quarantined, and queues them to be marked broken.
-pub(super) async fn queue_quarantined(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
+pub(super) async fn queue_mark_broken(ctx: &Context, repairs: &mut Repairs) -> Result<(), Error> {
     let pools = ctx.maas.resource_pools().list().await?.complete()?;
     let mut pools: Vec<String> = pools.into_iter().map(|pool| pool.name).collect();
     pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));

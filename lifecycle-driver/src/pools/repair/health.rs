@@ -7,9 +7,9 @@ use sdk_transport::{Error, ErrorKind};
 use super::policy::{RepairHistory, RepairPolicy};
 use super::state::Repairs;
 use crate::pools::observe::Tick;
-use crate::pools::readiness::unready_reason_for;
-use crate::pools::servicing::annotation::is_being_serviced;
-use crate::pools::servicing::repair_step::find_interrupted_repair;
+use crate::pools::readiness::machine_unready_reason;
+use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
+use crate::pools::rolling_restart::repair_step::find_interrupted_repair;
 use crate::pools::store::annotations::{JOINED, LEAVING, REMOVED, REPAIR, parse_event_comment};
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::pools::store::{RELEASE_EVENT, annotate_if_owned, last_event_by_caller};
@@ -48,7 +48,7 @@ impl PoolHealth<'_> {
         self.in_progress += 1;
     }
 
-    pub(super) fn count_other_unavailable(&self, system_id: &str) -> u32 {
+    pub(super) fn count_other_unavailable_nodes(&self, system_id: &str) -> u32 {
         let down = self.unhealthy.iter().filter(|it| it.is_unreachable);
         let down = down.filter(|it| it.machine.system_id != system_id);
         self.in_progress + self.in_maintenance + count(down)
@@ -90,7 +90,7 @@ pub(super) async fn find_unhealthy_machines<'s>(
             || annotations.contains_key(REMOVED)
             || repairs.has_active_step(id)
             || repairs.to_mark_broken.contains_key(id)
-            || is_being_serviced(annotations);
+            || is_restart_or_test_running(annotations);
         if is_in_progress && !is_interrupted {
             health.in_progress += 1;
             continue;
@@ -104,7 +104,7 @@ pub(super) async fn find_unhealthy_machines<'s>(
         let reason = match snapshot.unready.get(id) {
             Some(unready) => Some(unready.reason.clone()),
             None if !is_running(machine) || desired.document.is_none() => {
-                unready_reason_for(tick.ctx, desired, snapshot, machine, owner).await
+                machine_unready_reason(tick.ctx, desired, snapshot, machine, owner).await
             }
             None => None,
         };

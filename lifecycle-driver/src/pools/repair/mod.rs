@@ -23,15 +23,15 @@ use self::remediation::Remediator;
 use self::state::Repairs;
 use super::context::{Context, ReportOnce};
 use super::continuous::run_continuously;
-use super::desired::{DesiredState, PoolsFile};
+use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::REPLACED;
 use super::observe::{Tick, read_snapshot_with_nodes};
 use super::preflight::check_maas_support;
-use super::readiness::unready_reason_for;
+use super::readiness::machine_unready_reason;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
-use super::servicing::preflight::{machine_skip_reason, skipped_machine_warning};
-use super::servicing::resume_hint;
+use super::rolling_restart::preflight::{machine_skip_reason, skipped_machine_warning};
+use super::rolling_restart::resume_hint;
 use super::snapshot::Snapshot;
 use super::store::annotations::{JOINED, WORKER};
 use super::store::ownership::RELEASE_STATUSES;
@@ -153,7 +153,7 @@ pub(super) async fn preview_repairs(
         if !is_in_use || RELEASE_STATUSES.contains(&machine.status) {
             continue;
         }
-        let reason = unready_reason_for(ctx, desired, snapshot, machine, owner).await;
+        let reason = machine_unready_reason(ctx, desired, snapshot, machine, owner).await;
         let pool = owner.pool.clone().unwrap_or_default();
         if reason.is_some() {
             let names = unreachable.entry(pool.clone()).or_default();
@@ -298,7 +298,7 @@ impl Reconciler for RepairReconciler<'_> {
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         let interval = clock.sleep(options.poll_interval());
-        self.repairs.poll_while_idle(interval).await;
+        self.repairs.drive_during_sleep(interval).await;
     }
 
     fn timeout_error(&self) -> Error {

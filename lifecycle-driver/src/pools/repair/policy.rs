@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::options::RepairOptions;
 use crate::Problem;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::LEFT_ALONE;
 use crate::pools::store::annotations::REPAIR;
 
@@ -162,7 +162,7 @@ impl RepairHistory {
 }
 
 /// Returns the history to store in the release comment of an unhealthy machine, with the redeployment recorded.
-pub(crate) fn history_release_comment(
+pub(crate) fn history_for_release_comment(
     machine: &Machine,
     now_ms: Millis,
 ) -> Option<(&'static str, String)> {

@@ -6,7 +6,7 @@ use maas_client::{Client, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
 use super::cluster_workers::{
-    mark_broken_once_released, queue_quarantined, replace_cluster_worker,
+    mark_broken_once_released, queue_mark_broken, replace_cluster_worker,
 };
 use super::health::{
     PoolHealth, UnhealthyMachine, find_unhealthy_machines, save_repair_annotation,
@@ -15,13 +15,13 @@ use super::policy::{RepairAction, RepairHistory, RepairPolicy};
 use super::state::{FinishedStep, Repairs, StepOutcome};
 use crate::pools::context::ReportOnce;
 use crate::pools::execute::hardware_tests::describe_test_failure;
-use crate::pools::guard::Guard;
+use crate::pools::guarded_requests::Guard;
 use crate::pools::observe::Tick;
-use crate::pools::same_machine::remove_from_pool_tag;
-use crate::pools::servicing::preflight::{unrepairable_reason, unreplaceable_reason};
-use crate::pools::servicing::repair_step::{
+use crate::pools::rolling_restart::preflight::{unrepairable_reason, unreplaceable_reason};
+use crate::pools::rolling_restart::repair_step::{
     RepairTarget, find_interrupted_repair, run_repair_step,
 };
+use crate::pools::same_machine::remove_from_pool_tag;
 use crate::pools::store::annotations::{BROKEN, REMOVED};
 use crate::pools::store::{annotate_if_owned, remove_annotations};
 use crate::problem::{Problem, ignore_error_kinds};
@@ -67,7 +67,7 @@ impl<'a> Remediator<'a> {
             return Ok(());
         }
         if self.tick.desired.manager.is_some() && !self.repairs.has_checked {
-            queue_quarantined(self.tick.ctx, self.repairs).await?;
+            queue_mark_broken(self.tick.ctx, self.repairs).await?;
         }
         self.process_finished_steps().await?;
         let now_ms = self.tick.snapshot.at_ms;
@@ -82,7 +82,7 @@ impl<'a> Remediator<'a> {
 
     async fn repair_pool(&mut self, policy: &RepairPolicy) -> Result<(), Error> {
         let mut health = find_unhealthy_machines(self.tick, self.repairs, policy).await?;
-        self.handle_node_label_requests(policy, &mut health).await?;
+        self.handle_repair_labels(policy, &mut health).await?;
         if let Some(problem) = health.max_unhealthy_warning(policy) {
             self.reported.warn(problem, self.tick.report);
             health.unhealthy.retain(|it| it.is_requested);
@@ -96,7 +96,7 @@ impl<'a> Remediator<'a> {
             // An unreachable machine is already unavailable, so only work in progress can delay its repair.
             let others = match unhealthy.is_unreachable {
                 true => health.in_progress,
-                false => health.count_other_unavailable(&unhealthy.machine.system_id),
+                false => health.count_other_unavailable_nodes(&unhealthy.machine.system_id),
             };
             if others >= policy.max_parallel {
                 if unhealthy.is_requested {
@@ -198,7 +198,7 @@ impl<'a> Remediator<'a> {
     async fn replace_machine(&mut self, machine: &Machine, reason: &str) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let message = format!("replacing {}: {reason}", machine.hostname);
-        self.tick.report.announce(message).await;
+        self.tick.report.report_now(message).await;
         self.repairs.replaced.insert(machine.hostname.clone());
         if let Some(manager) = &self.tick.desired.manager {
             replace_cluster_worker(ctx, &**manager, &snapshot.name, machine).await?;
@@ -239,7 +239,7 @@ impl<'a> Remediator<'a> {
                 StepOutcome::Failed(error) => Some(error),
             };
             if let Some(label) = finished.label {
-                self.finish_label_request(&label, &system_id, failure.as_ref())
+                self.finish_labeled_repair(&label, &system_id, failure.as_ref())
                     .await?;
             }
             if let Some(error) = failure {
@@ -251,7 +251,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Starts the restarts and replacements that node labels request, within the pool's `max_parallel`.
-    async fn handle_node_label_requests(
+    async fn handle_repair_labels(
         &mut self,
         policy: &RepairPolicy,
         health: &mut PoolHealth<'_>,
@@ -273,7 +273,7 @@ impl<'a> Remediator<'a> {
                 if machine.workload_annotations.contains_key(REMOVED) {
                     continue;
                 }
-                let reason = match self.label_request_blocker(policy, machine, health, true) {
+                let reason = match self.repair_label_blocker(policy, machine, health, true) {
                     Some(reason) => Some(reason),
                     None => unreplaceable_reason(ctx, machine).await?,
                 };
@@ -284,7 +284,7 @@ impl<'a> Remediator<'a> {
                         health.mark_in_progress(id);
                     }
                     Some(reason) => {
-                        self.reject_label_request(machine, "NotReplaced", &reason)
+                        self.reject_repair_label(machine, "NotReplaced", &reason)
                             .await?;
                     }
                 }
@@ -300,7 +300,7 @@ impl<'a> Remediator<'a> {
             if let Some((at_ms, old_boot_id)) = &history.restart_request {
                 if *old_boot_id != boot_id && workers.not_ready_reason(id).is_none() {
                     // The node has rebooted, but the previous process exited before it removed the label.
-                    self.finish_label_request(&key, id, None).await?;
+                    self.finish_labeled_repair(&key, id, None).await?;
                     continue;
                 }
                 if snapshot.at_ms.saturating_sub(*at_ms) < RESTART_RETRY_MS {
@@ -308,12 +308,12 @@ impl<'a> Remediator<'a> {
                     continue;
                 }
             }
-            let reason = match self.label_request_blocker(policy, machine, health, false) {
+            let reason = match self.repair_label_blocker(policy, machine, health, false) {
                 Some(reason) => Some(reason),
                 None => unrepairable_reason(ctx, snapshot, machine).await?,
             };
             if let Some(reason) = reason {
-                self.reject_label_request(machine, "NotRestarted", &reason)
+                self.reject_repair_label(machine, "NotRestarted", &reason)
                     .await?;
                 continue;
             }
@@ -334,14 +334,14 @@ impl<'a> Remediator<'a> {
         Ok(())
     }
 
-    fn label_request_blocker(
+    fn repair_label_blocker(
         &self,
         policy: &RepairPolicy,
         machine: &Machine,
         health: &PoolHealth<'_>,
         is_replacement: bool,
     ) -> Option<String> {
-        let others = health.count_other_unavailable(&machine.system_id);
+        let others = health.count_other_unavailable_nodes(&machine.system_id);
         if machine.locked {
             Some("it is locked".to_owned())
         } else if self.tick.snapshot.is_in_maintenance(machine) {
@@ -358,7 +358,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Reports a rejected label request once, in the output and as an event on the node. The label stays.
-    async fn reject_label_request(
+    async fn reject_repair_label(
         &mut self,
         machine: &Machine,
         event_reason: &str,
@@ -376,7 +376,7 @@ impl<'a> Remediator<'a> {
     }
 
     /// Removes the label after a successful restart, or records the failure as an event on the node.
-    async fn finish_label_request(
+    async fn finish_labeled_repair(
         &mut self,
         label: &str,
         id: &str,

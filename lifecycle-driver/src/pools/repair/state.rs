@@ -11,7 +11,7 @@ use sdk_transport::Error;
 
 use super::options::RepairOptions;
 use super::policy::RepairPolicy;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 
 pub(crate) enum StepOutcome {
     Recovered,
@@ -106,7 +106,7 @@ impl Repairs {
     }
 
     /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
-    pub(crate) fn handles_power_on(&self, pool: &str) -> bool {
+    pub(crate) fn handles_powered_off_machines(&self, pool: &str) -> bool {
         let powers_on = self.pools.get(pool);
         powers_on.is_some_and(|powers_on| *powers_on || self.is_repair_only)
     }
@@ -159,7 +159,7 @@ impl Repairs {
     }
 
     /// Drives the running steps until `sleep` completes or a step finishes.
-    pub(crate) async fn poll_while_idle(&mut self, sleep: impl Future<Output = ()>) {
+    pub(crate) async fn drive_during_sleep(&mut self, sleep: impl Future<Output = ()>) {
         if self.running.is_empty() {
             return sleep.await;
         }
@@ -168,7 +168,7 @@ impl Repairs {
         }
     }
 
-    /// Registers a step for a machine. The step runs during [`Self::poll_while_idle`].
+    /// Registers a step for a machine. The step runs during [`Self::drive_during_sleep`].
     pub(super) fn spawn_step(
         &mut self,
         system_id: String,

@@ -14,13 +14,13 @@ use self::preserved_disks::{
     read_preserved_disks,
 };
 use super::context::Context;
-use super::desired::{DesiredState, PoolsFile, PreservedDisks, Template};
-use super::guard::ids_to_release;
+use super::desired_state::{DesiredState, PoolsFile, PreservedDisks, Template};
+use super::guarded_requests::ids_to_release;
 use super::observe::read_snapshot;
 use super::snapshot::Snapshot;
 use super::store::annotations::{POOL_COMMENT, REVISION, annotated_pool, pool_tag};
 use super::store::{read_tag_comment, remove_from_tag, update_tag};
-use crate::inventory::to_engine_status;
+use crate::inventory::convert_machine_status;
 use crate::problem::{Problem, ignore_error_kinds};
 
 /// Reserves tagged machines for their pool, and restricts the pool to them if it has enough. With `prefer_free`, one
@@ -64,7 +64,7 @@ pub(super) fn is_member_being_released(
     let released = ids_to_release(&decision.actions);
     snapshot.members().any(|(machine, owner)| {
         let mut pools = document.pools.iter().filter(|pool| pool.same_machine);
-        let is_returning = to_engine_status(machine.status).is_returning()
+        let is_returning = convert_machine_status(machine.status).is_returning()
             || released.contains(&*machine.system_id);
         is_returning && pools.any(|pool| owner.pool.as_ref() == Some(&pool.name))
     })
@@ -203,7 +203,7 @@ pub(super) async fn check_preserved_disks(
         let lost = own.into_iter().filter_map(|it| {
             match identify_preserved_disks(it, preserved, &comment) {
                 Ok(selection) => unknown_disks_warning(it, &selection, &path),
-                Err(error) => Some(Problem::from_error(&error).at(&path)),
+                Err(error) => Some(Problem::from_error(&error).with_path(&path)),
             }
         });
         problems.extend(lost.map(|problem| problem.with_position(&file.positions)));

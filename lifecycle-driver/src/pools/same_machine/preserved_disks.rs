@@ -18,7 +18,7 @@ use sdk_transport::{Error, ErrorKind, Patch};
 use serde::{Deserialize, Serialize};
 
 use crate::pools::context::Context;
-use crate::pools::desired::PreservedDisks;
+use crate::pools::desired_state::PreservedDisks;
 use crate::pools::store::annotations::{NOTHING_KEPT, POOL_COMMENT};
 use crate::pools::store::read_tag_comment;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
@@ -243,7 +243,7 @@ fn ambiguous_disks_error(
     ))
 }
 
-fn to_text_patch(text: String) -> Patch<String> {
+fn set_or_clear_text(text: String) -> Patch<String> {
     match text.is_empty() {
         true => Patch::Clear,
         false => Patch::Set(text),
@@ -274,7 +274,7 @@ pub(crate) async fn unregister_preserved_disks(
     let description = remove_disk_list(&machine.description, preserved.tag, system_id);
     if description != machine.description {
         let mut options = MachineUpdate::new();
-        options.description = to_text_patch(description);
+        options.description = set_or_clear_text(description);
         handle.update(&options).await?;
     }
     handle.forget_disks(&selection.listed).await?;
@@ -400,7 +400,7 @@ async fn delete_disk_list_from_tag(ctx: &Context, record: &DiskList) -> Result<(
         return Ok(());
     };
     let mut options = UpdateTag::new();
-    options.comment = to_text_patch(remove_disk_list(&comment, &record.pool, &record.machine));
+    options.comment = set_or_clear_text(remove_disk_list(&comment, &record.pool, &record.machine));
     ctx.maas.tags().update(&record.pool, &options).await?;
     Ok(())
 }

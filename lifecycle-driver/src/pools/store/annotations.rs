@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use lifecycle_core::{Millis, Owner};
 use maas_client::Machine;
 
-use crate::pools::servicing::annotation::masked_service_annotation;
+use crate::pools::rolling_restart::annotation::masked_job_annotation;
 use crate::status::created_resources::Holder;
 
 pub(crate) use crate::status::created_resources::NODE_ANNOTATION;
@@ -204,7 +204,7 @@ impl DeployComment {
 pub fn snapshot_annotations(annotations: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let mut allowed = annotations.clone();
     allowed.retain(|key, _| SNAPSHOT_KEYS.contains(&&**key));
-    let service = masked_service_annotation(annotations);
+    let service = masked_job_annotation(annotations);
     allowed.extend(service.map(|(key, value)| (key.to_owned(), value)));
     allowed
 }

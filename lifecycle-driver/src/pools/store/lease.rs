@@ -17,7 +17,7 @@ use super::annotations::{
 use super::{RELEASE_EVENT, last_event_by_caller};
 use crate::Problem;
 use crate::pools::context::Context;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{OTHER_DOCUMENT, OTHER_PROGRAM};
 use crate::pools::observe::Hosts;
 use crate::pools::snapshot::Snapshot;
@@ -210,7 +210,7 @@ impl Lease {
     }
 
     /// Whether another controller may be about to annotate any machine that it has allocated.
-    pub(crate) fn awaits_annotations(&self, now: Millis) -> bool {
+    pub(crate) fn may_annotate_new_machines(&self, now: Millis) -> bool {
         let mut ids = self.just_allocated.keys();
         ids.any(|id| self.is_just_allocated(id, now))
     }

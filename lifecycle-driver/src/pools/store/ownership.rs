@@ -228,7 +228,7 @@ pub(crate) fn has_left_pool(machine: &Machine) -> bool {
     }
 }
 
-pub(crate) fn is_writable_and_staying(machine: &Machine) -> bool {
+pub(crate) fn is_writable_and_not_leaving(machine: &Machine) -> bool {
     let annotations: &BTreeMap<String, String> = &machine.workload_annotations;
     let is_allocated = matches!(
         machine.status,

@@ -146,7 +146,7 @@ impl EngineMemory {
 
     /// Merges the memory that any controller has stored, and clears the failures of readmitted machines.
     pub(crate) fn load(&mut self, snapshot: &Snapshot) {
-        self.merge_stored_memory(snapshot);
+        self.merge_state_from_annotation(snapshot);
         for (id, at_ms) in snapshot.readmission_times() {
             if let Some(it) = self.memory.machines.get_mut(&id) {
                 it.failures.retain(|failed_ms| *failed_ms > at_ms);
@@ -158,9 +158,9 @@ impl EngineMemory {
         }
     }
 
-    fn merge_stored_memory(&mut self, snapshot: &Snapshot) {
+    fn merge_state_from_annotation(&mut self, snapshot: &Snapshot) {
         let machines = snapshot.member_machines();
-        let annotations = machines.filter_map(read_memory_annotation);
+        let annotations = machines.filter_map(read_state_annotation);
         let Some((_, text)) = annotations.max() else {
             return;
         };
@@ -202,7 +202,7 @@ impl EngineMemory {
         } else {
             let mut annotations = snapshot
                 .writable_members()
-                .filter_map(read_memory_annotation);
+                .filter_map(read_state_annotation);
             annotations.any(|(_, stored)| stored == text)
         };
         if is_known {
@@ -256,7 +256,7 @@ fn failures_to_persist(memory: &Memory) -> Memory {
 }
 
 /// Returns the timestamp and the JSON text.
-fn read_memory_annotation(machine: &Machine) -> Option<(Millis, &str)> {
+fn read_state_annotation(machine: &Machine) -> Option<(Millis, &str)> {
     let (at, text) = machine.workload_annotations.get(MEMORY)?.split_once(' ')?;
     Some((at.parse().ok()?, text))
 }

@@ -20,7 +20,7 @@ use sdk_transport::{Error, Suggestion::Retry};
 use self::annotation::{JobSpec, SERVICE};
 use self::options::ServiceOptions;
 use super::context::Context;
-use super::desired::DesiredState;
+use super::desired_state::DesiredState;
 use super::observe::read_snapshot_with_nodes;
 use super::snapshot::Snapshot;
 use crate::reconcile::{Reporter, poll_until, without_timeout};

@@ -17,11 +17,11 @@ use crate::pools::addresses;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::execute::hardware_tests::has_passed_tests_since;
-use crate::pools::guard::Guard;
+use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::Hook;
-use crate::pools::nodes::drain::drain_for_servicing;
+use crate::pools::nodes::drain::drain_before_restart;
 use crate::pools::observe::read_snapshot_with_nodes;
-use crate::pools::readiness::{has_readiness_check, unready_reason_for};
+use crate::pools::readiness::{has_readiness_check, machine_unready_reason};
 use crate::pools::store::lease::{ControllerId, LEASE_MS, RENEW_INTERVAL_MS};
 use crate::problem::{Problem, ignore_error_kinds};
 use crate::reconcile::{Reporter, is_transient};
@@ -82,7 +82,7 @@ impl<'a> ServiceJob<'a> {
             Some(record) => record,
             None => {
                 let message = format!("taking {name} out of service");
-                self.report.announce_detail(message).await;
+                self.report.report_detail_now(message).await;
                 self.call_hook(Hook::BeforeService).await?;
                 self.service.set_out_of_service(name, true);
                 self.save_phase(Phase::Draining, None).await?;
@@ -117,7 +117,7 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
-    async fn refresh_power_and_read(&self) -> Result<Machine, Error> {
+    async fn query_power_and_reload(&self) -> Result<Machine, Error> {
         self.maas_handle().query_power_state().await?;
         self.maas_handle().get().await
     }
@@ -226,7 +226,7 @@ impl<'a> ServiceJob<'a> {
         }
         if self.service.options.tests.is_empty() {
             let message = format!("restarting {}", self.hostname);
-            self.report.announce(message).await;
+            self.report.report_now(message).await;
             return self.request_shutdown().await;
         }
         self.shut_down().await?;
@@ -237,7 +237,7 @@ impl<'a> ServiceJob<'a> {
     async fn start_tests(&self) -> Result<(), Error> {
         let tests = &self.service.job.tests;
         let message = format!("testing {}: {}", self.hostname, tests.join(", "));
-        self.report.announce(message).await;
+        self.report.report_now(message).await;
         let mut options = TestOptions::new().testing_scripts(tests.clone());
         for (script, values) in self.service.options.parameters.clone() {
             for (name, value) in values {
@@ -261,7 +261,7 @@ impl<'a> ServiceJob<'a> {
             self.ctx.clock.sleep(remaining).await;
         }
         if record.job.tests.is_empty() {
-            let current = self.refresh_power_and_read().await?;
+            let current = self.query_power_and_reload().await?;
             // A machine that has rebooted in the meantime needs no further restart.
             let has_rebooted = record.boot_id.is_some() && self.boot_id().await? != record.boot_id;
             if current.power_state != PowerState::Off && !has_rebooted {
@@ -279,7 +279,7 @@ impl<'a> ServiceJob<'a> {
             let guard = Guard::new(self.ctx);
             current = guard.override_failed_testing(&current).await?;
         }
-        addresses::reserve_lost_ips(self.ctx, &current, self.report).await?;
+        addresses::reserve_released_ips(self.ctx, &current, self.report).await?;
         if has_failed {
             // Only MAAS's test system can be running, so no shutdown is needed.
             self.start_tests().await?;
@@ -368,7 +368,7 @@ impl<'a> ServiceJob<'a> {
         if machine.status == NodeStatus::Deployed && machine.power_state == PowerState::Off {
             Guard::new(ctx).power_on_if_off(machine).await?;
         }
-        let reason = unready_reason_for(ctx, desired, &snapshot, machine, owner).await;
+        let reason = machine_unready_reason(ctx, desired, &snapshot, machine, owner).await;
         let workers = snapshot.workers.as_ref();
         let boot_id = workers.and_then(|workers| workers.boot_id(&self.system_id));
         let is_same_boot = record.boot_id.is_some() && boot_id == record.boot_id;
@@ -388,7 +388,7 @@ impl<'a> ServiceJob<'a> {
         };
         let id = &self.system_id;
         workers.set_scale_down_disabled(id, is_cordoned).await?;
-        workers.set_servicing_cordon(id, SERVICE, is_cordoned).await
+        workers.set_restart_cordon(id, SERVICE, is_cordoned).await
     }
 
     /// Drains the node. If the drain deadline passes, returns the machine to service and fails.
@@ -399,7 +399,7 @@ impl<'a> ServiceJob<'a> {
         let poll = async || {
             let snapshot = self.service.read_snapshot().await?;
             let (desired, mut rules) = (self.service.desired, pod_rules.lock().await);
-            let drain = drain_for_servicing(&snapshot, desired, id, since_ms, &mut rules);
+            let drain = drain_before_restart(&snapshot, desired, id, since_ms, &mut rules);
             Ok(match drain.await? {
                 None => ControlFlow::Break(None),
                 Some(drain) if drain.is_late => ControlFlow::Break(Some(drain.reason)),
@@ -423,7 +423,7 @@ impl<'a> ServiceJob<'a> {
 
     /// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power.
     async fn request_shutdown(&self) -> Result<(), Error> {
-        let machine = self.refresh_power_and_read().await?;
+        let machine = self.query_power_and_reload().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
@@ -433,7 +433,9 @@ impl<'a> ServiceJob<'a> {
         if needs_power_cut && !ctx.hooks.is_registered(Hook::ShutDown) && !options.allow_power_cut {
             return Err(power_cut_error(name));
         }
-        self.report.announce(format!("shutting {name} down")).await;
+        self.report
+            .report_now(format!("shutting {name} down"))
+            .await;
         if needs_power_cut && ctx.hooks.is_registered(Hook::ShutDown) {
             return self.call_hook(Hook::ShutDown).await;
         }
@@ -472,7 +474,7 @@ impl<'a> ServiceJob<'a> {
     /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.
     async fn keep_ips_after_failed_test(&self) -> Result<(), Error> {
         let machine = self.maas_handle().get().await?;
-        if machine.status != NodeStatus::FailedTesting || !addresses::has_recorded_ips(&machine) {
+        if machine.status != NodeStatus::FailedTesting || !addresses::has_ip_annotation(&machine) {
             return Ok(());
         }
         // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose
@@ -483,7 +485,7 @@ impl<'a> ServiceJob<'a> {
         }
         self.wait_for_post_test_power_off().await?;
         let machine = self.maas_handle().get().await?;
-        addresses::reserve_lost_ips(self.ctx, &machine, self.report).await
+        addresses::reserve_released_ips(self.ctx, &machine, self.report).await
     }
 
     /// Builds the error for a machine that its cluster replaced, including the cluster's remediation limit.
@@ -516,12 +518,12 @@ impl<'a> ServiceJob<'a> {
     }
 
     async fn cut_power(&self) -> Result<(), Error> {
-        let machine = self.refresh_power_and_read().await?;
+        let machine = self.query_power_and_reload().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
         let message = format!("cutting the power of {}", self.hostname);
-        self.report.announce(message).await;
+        self.report.report_now(message).await;
         let guard = Guard::new(self.ctx);
         guard.power_off(&machine, &PowerOffOptions::new()).await?;
         self.wait_until_off(REPAIR_OFF_S).await

@@ -13,9 +13,9 @@ use super::options::ServiceOptions;
 use super::{ServiceRun, clear_job_annotation};
 use crate::pools::addresses;
 use crate::pools::context::Context;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::OTHER_PROGRAM;
-use crate::pools::guard::Guard;
+use crate::pools::guarded_requests::Guard;
 use crate::pools::repair::state::StepOutcome;
 use crate::pools::store::lease::{ActiveController, ControllerId, LEASE_MS};
 use crate::reconcile::Reporter;
@@ -102,7 +102,7 @@ async fn clean_up_failed_job(job: &ServiceJob<'_>) -> Result<(), Error> {
         return clear_hold_and_annotation(job).await;
     }
     if machine.status == NodeStatus::Deployed {
-        addresses::reserve_lost_ips(job.ctx, &machine, job.report).await?;
+        addresses::reserve_released_ips(job.ctx, &machine, job.report).await?;
         let started = Guard::new(job.ctx).power_on_if_off(&machine).await;
         // The BMC may be the broken part, so other errors are ignored.
         if let Err(error) = started

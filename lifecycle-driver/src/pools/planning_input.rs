@@ -9,7 +9,7 @@ use lifecycle_core::{
 use maas_client::{Machine, NodeStatus};
 
 use super::context::Context;
-use super::desired::DesiredState;
+use super::desired_state::DesiredState;
 use super::nodes::workers::Workers;
 use super::reconcile_state::ReconcileState;
 use super::snapshot::{Snapshot, Unready};
@@ -32,7 +32,7 @@ fn unready_reason(unready: &Unready) -> String {
     format!("it is not ready: {}", unready.reason)
 }
 
-pub(super) fn build_engine_input(
+pub(super) fn build_planning_input(
     snapshot: &Snapshot,
     ctx: &Context,
     spec: ClusterSpec,
@@ -94,7 +94,7 @@ fn reallocation_ban(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion>
         return Some(exclusion(removal_reason(annotations), since));
     }
     let unready = snapshot.unready.get(&machine.system_id);
-    let unready = unready.filter(|it| it.must_be_excluded(snapshot.at_ms))?;
+    let unready = unready.filter(|it| it.needs_different_machine(snapshot.at_ms))?;
     Some(exclusion(unready_reason(unready), snapshot.at_ms))
 }
 
@@ -140,7 +140,7 @@ fn to_engine_node(
     let not_started = || "its deployment has not begun".to_owned();
     let is_allocated = observed.status.is_allocated();
     let is_off = machine.status == NodeStatus::Deployed && !is_running(machine);
-    let is_repaired = is_off && !is_new && state.repairs.handles_power_on(&node.pool);
+    let is_repaired = is_off && !is_new && state.repairs.handles_powered_off_machines(&node.pool);
     node.unready = unready
         .map(|it| it.reason.clone())
         .or_else(|| is_allocated.then(not_started))
@@ -158,7 +158,7 @@ fn to_engine_node(
             started_ms: Some(since),
             ..Drain::default()
         };
-        let blocker = state.drains.blocker(&machine.system_id);
+        let blocker = state.drains.blocker_for_machine(&machine.system_id);
         let drain = workers.map(|it| it.drain_status(&machine.system_id, since, blocker));
         node.drain = drain.unwrap_or_else(done);
     } else {
@@ -168,7 +168,7 @@ fn to_engine_node(
 }
 
 /// Extends each pool to its current size and zones, so that the engine only replaces missing machines.
-pub(super) fn repair_only_spec(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
+pub(super) fn spec_without_scaling(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
     let mut spec = desired.spec.clone();
     for pool in &mut spec.workers {
         let machines = snapshot.members().filter(|(machine, owner)| {

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::context::Context;
 use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
-use super::observe::{Snapshot, observe_cluster, observe_existing, pool_name};
+use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, pool_name};
 use super::rollout_stages::StagedChanges;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
@@ -31,7 +31,7 @@ const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 /// The prefix of both annotations' values when this driver has set them.
 const HOLD_PREFIX: &str = "palette-maas ";
 
-fn has_own_hold_annotation(object: &Object, key: &str) -> bool {
+fn has_our_remediation_hold(object: &Object, key: &str) -> bool {
     let value = object.annotation(key);
     value.is_some_and(|value| value.starts_with(HOLD_PREFIX))
 }
@@ -55,7 +55,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         if system_id.is_empty() || !pools.contains_key(pool) {
             continue;
         }
-        let is_held = has_own_hold_annotation(maas_machine, PAUSED);
+        let is_held = has_our_remediation_hold(maas_machine, PAUSED);
         let is_leaving = machine.is_deleting();
         if is_leaving && !is_held {
             continue;
@@ -101,7 +101,7 @@ pub(super) async fn clear_remediation_holds(
 ) -> Result<(), Error> {
     for machine in &observed.machines {
         let maas_machine = observed.maas_machine(machine);
-        if let Some(maas_machine) = maas_machine.filter(|it| has_own_hold_annotation(it, PAUSED)) {
+        if let Some(maas_machine) = maas_machine.filter(|it| has_our_remediation_hold(it, PAUSED)) {
             clear_remediation_hold(ctx, machine, maas_machine).await?;
         }
     }
@@ -167,7 +167,7 @@ async fn set_remediation_annotation(
     key: &str,
     value: Option<&str>,
 ) -> Result<(), Error> {
-    if object.annotation(key).is_some() && !has_own_hold_annotation(object, key) {
+    if object.annotation(key).is_some() && !has_our_remediation_hold(object, key) {
         return Ok(());
     }
     let value = value.map(|value| format!("{HOLD_PREFIX}{value}"));
@@ -186,7 +186,7 @@ impl ClusterManager for Context {
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let (observed, _) = observe_existing(self, cluster).await?;
+        let (observed, _) = observe_existing_cluster(self, cluster).await?;
         let (rules, rules_error) = list_drain_rules(self).await?;
         Ok(ManagedWorkers {
             drain_rules_error: rules_error,
@@ -267,7 +267,7 @@ pub(super) async fn check_machines_to_release(
         checked => checked.map(|()| None)?,
     };
     let guests = Guests::list_on_machines(&ctx.maas, &released).await?;
-    let guests = guests.check_host_removal(leaving, released);
+    let guests = guests.check_vm_host_removal(leaving, released);
     Ok(in_maintenance.into_iter().chain(guests).collect())
 }
 

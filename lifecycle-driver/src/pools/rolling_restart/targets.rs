@@ -9,16 +9,16 @@ use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
-use super::preflight::plan_servicing;
-use super::scheduler::run_servicing;
+use super::preflight::plan_restarts_or_tests;
+use super::scheduler::run_restarts_or_tests;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
-use crate::pools::desired::{DesiredState, PoolsFile};
+use crate::pools::desired_state::{DesiredState, PoolsFile};
 use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
 use crate::pools::observe::{read_snapshot, read_snapshot_with_nodes};
-use crate::pools::preflight::resolve_document;
+use crate::pools::preflight::resolve_images_and_sizes;
 use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedServers};
 use crate::pools::repair::{preview_repairs, run_repair};
 use crate::pools::store::ownership::owner_of;
@@ -111,7 +111,9 @@ impl ServiceTargets {
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move {
             let desired = self.desired_state().await?;
-            Ok(plan_servicing(&self.ctx, &desired, options).await?.preview)
+            Ok(plan_restarts_or_tests(&self.ctx, &desired, options)
+                .await?
+                .preview)
         })
     }
 
@@ -131,18 +133,18 @@ impl ServiceTargets {
         let (targets, options) = (self.clone(), options.clone());
         Operation::start(self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state().await?;
-            run_servicing(&targets.ctx, &desired, &options, &report).await
+            run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
         })
     }
 
     async fn desired_state(&self) -> Result<DesiredState, Error> {
         let (cluster, manager) = match &self.kind {
             TargetKind::Pools(file) => {
-                return DesiredState::from_file(&*resolve_document(&self.ctx, file).await?);
+                return DesiredState::from_file(&*resolve_images_and_sizes(&self.ctx, file).await?);
             }
             TargetKind::Cluster(cluster, manager) => (cluster, manager),
             TargetKind::PoolsByName(name) => {
-                let snapshot = read_snapshot(&self.ctx, name, None).await?.or_any_owner();
+                let snapshot = read_snapshot(&self.ctx, name, None).await?.or_other_users();
                 return Ok(DesiredState::without_document(snapshot.to_zero_size_spec()));
             }
         };
@@ -174,7 +176,7 @@ impl ServiceTargets {
         Box::pin(async move {
             let desired = self.desired_state().await?;
             let snapshot = read_snapshot_with_nodes(&self.ctx, &desired).await?;
-            preview_repairs(&self.ctx, &desired, &snapshot.or_any_owner(), options).await
+            preview_repairs(&self.ctx, &desired, &snapshot.or_other_users(), options).await
         })
     }
 

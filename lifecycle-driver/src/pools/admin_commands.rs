@@ -9,8 +9,8 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::guard::Guard;
-use super::observe::read_snapshot_and_warn;
+use super::guarded_requests::Guard;
+use super::observe::read_members_and_log_foreign;
 use super::same_machine::remove_from_pool_tag;
 use super::scale::write_size_override;
 use super::status_queries::check_pools_exist;
@@ -25,7 +25,7 @@ const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are le
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
 pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    let snapshot = read_members_and_log_foreign(ctx, name).await?;
     snapshot.check_owner("it stays")?;
     let is_match = |it: &Machine| it.system_id == machine || it.hostname == machine;
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
@@ -43,7 +43,7 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
 pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
     let selector = MachineSet::Machine(machine.to_owned());
     let found = select_machines(ctx, &selector).await?;
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    let snapshot = read_members_and_log_foreign(ctx, name).await?;
     snapshot.check_owner("nothing is readmitted")?;
     snapshot.require_members()?;
     let is_leaving = |machine: &&Machine| {
@@ -175,7 +175,7 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
 }
 
 pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    let snapshot = read_members_and_log_foreign(ctx, name).await?;
     let targets = snapshot.annotatable_members("nothing is paused")?;
     let updates = [(PAUSED, ctx.now_ms().to_string())];
     if annotate_machines(ctx, &targets, &updates).await? {
@@ -189,7 +189,7 @@ pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
 }
 
 pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot_and_warn(ctx, name).await?;
+    let snapshot = read_members_and_log_foreign(ctx, name).await?;
     let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
     let paused = snapshot.member_machines().filter(is_paused);
     check_unlocked(paused, "the pause goes on")?;

@@ -119,7 +119,7 @@ impl<'l> OutgoingMachines<'l> {
             .0
             .iter()
             .filter(|(_, leaves)| *leaves || !document.vm_hosts);
-        guests.check_host_removal(leaving.map(id), self.0.iter().map(id))
+        guests.check_vm_host_removal(leaving.map(id), self.0.iter().map(id))
     }
 }
 

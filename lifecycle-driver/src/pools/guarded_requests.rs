@@ -41,7 +41,7 @@ impl<'a> Guard<'a> {
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
     /// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
-    fn plan_covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
+    fn saved_plan_covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
         let Some(approved) = self.approved else {
             return true;
         };
@@ -75,7 +75,7 @@ impl<'a> Guard<'a> {
         let now = self.reload_and_check_owner(machine).await?;
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.approved {
-            Some(approved) if !self.plan_covers(machine, has_joined) => {
+            Some(approved) if !self.saved_plan_covers(machine, has_joined) => {
                 let excess = [to_affected_resource(machine, None).describe_removal()];
                 let consequence = "it stays as it is";
                 Err(plan_changed_error(&approved.name, &excess, consequence))
@@ -194,7 +194,7 @@ fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
 }
 
 /// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
-pub(super) fn add_machines_to_plan(
+pub(super) fn add_members_to_saved_plan(
     mut agreement: Agreement,
     snapshot: &Snapshot,
     is_affected: impl Fn(&Machine) -> bool,
@@ -218,7 +218,7 @@ pub(super) fn add_machines_to_plan(
     agreement
 }
 
-pub(super) fn add_allocations_to_plan(mut agreement: Agreement, plan: &Plan) -> Agreement {
+pub(super) fn add_allocations_to_saved_plan(mut agreement: Agreement, plan: &Plan) -> Agreement {
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
             *agreement.taken.entry(pool.to_owned()).or_default() += 1;
@@ -296,7 +296,7 @@ impl SavedPlanDrift {
                 action.verb,
                 Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. }
             );
-            snapshot.action_target(action).filter(|_| is_guarded)
+            snapshot.machine_for_action(action).filter(|_| is_guarded)
         };
         let leaving = ids_to_release(&*actions);
         let counts = count_machines_by_pool(approved, snapshot, &leaving);
@@ -310,7 +310,7 @@ impl SavedPlanDrift {
                     format!("another machine for {pool}")
                 }
                 (_, Some(machine))
-                    if !guard.plan_covers(machine, has_been_ready(machine, snapshot)) =>
+                    if !guard.saved_plan_covers(machine, has_been_ready(machine, snapshot)) =>
                 {
                     to_affected_resource(machine, Some(&pool.to_owned())).describe_removal()
                 }

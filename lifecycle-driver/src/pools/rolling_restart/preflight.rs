@@ -9,16 +9,16 @@ use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
 use super::annotation::{
-    JobProgress, JobSpec, Phase, is_being_serviced, mask_parameters, secret_parameters,
+    JobProgress, JobSpec, Phase, is_restart_or_test_running, mask_parameters, secret_parameters,
 };
 use super::options::{ServiceOptions, ServicePreview};
 use crate::pools::context::Context;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
 use crate::pools::execute::hardware_tests::{
-    is_passing, list_test_scripts, test_results, unknown_test_names,
+    is_passed_or_skipped, list_test_scripts, test_results, unknown_test_names,
 };
-use crate::pools::guard::add_machines_to_plan;
+use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use crate::pools::observe::read_snapshot_with_nodes;
@@ -48,13 +48,15 @@ pub(super) struct PendingJob {
     pub(super) previous: Option<JobProgress>,
 }
 
-pub(super) async fn plan_servicing(
+pub(super) async fn plan_restarts_or_tests(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
 ) -> Result<ServicePlan, Error> {
     let name = &desired.spec.id;
-    let snapshot = read_snapshot_with_nodes(ctx, desired).await?.or_any_owner();
+    let snapshot = read_snapshot_with_nodes(ctx, desired)
+        .await?
+        .or_other_users();
     snapshot.require_members()?;
     snapshot.check_not_paused()?;
     let mut blockers = unknown_pool_blockers(desired, options);
@@ -94,9 +96,9 @@ pub(super) async fn plan_servicing(
     let (mut warnings, mut unavailable) = (snapshot.other_user_warnings(), Vec::new());
     let mut power_cuts = Vec::new();
     for (machine, owner) in members {
-        let unavailable_for = unavailable_reason(&snapshot, machine, owner, options);
+        let unavailable_for = machine_unavailable_reason(&snapshot, machine, owner, options);
         if let Some(reason) = &unavailable_for {
-            unavailable.push(describe_unavailable(machine, reason));
+            unavailable.push(format_unavailable_machine(machine, reason));
         }
         if !options.selects_pool(owner) {
             continue;
@@ -121,8 +123,8 @@ pub(super) async fn plan_servicing(
         {
             continue;
         }
-        if let Some(reason) = unserviceable_reason(machine, own.is_some(), &hosts) {
-            blockers.push(unserviceable_problem(machine, &reason));
+        if let Some(reason) = unsafe_to_restart_reason(machine, own.is_some(), &hosts) {
+            blockers.push(unsafe_to_restart_problem(machine, &reason));
         }
         let is_working = phase == Some(Phase::Working);
         if needs_power_cut(machine) && !is_working && !ctx.hooks.is_registered(Hook::ShutDown) {
@@ -182,7 +184,7 @@ pub(super) async fn plan_servicing(
     };
     let digest = fingerprint(&masked);
     let agreement = Agreement::new(Purpose::Service, name, ctx.endpoints(), digest);
-    let agreement = add_machines_to_plan(agreement, &snapshot, is_planned);
+    let agreement = add_members_to_saved_plan(agreement, &snapshot, is_planned);
     let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
     Ok(ServicePlan {
         job,
@@ -227,7 +229,7 @@ pub(crate) async fn unrepairable_reason(
         return Ok(Some(reason));
     }
     let hosts = list_vm_host_ids(ctx).await?;
-    Ok(unserviceable_reason(machine, true, &hosts))
+    Ok(unsafe_to_restart_reason(machine, true, &hosts))
 }
 
 pub(crate) async fn unreplaceable_reason(
@@ -266,18 +268,18 @@ async fn has_passed_tests_recently(
             let mut results = set.results.iter().filter(|it| it.name == script.name);
             let is_passed = |result: &ScriptResult| {
                 let ended = result.ended.map(Timestamp::as_millisecond);
-                is_passing(result.status) && ended.is_some_and(|ended| ended >= since_ms)
+                is_passed_or_skipped(result.status) && ended.is_some_and(|ended| ended >= since_ms)
             };
             results.next().is_some_and(is_passed) && results.all(is_passed)
         })
     };
     let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
     let mut others = others.into_iter();
-    Ok(!passed.is_empty() && others.all(|it| is_for_other_hardware(it, &job.tests, &sets)))
+    Ok(!passed.is_empty() && others.all(|it| script_is_inapplicable(it, &job.tests, &sets)))
 }
 
 /// Whether a script targets other hardware: MAAS skipped it on this machine when it ran the other scripts of its tag.
-fn is_for_other_hardware(script: &Script, tests: &[String], sets: &[ScriptSet]) -> bool {
+fn script_is_inapplicable(script: &Script, tests: &[String], sets: &[ScriptSet]) -> bool {
     let created = script.history.iter().filter_map(|it| it.created).min();
     let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
     !script.for_hardware.is_empty()
@@ -329,7 +331,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
 }
 
 /// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
-fn unserviceable_reason(
+fn unsafe_to_restart_reason(
     machine: &Machine,
     resumes: bool,
     hosts: &BTreeSet<String>,
@@ -359,7 +361,7 @@ fn unsafe_power_off_reason(machine: &Machine, hosts: &BTreeSet<String>) -> Optio
     }
 }
 
-fn unserviceable_problem(machine: &Machine, reason: &str) -> Problem {
+fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
     let message = format!("{} cannot be serviced: {reason}", machine.hostname);
     let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
     to_blocker(message, hint)
@@ -416,12 +418,12 @@ fn script_timeout_s(script: &Script) -> u32 {
     }
 }
 
-pub(super) fn describe_unavailable(machine: &Machine, reason: &str) -> String {
+pub(super) fn format_unavailable_machine(machine: &Machine, reason: &str) -> String {
     format!("{} ({reason})", machine.hostname)
 }
 
 /// Returns the reason why a machine is unavailable, unless a call with these options would resume it.
-pub(super) fn unavailable_reason(
+pub(super) fn machine_unavailable_reason(
     snapshot: &Snapshot,
     machine: &Machine,
     owner: &Owner,
@@ -433,7 +435,7 @@ pub(super) fn unavailable_reason(
     let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
     if machine.locked {
         Some("it is locked".to_owned())
-    } else if !is_being_serviced(annotations) {
+    } else if !is_restart_or_test_running(annotations) {
         let in_maintenance = snapshot.is_in_maintenance(machine);
         in_maintenance.then(|| "it is in maintenance".to_owned())
     } else if options.selects_pool(owner) && is_same_job {
@@ -494,8 +496,8 @@ mod tests {
         let old = script("Tue, 01 Dec 2026 10:00:00 +0000");
         let new = script("Thu, 03 Dec 2026 10:00:00 +0000");
         let tests = |name: &str| [name.to_owned()];
-        assert!(is_for_other_hardware(&old, &tests("firmware"), &sets));
-        assert!(!is_for_other_hardware(&new, &tests("firmware"), &sets));
-        assert!(!is_for_other_hardware(&old, &tests("bios-r740"), &sets));
+        assert!(script_is_inapplicable(&old, &tests("firmware"), &sets));
+        assert!(!script_is_inapplicable(&new, &tests("firmware"), &sets));
+        assert!(!script_is_inapplicable(&old, &tests("bios-r740"), &sets));
     }
 }

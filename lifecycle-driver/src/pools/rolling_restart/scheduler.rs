@@ -12,25 +12,27 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, ms_of};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use super::annotation::{JobProgress, is_being_serviced};
+use super::annotation::{JobProgress, is_restart_or_test_running};
 use super::job::ServiceJob;
 use super::options::{ServiceOptions, ServicedPools};
-use super::preflight::{PendingJob, describe_unavailable, plan_servicing, unavailable_reason};
+use super::preflight::{
+    PendingJob, format_unavailable_machine, machine_unavailable_reason, plan_restarts_or_tests,
+};
 use super::{ServiceRun, clear_job_annotation, resume_hint};
 use crate::WatchOptions;
 use crate::plan::saved_plan::plan_changed_error;
 use crate::pools::context::Context;
-use crate::pools::desired::DesiredState;
+use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::NOT_SERVICED;
 use crate::pools::observe::{read_snapshot_with_nodes, to_progress};
-use crate::pools::readiness::unready_reason_for;
+use crate::pools::readiness::machine_unready_reason;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::lease::ActiveController;
 use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
 use crate::status::count;
 
-pub(super) async fn run_servicing(
+pub(super) async fn run_restarts_or_tests(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
@@ -39,7 +41,7 @@ pub(super) async fn run_servicing(
     let name = desired.spec.id.clone();
     report.report_step(format!("looking at the servers of {name}"));
     let started = report.local_timestamp();
-    let mut plan = plan_servicing(ctx, desired, options).await?;
+    let mut plan = plan_restarts_or_tests(ctx, desired, options).await?;
     let started = report.to_server_time_ms(started);
     let Some(needed) = plan.preview.agreement.take() else {
         return Err(problems_to_error(&plan.preview.blockers));
@@ -81,7 +83,7 @@ pub(super) async fn run_servicing(
         let outcome = "no other server was touched";
         return Err(plan_changed_error(&name, &excess, outcome));
     }
-    clear_done_annotations(&service, &machines).await?;
+    clear_finished_job_annotations(&service, &machines).await?;
     Ok(ServicedPools {
         name,
         machines,
@@ -167,7 +169,7 @@ async fn schedule_jobs(
                 service.report.report_progress(&mut last_progress, to_progress(done, total));
                 paused_until_ms = service.report.now_ms() + ms_of(service.options.between_s);
             }
-            slot = wait_for_slot(service, next, &running_ids, paused_until_ms) => {
+            slot = wait_for_parallel_slot(service, next, &running_ids, paused_until_ms) => {
                 match (slot, queue.next()) {
                     (Ok(None), Some(PendingJob { system_id, hostname, previous })) => {
                         running_ids.push(system_id.clone());
@@ -187,7 +189,7 @@ async fn schedule_jobs(
 }
 
 /// Waits until `next` may start, or forever if it is `None`. Returns a reason if the machine must be skipped.
-async fn wait_for_slot(
+async fn wait_for_parallel_slot(
     service: &ServiceRun<'_>,
     next: Option<&PendingJob>,
     running_ids: &[String],
@@ -207,7 +209,7 @@ async fn wait_for_slot(
 }
 
 /// Removes the annotations of finished machines, so that the next identical call starts from the beginning.
-async fn clear_done_annotations(
+async fn clear_finished_job_annotations(
     service: &ServiceRun<'_>,
     hostnames: &[String],
 ) -> Result<(), Error> {
@@ -233,8 +235,8 @@ fn recheck_skip_reason(
     let Some((machine, owner)) = snapshot.member(&next.system_id) else {
         return Some(format!("it does not belong to {} any more", snapshot.name));
     };
-    let is_claimed = is_being_serviced(&machine.workload_annotations);
-    let reason = unavailable_reason(snapshot, machine, owner, service.options);
+    let is_claimed = is_restart_or_test_running(&machine.workload_annotations);
+    let reason = machine_unavailable_reason(snapshot, machine, owner, service.options);
     reason.or_else(|| is_claimed.then(|| format!("{Retry} of another program has it")))
 }
 
@@ -290,13 +292,14 @@ async fn find_delay_reason(
         if *id == next.system_id || running_ids.contains(id) {
             continue;
         }
-        match unavailable_reason(snapshot, machine, owner, service.options) {
-            Some(reason) => unavailable.push(describe_unavailable(machine, &reason)),
+        match machine_unavailable_reason(snapshot, machine, owner, service.options) {
+            Some(reason) => unavailable.push(format_unavailable_machine(machine, &reason)),
             None => others.push((machine, owner)),
         }
     }
     let others = others.into_iter().map(|(machine, owner)| async move {
-        let unready = unready_reason_for(service.ctx, service.desired, snapshot, machine, owner);
+        let unready =
+            machine_unready_reason(service.ctx, service.desired, snapshot, machine, owner);
         Some((machine, owner, unready.await?))
     });
     let unready = join_all(others).await.into_iter().flatten().next();

@@ -83,7 +83,7 @@ impl JobProgress {
 }
 
 /// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.
-pub(crate) fn is_being_serviced(annotations: &BTreeMap<String, String>) -> bool {
+pub(crate) fn is_restart_or_test_running(annotations: &BTreeMap<String, String>) -> bool {
     annotations.contains_key(SERVICE)
         && JobProgress::parse(annotations).is_none_or(|record| record.phase != Phase::Done)
 }
@@ -91,7 +91,7 @@ pub(crate) fn is_being_serviced(annotations: &BTreeMap<String, String>) -> bool 
 /// Returns the key and value of the service annotation with every parameter masked.
 ///
 /// Earlier releases stored passwords in it. An unreadable value becomes `{}`, which still means "in progress".
-pub(crate) fn masked_service_annotation(
+pub(crate) fn masked_job_annotation(
     annotations: &BTreeMap<String, String>,
 ) -> Option<(&'static str, String)> {
     annotations.get(SERVICE)?;
