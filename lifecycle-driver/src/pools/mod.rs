@@ -85,7 +85,7 @@ use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Purpose, WatchOptio
 /// Manages machine pools in one MAAS region, without Palette.
 ///
 /// A machine pool is a group of machines that are deployed with the same configuration. Describe the pools in a
-/// document and read it with [`PoolsFile`](crate::PoolsFile). Then call [`preview`](Self::preview) to see the plan, and
+/// document and read it with [`PoolsFile`]. Then call [`preview`](Self::preview) to see the plan, and
 /// [`apply`](Self::apply) to allocate, deploy, replace and release machines.
 ///
 /// The driver is cheap to clone and stateless: each call reads the current state from MAAS.
