@@ -4,6 +4,7 @@ SHELL := /bin/bash
 .PHONY: help demo cluster-api generate test lint rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
+# A separate `cargo clippy` would check every dependency and crate a second time.
 lint rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
 lint rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
 # Huge pages make the compiler about 10% faster.

@@ -210,6 +210,8 @@ impl TestbedBuilder {
             let clock = SimClock::new(start, self.speed)?;
             if self.paused {
                 clock.pause();
+                // Real time has passed since the clock was created, which would make runs differ.
+                clock.restart(start);
             }
             let (acceptor, ca_pem) = match self.tls.then(server::certificate).transpose()? {
                 Some((acceptor, ca_pem)) => (Some(acceptor), Some(ca_pem)),
