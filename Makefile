@@ -32,7 +32,7 @@ lint: ## Check formatting and run Clippy.
 	cargo fmt --all --check
 	bash tests/compile.sh
 
-cargo_test = cargo test --locked --quiet --no-fail-fast --workspace
+cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
 # These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
 long = document_edits:: concurrent_controllers::
 
