@@ -115,11 +115,11 @@ describe('against a testbed', () => {
     let heard = 0;
     controller.signal.onabort = () => (heard += 1);
     bed.clock.pause();
-    setTimeout(() => controller.abort(new Error('enough')), 30);
     const fails = client.machine('p77gwg').waitReleased({ signal: controller.signal, minDelayMs: 1e9 });
     await assert.doesNotReject(fails, 'a Ready machine is released already');
-    const waiting = client.machines.list({ hostname: 'static-deploying' }).then(([machine]) =>
-      client.machine(machine.system_id).waitDeployed({ signal: controller.signal, minDelayMs: 1e9 }));
+    const [deploying] = await client.machines.list({ hostname: 'static-deploying' });
+    const waiting = client.machine(deploying.system_id).waitDeployed({ signal: controller.signal, minDelayMs: 1e9 });
+    setTimeout(() => controller.abort(new Error('enough')), 30);
     await assert.rejects(waiting, { message: 'enough' });
     assert.equal(heard, 1, "the caller's own listener is kept");
     bed.clock.resume();

@@ -17,7 +17,7 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::fault_injection::inject_fault;
-use crate::support::pools_fixture::{allocated_hostnames, storage_pool};
+use crate::support::pools_fixture::{PoolsFixture, allocated_hostnames, storage_pool};
 use crate::support::request_history::{
     assert_no_power_cuts, power_cut_hostnames, shut_down_hook, write_summaries,
 };
@@ -399,7 +399,9 @@ async fn repeatedly_killed_run_hardware_tests_each_machine_once() {
 /// A machine that fails its tests is marked as broken before deployment, and another machine is allocated instead.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_machines_must_pass_hardware_tests_before_deployment() {
-    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
+    // With a running clock, a slow poll could miss one of the status changes.
+    let fixture = PoolsFixture::start().await;
+    let (testbed, driver, client) = (fixture.testbed, fixture.admin, fixture.maas);
     let plain = storage_pool(3, "a: 1");
     let preview = driver.preview(&plain).await.unwrap();
     let (_, first) = preview.steps.first().unwrap();
@@ -447,7 +449,7 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
     }
 
     // Other controllers find nothing to do, and the machine is free again once it is marked as fixed.
-    let (other, _) = driver_with_shut_down_hook(&testbed);
+    let other = PoolDriver::new(client.clone());
     assert!(other.preview(&file).await.unwrap().steps.is_empty());
     assert!(other.preview(&plain).await.unwrap().steps.is_empty());
     region.pass_tests(&bad);
