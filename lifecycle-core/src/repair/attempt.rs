@@ -1,0 +1,431 @@
+//! The phases of a step in progress.
+
+use super::decision::{Action, MachineDecision, NextStep, Step};
+use super::escalation::{impossibility, next_automatic_step};
+use super::incident::{Attempt, Ending, Phase, Shutdown, Trigger, shorten_reason};
+use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
+use super::limits::Limits;
+use super::timing::{
+    BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, POWER_OFF_TIMEOUT_MS, REDEPLOY_RELEASE_MS,
+    RENEW_INTERVAL_MS, TEST_SYSTEM_OFF_MS, is_within,
+};
+use crate::prelude::*;
+use crate::{Millis, Power, duration_text};
+
+const WITHDRAWN: &str = "the request was withdrawn";
+const HEALTHY_AGAIN: &str = "the machine is healthy again";
+
+/// The result of evaluating one phase.
+enum Transition {
+    /// Stay in the phase, and execute this action if there is one.
+    Stay(Option<Action>),
+    /// Enter another phase, which is evaluated immediately.
+    Enter(Phase),
+    /// Remove the attempt. There is no ending to report if nothing was changed.
+    End(Option<Ending>),
+}
+
+use Transition::{End, Enter, Stay};
+
+fn cancel(reason: &str) -> Transition {
+    Enter(Phase::Finishing(Ending::Cancelled(shorten_reason(reason))))
+}
+
+fn timeout_reason(state: &str, timeout_ms: Millis) -> String {
+    format!("{state} after {}", duration_text(to_u32(timeout_ms / 1000)))
+}
+
+/// An attempt that is being advanced. It is absent from the decision's incident until [`Progress::advance`] returns.
+pub(super) struct Progress<'a, 'b> {
+    pub(super) pool: &'a Pool,
+    pub(super) machine: &'a Machine,
+    pub(super) limits: &'a Limits<'b>,
+    pub(super) decision: &'a mut MachineDecision,
+    pub(super) attempt: Attempt,
+}
+
+impl Progress<'_, '_> {
+    /// Advances the attempt as far as the observation allows.
+    pub(super) fn advance(mut self) {
+        let now_ms = self.pool.now_ms;
+        while self.renew_lease() && !self.machine.has_running_action() {
+            match self.evaluate_phase() {
+                Enter(phase) => (self.attempt.phase, self.attempt.phase_ms) = (phase, now_ms),
+                Stay(action) => {
+                    self.decision.action = action;
+                    break;
+                }
+                End(ending) => return self.end(ending),
+            }
+        }
+        let Attempt { step, trigger, .. } = self.attempt;
+        // Once the machine is leaving, the progress of the rollout rules decides how long a one-shot run lasts.
+        self.decision.is_pending = self.attempt.phase != Phase::Leaving
+            || self.decision.action.is_some()
+            || self.machine.has_running_action()
+            || self.machine.membership == Membership::ReleaseFailed && step == Step::Redeploy;
+        if !matches!(self.attempt.phase, Phase::Finishing(_)) {
+            let due_ms = Some(now_ms);
+            self.decision.next = Some(NextStep {
+                step,
+                trigger,
+                due_ms,
+            });
+        }
+        self.decision.incident.attempt = Some(self.attempt);
+    }
+
+    fn end(self, ending: Option<Ending>) {
+        let incident = &mut self.decision.incident;
+        if ending == Some(Ending::Recovered) {
+            (incident.recovered_ms, incident.label_restart) = (Some(self.pool.now_ms), None);
+        }
+        if !incident.is_open() {
+            incident.reason.clear();
+        }
+        self.decision.ended =
+            ending.map(|ending| (self.attempt.step, self.attempt.trigger, ending));
+        // The next decision selects the step that follows.
+        (self.decision.is_pending, self.decision.check_at_ms) = (true, Some(self.pool.now_ms));
+    }
+
+    /// Takes or renews the lease. Returns whether an observation has confirmed it since it was taken.
+    fn renew_lease(&mut self) -> bool {
+        let (pool, attempt) = (self.pool, &mut self.attempt);
+        if attempt.phase == Phase::Leaving {
+            return true;
+        }
+        if attempt.holder != pool.controller {
+            (attempt.holder, attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
+        } else if !attempt.has_valid_lease(pool.now_ms) && attempt.claimed_ms < attempt.renewed_ms {
+            // Another controller may be taking over at this moment, so the lease is confirmed again. A lease that has
+            // not been renewed yet is exempt, because a controller with slow polls would never act otherwise.
+            attempt.claimed_ms = pool.now_ms;
+        }
+        attempt.renewed_ms = pool.now_ms;
+        let is_settled = !is_within(attempt.claimed_ms, CLAIM_SETTLE_MS, pool.observed_ms)
+            && attempt.claimed_ms != pool.now_ms;
+        if !is_settled {
+            self.decision.check_at_ms = Some(attempt.claimed_ms.saturating_add(CLAIM_SETTLE_MS));
+        }
+        is_settled
+    }
+
+    fn evaluate_phase(&mut self) -> Transition {
+        match self.attempt.phase.clone() {
+            Phase::Claimed => self.confirm_claim(),
+            Phase::Draining => self.drain(),
+            Phase::PoweringOff => self.power_off(),
+            Phase::ShuttingDown => self.wait_until_off(),
+            Phase::StartingTests => self.start_tests(),
+            Phase::Testing => self.wait_for_tests(),
+            Phase::PoweringOn => self.power_on(),
+            Phase::Booting => self.wait_until_ready(),
+            Phase::Leaving => self.leave(),
+            Phase::Finishing(ending) => self.finish(ending),
+        }
+    }
+
+    fn confirm_claim(&mut self) -> Transition {
+        let Attempt { step, trigger, .. } = self.attempt;
+        let due = next_automatic_step(&self.pool.policy, self.machine, &self.decision.incident);
+        let is_due = trigger.is_request() || due == Ok((step, 0));
+        if !is_due
+            || self.cancel_reason().is_some()
+            || self.limits.slot_blocker(self.machine).is_some()
+        {
+            return End(None);
+        }
+        Enter(match step {
+            Step::Redeploy | Step::Replace => Phase::Leaving,
+            _ => Phase::Draining,
+        })
+    }
+
+    fn drain(&mut self) -> Transition {
+        let (machine, drain) = (self.machine, self.machine.is_healthy());
+        if let Some(reason) = self.cancel_reason() {
+            return cancel(&reason);
+        }
+        match self.outcome(Action::TakeOutOfService { drain }) {
+            Some(Outcome::Failed(reason)) => self.fail(&reason),
+            // If the node has been uncordoned, it may have new pods.
+            Some(Outcome::Done) if !(drain && machine.is_schedulable) => {
+                self.attempt.boot_id.clone_from(&machine.boot_id);
+                self.decision.incident.shutdown = Some(Shutdown {
+                    step: self.attempt.step,
+                    trigger: self.attempt.trigger,
+                    at_ms: self.pool.now_ms,
+                    boot_id: machine.boot_id.clone(),
+                    is_accepted: false,
+                    is_complete: false,
+                });
+                Enter(Phase::PoweringOff)
+            }
+            _ => Stay(Some(Action::TakeOutOfService { drain })),
+        }
+    }
+
+    fn power_off(&mut self) -> Transition {
+        let machine = self.machine;
+        let outcome = self
+            .outcome(Action::ShutDown)
+            .or_else(|| self.outcome(Action::CutPower));
+        match outcome {
+            _ if machine.power == Power::Off || self.has_rebooted() => Enter(Phase::ShuttingDown),
+            Some(Outcome::Done) => {
+                self.update_shutdown(|shutdown| shutdown.is_accepted = true);
+                self.record_power_step();
+                Enter(Phase::ShuttingDown)
+            }
+            Some(Outcome::Failed(reason)) => self.fail(&reason),
+            _ => match self.cancel_reason() {
+                Some(reason) => cancel(&reason),
+                None if self.attempt.step == Step::Restart || machine.is_healthy() => {
+                    Stay(Some(Action::ShutDown))
+                }
+                None => Stay(Some(Action::CutPower)),
+            },
+        }
+    }
+
+    fn wait_until_off(&mut self) -> Transition {
+        if self.machine.power == Power::Off {
+            self.update_shutdown(|shutdown| shutdown.is_complete = true);
+            self.record_power_step();
+            return Enter(match self.attempt.step {
+                Step::Test => Phase::StartingTests,
+                _ => Phase::PoweringOn,
+            });
+        }
+        if self.has_rebooted() && self.attempt.step != Step::Test {
+            self.record_power_step();
+            return self.begin_boot();
+        }
+        match self.has_lasted(POWER_OFF_TIMEOUT_MS) {
+            true => self.fail(&timeout_reason("it is still on", POWER_OFF_TIMEOUT_MS)),
+            false => Stay(None),
+        }
+    }
+
+    fn start_tests(&mut self) -> Transition {
+        let machine = self.machine;
+        let has_begun = machine.tests == Tests::Running
+            || machine.tests_ended_ms >= Some(self.attempt.phase_ms);
+        match self.outcome(Action::StartTests) {
+            Some(Outcome::Failed(reason)) if !has_begun => self.fail(&reason),
+            outcome if has_begun || outcome == Some(Outcome::Done) => {
+                self.record_tried();
+                Enter(Phase::Testing)
+            }
+            _ => match self.cancel_reason() {
+                Some(reason) => cancel(&reason),
+                None => Stay(Some(Action::StartTests)),
+            },
+        }
+    }
+
+    fn wait_for_tests(&mut self) -> Transition {
+        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        // The test system must power off first, so that it is not mistaken for the installed system.
+        let ended_ms = machine.tests_ended_ms.unwrap_or(self.attempt.phase_ms);
+        let is_test_system_on =
+            machine.power != Power::Off && is_within(ended_ms, TEST_SYSTEM_OFF_MS, now_ms);
+        match machine.tests {
+            Tests::Running => Stay(None),
+            _ if is_test_system_on => Stay(None),
+            Tests::Idle => Enter(Phase::PoweringOn),
+            Tests::Failed => {
+                let incident = &mut self.decision.incident;
+                (incident.has_failed_tests, incident.shutdown) = (true, None);
+                incident.reason =
+                    shorten_reason(machine.health_failure.as_deref().unwrap_or_default());
+                let reason = incident.reason.clone();
+                Enter(Phase::Finishing(Ending::Failed(reason)))
+            }
+        }
+    }
+
+    fn power_on(&mut self) -> Transition {
+        let (machine, outcome) = (self.machine, self.outcome(Action::PowerOn));
+        if machine.power == Power::On || outcome == Some(Outcome::Done) {
+            return self.begin_boot();
+        }
+        match (
+            machine.hands_off_reason(self.attempt.trigger.is_request()),
+            outcome,
+        ) {
+            (Some(blocker), _) => cancel(&blocker.to_string()),
+            (None, Some(Outcome::Failed(reason))) => self.fail(&reason),
+            (None, _) => Stay(Some(Action::PowerOn)),
+        }
+    }
+
+    fn begin_boot(&mut self) -> Transition {
+        let incident = &mut self.decision.incident;
+        // The obligation ends only when the machine has been observed running.
+        if self.machine.power == Power::On {
+            incident.shutdown = None;
+        }
+        incident.boot_wait_ms = if incident.is_open() {
+            BOOT_TIMEOUT_MS
+        } else {
+            0
+        };
+        Enter(Phase::Booting)
+    }
+
+    fn wait_until_ready(&mut self) -> Transition {
+        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        if machine.power == Power::On {
+            self.decision.incident.shutdown = None;
+        }
+        let has_booted = match machine.has_readiness_check {
+            // A node can still show its earlier readiness after a quick restart.
+            true => self.attempt.boot_id.is_none() || self.has_rebooted(),
+            false => self.has_lasted(BOOT_GRACE_MS),
+        };
+        if machine.is_healthy() && has_booted {
+            return Enter(Phase::Finishing(Ending::Recovered));
+        }
+        if self.has_lasted(BOOT_TIMEOUT_MS) {
+            let cause = machine
+                .health_failure
+                .as_deref()
+                .unwrap_or("its boot ID has not changed");
+            let reason = format!(
+                "{}: {cause}",
+                timeout_reason("it is not ready", BOOT_TIMEOUT_MS)
+            );
+            return Enter(Phase::Finishing(Ending::Failed(shorten_reason(&reason))));
+        }
+        // A late shutdown, such as that of the test system, can follow the power-on.
+        let is_allowed = machine
+            .hands_off_reason(self.attempt.trigger.is_request())
+            .is_none();
+        let recent =
+            machine.outcome_since(Action::PowerOn, now_ms.saturating_sub(RENEW_INTERVAL_MS));
+        let powers_on = machine.power == Power::Off && machine.tests == Tests::Idle && is_allowed;
+        Stay((powers_on && recent.is_none()).then_some(Action::PowerOn))
+    }
+
+    fn leave(&mut self) -> Transition {
+        let (pool, machine) = (self.pool, self.machine);
+        if machine.membership == Membership::ReleaseFailed {
+            if self.attempt.step != Step::Redeploy || !self.has_lasted(REDEPLOY_RELEASE_MS) {
+                return Stay(None);
+            }
+            (self.attempt.step, self.decision.incident.redeployed_ms) =
+                (Step::Replace, Some(pool.now_ms));
+            return Enter(Phase::Leaving);
+        }
+        let reason = match self.attempt.trigger {
+            _ if pool.policy.is_managed => None,
+            Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN.to_owned()),
+            Trigger::Policy => machine
+                .hands_off_reason(false)
+                .map(|blocker| blocker.to_string()),
+            Trigger::Label if matches!(machine.label, Label::Absent | Label::Restart) => {
+                Some(WITHDRAWN.to_owned())
+            }
+            Trigger::Label | Trigger::User => None,
+        };
+        if let Some(reason) = reason {
+            (self.attempt.holder, self.attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
+            return cancel(&reason);
+        }
+        let is_removed = self.outcome(Action::RemoveFromPool) == Some(Outcome::Done);
+        Stay((!is_removed && machine.protection.is_none()).then_some(Action::RemoveFromPool))
+    }
+
+    fn finish(&mut self, ending: Ending) -> Transition {
+        let remove_label = self.attempt.trigger == Trigger::Label && ending == Ending::Recovered;
+        let action = Action::ReturnToService { remove_label };
+        match self.outcome(action) {
+            Some(Outcome::Done) => End(Some(ending)),
+            _ => Stay(Some(action)),
+        }
+    }
+
+    /// Returns the reason why the step must not proceed to its next destructive action.
+    fn cancel_reason(&self) -> Option<String> {
+        let (policy, machine, incident) =
+            (&self.pool.policy, self.machine, &self.decision.incident);
+        let Attempt { step, trigger, .. } = self.attempt;
+        let label = if step == Step::Replace {
+            Label::Replace
+        } else {
+            Label::Restart
+        };
+        let reason = match trigger {
+            Trigger::User if machine.requested_ms.is_none() => Some(WITHDRAWN),
+            Trigger::Label if machine.label != label => Some(WITHDRAWN),
+            Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN),
+            Trigger::Policy if policy.repair.is_none() => {
+                Some("this process has no repair policy for it")
+            }
+            Trigger::Policy if self.limits.has_too_many_unhealthy() => {
+                Some("too many machines are unhealthy")
+            }
+            // Only a step that has not powered the machine off yet depends on the counted time.
+            Trigger::Policy
+                if incident.counted_ms == 0 && self.attempt.phase != Phase::StartingTests =>
+            {
+                Some("its health was not checked for too long")
+            }
+            _ if machine.membership != Membership::InService => Some("it is leaving its pool"),
+            _ if machine.tests == Tests::Running => Some("MAAS is testing it"),
+            _ => None,
+        };
+        let blocker = machine.hands_off_reason(trigger.is_request());
+        let blocker = blocker.or_else(|| impossibility(policy, machine, incident, (step, trigger)));
+        reason
+            .map(str::to_owned)
+            .or_else(|| blocker.map(|blocker| blocker.to_string()))
+    }
+
+    /// Ends a step that cannot continue. It counts as tried.
+    fn fail(&mut self, reason: &str) -> Transition {
+        self.record_tried();
+        Enter(Phase::Finishing(Ending::Failed(shorten_reason(reason))))
+    }
+
+    /// Records a restart or power cycle whose power-off is certain. A test counts only once it has started.
+    fn record_power_step(&mut self) {
+        if self.attempt.step != Step::Test {
+            self.record_tried();
+        }
+    }
+
+    fn record_tried(&mut self) {
+        let (attempt, incident, now_ms) =
+            (&self.attempt, &mut self.decision.incident, self.pool.now_ms);
+        incident.record_tried(attempt.step, attempt.trigger, now_ms);
+        if attempt.trigger == Trigger::Label {
+            let boot_id = attempt.boot_id.as_ref().or(self.machine.boot_id.as_ref());
+            incident.label_restart = Some((now_ms, boot_id.cloned().unwrap_or_default()));
+        }
+    }
+
+    fn update_shutdown(&mut self, update: impl FnOnce(&mut Shutdown)) {
+        if let Some(shutdown) = &mut self.decision.incident.shutdown {
+            update(shutdown);
+        }
+    }
+
+    /// Returns the outcome of an action that this controller started in the current phase.
+    fn outcome(&self, action: Action) -> Option<Outcome> {
+        self.machine
+            .outcome_since(action, self.attempt.phase_ms)
+            .cloned()
+    }
+
+    const fn has_lasted(&self, duration_ms: Millis) -> bool {
+        !is_within(self.attempt.phase_ms, duration_ms, self.pool.now_ms)
+    }
+
+    fn has_rebooted(&self) -> bool {
+        self.machine
+            .has_rebooted_since(self.attempt.boot_id.as_deref())
+    }
+}

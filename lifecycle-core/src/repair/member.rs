@@ -1,0 +1,391 @@
+//! The decision for one member of a pool: tracks its incident, and starts the next step.
+
+use super::attempt::Progress;
+use super::decision::{Action, Blocker, MachineDecision, NextStep, State, Step};
+use super::escalation::{impossibility, next_automatic_step, next_requested_step};
+use super::incident::{Attempt, Ending, Incident, Phase, Trigger, shorten_reason};
+use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
+use super::limits::Limits;
+use super::timing::{
+    BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, LABEL_RETRY_MS, PAUSED_RENEW_INTERVAL_MS, RENEW_INTERVAL_MS,
+    RETRY_INTERVAL_MS, SHUTDOWN_WAIT_MS, is_within,
+};
+use crate::spec::TRIED_AGAIN_AFTER_MS;
+use crate::{Millis, Power};
+
+pub(super) fn decide<'a>(
+    pool: &Pool,
+    machine: &'a Machine,
+    limits: &mut Limits<'a>,
+) -> MachineDecision {
+    let mut member = Member {
+        pool,
+        machine,
+        limits,
+        decision: MachineDecision {
+            system_id: machine.system_id.clone(),
+            incident: machine.incident.clone(),
+            ..MachineDecision::default()
+        },
+    };
+    member.decide();
+    let mut decision = member.decision;
+    decision.incident.bind_to(machine.installation);
+    let is_unwritable = machine.protection == Some(Blocker::Locked)
+        || decision.blocker == Some(Blocker::OtherController);
+    if is_unwritable || !needs_write(&machine.incident, &decision.incident, pool.now_ms) {
+        decision.incident = machine.incident.clone();
+    }
+    decision.state = match machine.membership {
+        _ if decision.incident.attempt.is_some() => State::InRepair,
+        Membership::InService | Membership::Leaving | Membership::ReleaseFailed
+            if !machine.is_healthy() =>
+        {
+            State::Unhealthy
+        }
+        _ => State::Healthy,
+    };
+    decision
+}
+
+/// Whether the incident has changed, or its lease or its counted time is due to be stored again.
+fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
+    let is_old = |at_ms: Millis, interval_ms| !is_within(at_ms, interval_ms, now_ms);
+    let check_interval_ms = match stored.is_paused {
+        false => RENEW_INTERVAL_MS,
+        // An outage of the whole pool causes no writes, because there is no counted time to preserve.
+        true if stored.counted_ms == 0 => Millis::MAX,
+        true => PAUSED_RENEW_INTERVAL_MS,
+    };
+    !updated.differs_only_in_time_from(stored)
+        || stored
+            .checked_ms
+            .is_none_or(|at_ms| is_old(at_ms, check_interval_ms))
+            && updated.checked_ms.is_some()
+        || stored
+            .attempt
+            .as_ref()
+            .is_some_and(|it| is_old(it.renewed_ms, RENEW_INTERVAL_MS))
+}
+
+struct Member<'a, 'b> {
+    pool: &'b Pool,
+    machine: &'a Machine,
+    limits: &'b mut Limits<'a>,
+    decision: MachineDecision,
+}
+
+impl Member<'_, '_> {
+    fn decide(&mut self) {
+        let (pool, machine) = (self.pool, self.machine);
+        self.decision
+            .incident
+            .drop_expired(machine.installation, pool.now_ms);
+        match machine.membership {
+            Membership::Joining | Membership::Releasing | Membership::FailedToJoin => {
+                return self.decide_outside_service();
+            }
+            _ if machine.protection == Some(Blocker::Locked) => return self.block(Blocker::Locked),
+            _ if self.is_leased_by_other() => return self.wait_for_other_controller(),
+            _ => {}
+        }
+        self.record_health();
+        if let Some(attempt) = self.decision.incident.attempt.take() {
+            let progress = Progress {
+                pool,
+                machine,
+                limits: self.limits,
+                decision: &mut self.decision,
+                attempt,
+            };
+            return progress.advance();
+        }
+        if machine.has_running_action() {
+            self.decision.is_pending = true;
+        } else if !self.complete_shutdown() {
+            self.start_next_step();
+        }
+    }
+
+    /// Handles a machine that is being deployed or released. It is replaced if a redeployment did not repair it.
+    fn decide_outside_service(&mut self) {
+        let (pool, machine, policy) = (self.pool, self.machine, &self.pool.policy);
+        let incident = &mut self.decision.incident;
+        let must_replace = machine.membership == Membership::FailedToJoin
+            && incident.redeployed_ms.is_some()
+            && incident.attempt.is_none()
+            && policy.repair.is_some()
+            && policy.replace_after_s.is_some()
+            && !self.limits.has_too_many_unhealthy()
+            && machine.hands_off_reason(false).is_none()
+            && machine.replace_blocker.is_none();
+        if must_replace {
+            incident.reason = shorten_reason(machine.health_failure.as_deref().unwrap_or_default());
+            incident.attempt = Some(Attempt {
+                phase: Phase::Leaving,
+                ..Attempt::new(
+                    Step::Replace,
+                    Trigger::Policy,
+                    &pool.controller,
+                    pool.now_ms,
+                )
+            });
+            self.decision.action = Some(Action::RemoveFromPool);
+            self.set_next(Step::Replace, Trigger::Policy, Some(pool.now_ms));
+            return;
+        }
+        if machine.membership == Membership::Releasing {
+            // MAAS rejects writes during a release, and clears the incident at its end.
+            *incident = machine.incident.clone();
+        } else if let Some(attempt) = incident
+            .attempt
+            .as_ref()
+            .filter(|it| it.phase == Phase::Leaving)
+        {
+            let outcome = machine.outcome_since(Action::RemoveFromPool, attempt.phase_ms);
+            let is_needed = !matches!(outcome, Some(Outcome::Done | Outcome::Running));
+            self.decision.action = is_needed.then_some(Action::RemoveFromPool);
+        }
+        if machine.requested_ms.is_some() {
+            self.block(Blocker::NotInService);
+        }
+    }
+
+    fn is_leased_by_other(&self) -> bool {
+        let pool = self.pool;
+        self.decision
+            .incident
+            .attempt
+            .as_ref()
+            .is_some_and(|attempt| {
+                attempt.phase != Phase::Leaving
+                    && attempt.holder != pool.controller
+                    && attempt.has_valid_lease(pool.now_ms)
+                    && !pool.stopped_controllers.contains(&attempt.holder)
+            })
+    }
+
+    fn wait_for_other_controller(&mut self) {
+        let attempt = self.decision.incident.attempt.as_ref();
+        self.decision.next = attempt.map(|attempt| NextStep {
+            step: attempt.step,
+            trigger: attempt.trigger,
+            due_ms: None,
+        });
+        self.decision.blocker = Some(Blocker::OtherController);
+        self.decision.is_pending =
+            self.pool.policy.repair.is_some() || self.machine.requested_ms.is_some();
+    }
+
+    /// Closes the incident of a healthy machine. Opens that of an unhealthy machine, or advances its clock.
+    fn record_health(&mut self) {
+        let (pool, machine) = (self.pool, self.machine);
+        let is_paused = self.pause_reason().is_some() || machine.label == Label::Restart;
+        let incident = &mut self.decision.incident;
+        match &machine.health_failure {
+            None => incident.close(),
+            Some(reason) if pool.policy.repair.is_some() => {
+                incident.count_time(reason, is_paused, pool.now_ms)
+            }
+            // Without a policy, the incident only informs the status, which shows the power state anyway.
+            Some(reason) if !incident.is_open() && machine.power != Power::Off => {
+                incident.open(reason, pool.now_ms)
+            }
+            Some(_) => {}
+        }
+        if matches!(machine.label, Label::Absent | Label::Replace) {
+            incident.label_restart = None;
+        }
+    }
+
+    /// Returns the reason why no automatic step could be tried now.
+    fn pause_reason(&self) -> Option<Blocker> {
+        let (machine, limits) = (self.machine, &*self.limits);
+        let attempt = self.decision.incident.attempt.as_ref();
+        let has_slot = attempt.is_some_and(|attempt| attempt.phase != Phase::Claimed);
+        let tripped = limits
+            .has_too_many_unhealthy()
+            .then_some(Blocker::TooManyUnhealthy);
+        self.unavailable_reason(false)
+            .or(tripped)
+            .or_else(|| limits.slot_blocker(machine).filter(|_| !has_slot))
+    }
+
+    /// Returns the reason why the machine itself is not available for a step.
+    fn unavailable_reason(&self, is_requested: bool) -> Option<Blocker> {
+        let machine = self.machine;
+        let is_tested_by_user =
+            machine.tests == Tests::Running && self.decision.incident.attempt.is_none();
+        machine
+            .hands_off_reason(is_requested)
+            .or_else(|| {
+                (machine.membership != Membership::InService).then_some(Blocker::NotInService)
+            })
+            .or_else(|| is_tested_by_user.then(|| Blocker::Status("Testing".into())))
+    }
+
+    /// Powers on a machine whose step ended before the power-on. Returns whether that is the decision.
+    fn complete_shutdown(&mut self) -> bool {
+        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let Some(mut shutdown) = self.decision.incident.shutdown.take() else {
+            return false;
+        };
+        let is_back = shutdown.is_complete && machine.power == Power::On
+            || machine.power != Power::Off
+                && machine.has_rebooted_since(shutdown.boot_id.as_deref());
+        if is_back {
+            let incident = &mut self.decision.incident;
+            if shutdown.step != Step::Test {
+                incident.record_tried(shutdown.step, shutdown.trigger, now_ms);
+            }
+            incident.boot_wait_ms = if incident.is_open() {
+                BOOT_TIMEOUT_MS
+            } else {
+                0
+            };
+            return false;
+        }
+        let was_ignored =
+            machine.is_healthy() && !is_within(shutdown.at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
+        if was_ignored || machine.tests == Tests::Failed {
+            return false;
+        }
+        let is_off = machine.power == Power::Off;
+        let is_allowed = self
+            .unavailable_reason(shutdown.trigger.is_request())
+            .is_none();
+        let last = machine.outcome_since(Action::PowerOn, now_ms.saturating_sub(RETRY_INTERVAL_MS));
+        let powers_on = is_off && is_allowed && last.is_none();
+        shutdown.is_complete |= is_off;
+        self.decision.is_pending = shutdown.is_accepted
+            && !shutdown.is_complete
+            && is_within(shutdown.at_ms, SHUTDOWN_WAIT_MS, now_ms);
+        if powers_on {
+            self.decision.action = Some(Action::PowerOn);
+            self.set_next(Step::PowerOn, shutdown.trigger, Some(now_ms));
+        }
+        self.decision.incident.shutdown = Some(shutdown);
+        powers_on
+    }
+
+    fn start_next_step(&mut self) {
+        let machine = self.machine;
+        if let Some(requested_ms) = machine.requested_ms {
+            return self.start_user_request(requested_ms);
+        }
+        match machine.label {
+            Label::Replace if machine.membership == Membership::InService => {
+                self.start_request(Step::Replace, Trigger::Label);
+            }
+            Label::Restart => self.start_label_restart(),
+            _ if machine.is_healthy() => {}
+            _ => self.start_automatic_step(),
+        }
+    }
+
+    fn start_user_request(&mut self, requested_ms: Millis) {
+        let incident = &self.decision.incident;
+        if incident.recovered_ms >= Some(requested_ms) {
+            self.decision.closes_request = true;
+            return;
+        }
+        match next_requested_step(incident, requested_ms) {
+            Some(step) => self.start_request(step, Trigger::User),
+            None => self.block(Blocker::NoStepLeft),
+        }
+    }
+
+    /// A labelled machine gets no automatic steps, because the tool that set the label decides what follows.
+    fn start_label_restart(&mut self) {
+        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        match self.decision.incident.label_restart.clone() {
+            // The restart worked after its step had ended, so only the label is left to remove.
+            Some((_, boot_id))
+                if machine.is_healthy() && machine.has_rebooted_since(Some(&boot_id)) =>
+            {
+                self.claim(
+                    Step::Restart,
+                    Trigger::Label,
+                    Phase::Finishing(Ending::Recovered),
+                );
+            }
+            Some((at_ms, _)) if is_within(at_ms, LABEL_RETRY_MS, now_ms) => {
+                self.block(Blocker::RetryAt(at_ms.saturating_add(LABEL_RETRY_MS)));
+            }
+            _ => self.start_request(Step::Restart, Trigger::Label),
+        }
+    }
+
+    fn start_request(&mut self, step: Step, trigger: Trigger) {
+        let (machine, incident) = (self.machine, &self.decision.incident);
+        let impossible = impossibility(&self.pool.policy, machine, incident, (step, trigger));
+        if let Some(blocker) = self.unavailable_reason(true).or(impossible) {
+            return self.block(blocker);
+        }
+        match self.limits.slot_blocker(machine) {
+            None => self.claim(step, trigger, Phase::Claimed),
+            blocker => {
+                self.set_next(step, trigger, None);
+                self.decision.is_pending =
+                    trigger == Trigger::User || self.limits.has_work_in_progress();
+                self.decision.blocker = blocker;
+            }
+        }
+    }
+
+    fn start_automatic_step(&mut self) {
+        let (pool, machine) = (self.pool, self.machine);
+        if pool.policy.repair.is_none() {
+            return self.block(Blocker::NoPolicy);
+        }
+        match (
+            self.pause_reason(),
+            next_automatic_step(&pool.policy, machine, &self.decision.incident),
+        ) {
+            (blocker @ Some(Blocker::MaxParallel { .. }), Ok((step, _))) => {
+                self.set_next(step, Trigger::Policy, None);
+                self.decision.blocker = blocker;
+            }
+            (Some(Blocker::MaxParallel { .. }) | None, Err(blocker)) | (Some(blocker), _) => {
+                self.block(blocker)
+            }
+            (None, Ok((step, 0))) => self.claim(step, Trigger::Policy, Phase::Claimed),
+            (None, Ok((step, remaining_ms))) => {
+                let due_ms = Some(pool.now_ms.saturating_add(remaining_ms));
+                self.set_next(step, Trigger::Policy, due_ms);
+                self.decision.check_at_ms = due_ms;
+            }
+        }
+    }
+
+    fn claim(&mut self, step: Step, trigger: Trigger, phase: Phase) {
+        let (pool, incident) = (self.pool, &mut self.decision.incident);
+        let attempt = Attempt::new(step, trigger, &pool.controller, pool.now_ms);
+        incident.attempt = Some(Attempt { phase, ..attempt });
+        if let Some(reason) = &self.machine.health_failure {
+            incident.reason = shorten_reason(reason);
+        }
+        self.limits.take_slot(self.machine, pool.now_ms);
+        self.set_next(step, trigger, Some(pool.now_ms));
+        self.decision.check_at_ms = Some(pool.now_ms.saturating_add(CLAIM_SETTLE_MS));
+    }
+
+    fn set_next(&mut self, step: Step, trigger: Trigger, due_ms: Option<Millis>) {
+        self.decision.next = Some(NextStep {
+            step,
+            trigger,
+            due_ms,
+        });
+        self.decision.is_pending = true;
+    }
+
+    /// Reports a blocker that only a user can remove. It closes a user's request.
+    fn block(&mut self, blocker: Blocker) {
+        let machine = self.machine;
+        self.decision.closes_request = machine.requested_ms.is_some();
+        let is_labelled = matches!(machine.label, Label::Restart | Label::Replace);
+        if self.decision.closes_request || is_labelled || !machine.is_healthy() {
+            self.decision.blocker = Some(blocker);
+        }
+    }
+}
