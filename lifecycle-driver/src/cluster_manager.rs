@@ -37,6 +37,8 @@ pub(crate) struct ManagedWorkers {
     pub(crate) remediation_warning: Option<String>,
     /// Seconds after which the cluster replaces an unreachable machine, if known.
     pub(crate) remediation_timeout_s: Option<u32>,
+    pub(crate) can_suspend_remediation: bool,
+    /// The reason why a worker can be neither tested nor replaced.
     pub(crate) tests_unsupported_reason: Option<String>,
     pub(crate) drain_rules_error: Option<String>,
 }
@@ -57,6 +59,10 @@ pub(crate) struct ManagedWorker {
     pub(crate) pool: String,
     /// Whether an earlier run suspended its remediation and the cluster is now releasing it.
     pub(crate) is_stranded: bool,
+    /// Whether its node has never joined the cluster.
+    pub(crate) is_joining: bool,
+    /// Whether its node is in Palette's maintenance mode.
+    pub(crate) is_cordoned: bool,
     pub(crate) skip_reason: Option<String>,
     /// The rules for draining its node, sorted by name.
     pub(crate) drain_rules: Vec<DrainRule>,

@@ -68,6 +68,8 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
             system_id: system_id.to_owned(),
             pool: pool.to_owned(),
             is_stranded: is_leaving,
+            is_joining: machine.str_at("/status/nodeRef/name").is_empty(),
+            is_cordoned: false,
             skip_reason: is_paused.then(|| format!("somebody has set {PAUSED} on its MaasMachine")),
             drain_rules: rules.cloned().collect(),
         });
@@ -190,6 +192,7 @@ impl ClusterManager for Context {
         let (rules, rules_error) = list_drain_rules(self).await?;
         Ok(ManagedWorkers {
             drain_rules_error: rules_error,
+            can_suspend_remediation: true,
             remediation_timeout_s: min_remediation_timeout_s(self, cluster).await?,
             ..list_worker_machines(&observed, &rules)
         })

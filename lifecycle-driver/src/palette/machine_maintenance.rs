@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use async_trait::async_trait;
+use jiff::SignedDuration;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Machine, MachineStatus};
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
@@ -123,11 +124,15 @@ impl<'l> OutgoingMachines<'l> {
     }
 }
 
-/// Describes when Palette's health check replaces an unreachable node. A pool can override the cluster's settings.
-fn auto_remediation_warning<'a>(
+/// Palette's health check replaces a node that is not ready for this many seconds, unless it is configured otherwise.
+const DEFAULT_HEALTH_TIMEOUT_S: u32 = 600;
+
+/// Returns the shortest time after which Palette's health check replaces an unreachable node, and a description of the
+/// check. A pool can override the cluster's settings.
+fn describe_auto_remediation<'a>(
     pools: impl Iterator<Item = &'a NodePool>,
     health: &MachineHealthConfig,
-) -> String {
+) -> (Option<u32>, String) {
     let (mut times, mut counts) = (Vec::new(), Vec::new());
     for pool in pools {
         let own = pool.health_check_configuration.as_deref();
@@ -147,12 +152,19 @@ fn auto_remediation_warning<'a>(
         ));
         counts.push((&*pool.name, count));
     }
-    format!(
+    let durations = times
+        .iter()
+        .filter_map(|(_, time)| time.parse::<SignedDuration>().ok());
+    let shortest_s = durations
+        .min()
+        .and_then(|time| u32::try_from(time.as_secs()).ok());
+    let description = format!(
         "Palette replaces a server whose node is not ready for {}, one after the other up to {} of the nodes: for servers that take longer to start, first set \
          a longer time in `health_check_configuration` of the node pool",
         format_value_per_pool(&times),
         format_value_per_pool(&counts)
-    )
+    );
+    (shortest_s, description)
 }
 
 fn format_value_per_pool(values: &[(&str, String)]) -> String {
@@ -187,19 +199,27 @@ impl ClusterManager for Context {
             ..ManagedWorkers::default()
         };
         let health = stored.settings.machine_health.as_ref();
-        managed.remediation_warning =
-            health.map(|health| auto_remediation_warning(workers, health));
+        let (timeout_s, warning) = health
+            .map(|it| describe_auto_remediation(workers, it))
+            .unzip();
+        managed.remediation_timeout_s = timeout_s.flatten().or(Some(DEFAULT_HEALTH_TIMEOUT_S));
+        managed.remediation_warning = warning;
         let state = look.state.unwrap_or_default();
         if ClusterState::parse(&state) != ClusterState::Running {
             managed.busy_reason = Some(format!("the cluster is {state}"));
         }
-        let mut leaving = look.nodes;
-        leaving.retain(|node| node.state == MachineState::Deleting.as_str());
         for machine in look.machines {
-            if leaving.iter().any(|node| node.name == machine.hostname) {
+            let nodes = || {
+                look.nodes
+                    .iter()
+                    .filter(|node| node.name == machine.hostname)
+            };
+            if nodes().any(|node| node.state == MachineState::Deleting.as_str()) {
                 managed.busy_reason = Some(format!("{} is being replaced", machine.hostname));
             } else if managed.pools.contains_key(&machine.pool) && !machine.back {
                 managed.workers.push(ManagedWorker {
+                    is_joining: nodes().all(|node| node.state != MachineState::Running.as_str()),
+                    is_cordoned: nodes().any(|node| node.cordoned),
                     system_id: machine.system_id,
                     pool: machine.pool,
                     ..ManagedWorker::default()

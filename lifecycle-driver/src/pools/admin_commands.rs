@@ -14,10 +14,13 @@ use super::observe::read_members_and_log_foreign;
 use super::same_machine::remove_from_pool_tag;
 use super::scale::write_size_override;
 use super::status_queries::check_pools_exist;
-use super::store::annotations::{EXCLUSION_MS, PAUSED, READMITTED, REMOVED, RESUMED, pause_tag};
+use super::store::annotations::{
+    BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED, pause_tag,
+};
 use super::store::ownership::check_unlocked;
 use super::store::{annotate_machines, remove_from_tag, update_tag};
 use crate::problem::ignore_error_kinds;
+use crate::status::repairs::stored_incident;
 
 /// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
@@ -35,7 +38,13 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
             .with_hint(format!("it has {}", names.join(", "))));
     };
     check_unlocked([found], "it stays")?;
-    let updates = vec![(REMOVED, ctx.now_ms().to_string())];
+    let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];
+    // A repair would cancel its own replacement, and with it this removal, if the machine recovered.
+    updates.extend(
+        stored_incident(found)
+            .leaving_step()
+            .map(|_| (REPAIR, String::new())),
+    );
     ctx.annotate(&found.system_id, updates).await?;
     remove_from_pool_tag(ctx, name, found).await
 }
@@ -59,7 +68,12 @@ pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     let entries = readmitted.iter().map(|(id, at_ms)| format!("{id}={at_ms}"));
     let updates = [(READMITTED, entries.collect::<Vec<_>>().join(" "))];
     annotate_machines(ctx, &targets, &updates).await?;
-    annotate_machines(ctx, &leaving, &[(REMOVED, String::new())]).await?;
+    annotate_machines(
+        ctx,
+        &leaving,
+        &[REMOVED, BROKEN, REPAIR].map(|key| (key, String::new())),
+    )
+    .await?;
     Ok(())
 }
 
@@ -115,7 +129,7 @@ pub(super) async fn end_maintenance(
 ///
 /// Only the owner can do that, so the machine is allocated first. Marking it broken clears the owner. A machine that
 /// may be running is skipped, because MAAS would power it off and keep its owner until then.
-pub(super) async fn mark_free_machine_broken(
+async fn mark_free_machine_broken(
     ctx: &Context,
     machine: &Machine,
     reason: &str,

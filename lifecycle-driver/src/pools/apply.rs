@@ -90,7 +90,7 @@ pub(super) async fn run_apply(
     report.set_resume_hint(format!(
         "machines of {name} may be on their way: {Retry} goes on"
     ));
-    let reconciler = PoolsReconciler::new(ctx, &desired, state);
+    let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     let last = reconciler.run(report).await?;
     untag_released_machines(ctx, &desired).await?;
     Ok(AppliedPools {

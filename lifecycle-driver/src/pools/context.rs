@@ -105,15 +105,6 @@ impl ReportOnce {
         }
     }
 
-    /// Reports a progress message once, and returns whether it was new.
-    pub(super) fn report_step(&mut self, message: String, report: &Reporter) -> bool {
-        let is_new = self.insert_if_new(message.clone());
-        if is_new {
-            report.report_step(message);
-        }
-        is_new
-    }
-
     pub(super) fn insert_if_new(&mut self, message: String) -> bool {
         self.messages.insert(message)
     }

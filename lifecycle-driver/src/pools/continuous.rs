@@ -187,7 +187,9 @@ impl ContinuousReconciler<'_> {
 
     /// Sleeps until MAAS or the document changes, or a full poll is due.
     async fn wait_for_change(&mut self, plan: &TickPlan) {
-        let lacks_events = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
+        let repairs = &self.state.repairs;
+        let lacks_events =
+            |pool: &MachinePool| repairs.has_policy_for(&pool.name) || pool.bounds().is_some();
         let polls = match self.loaded.0.document.pools.iter().any(lacks_events) {
             true => ANNOTATION_POLL_INTERVAL,
             false => FULL_POLL_INTERVAL,
@@ -195,8 +197,10 @@ impl ContinuousReconciler<'_> {
         let nodes = plan.status.nodes.iter();
         let members: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
         for _ in 0..polls {
-            let sleep = self.ctx.clock.sleep(IDLE_INTERVAL);
-            self.state.repairs.drive_during_sleep(sleep).await;
+            self.state
+                .repairs
+                .sleep(&self.ctx.clock, IDLE_INTERVAL)
+                .await;
             let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
             match self.state.observer.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(is_relevant) => {}

@@ -129,7 +129,7 @@ pub(super) async fn release_all_machines(
         fingerprint: DELETION_FINGERPRINT.to_owned(),
         ..DesiredState::without_document(spec)
     };
-    let reconciler = PoolsReconciler::new(ctx, &desired, state);
+    let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     reconciler.run(report).await?;
     delete_pool_tags(ctx, name).await?;
     Ok(ReleasedPools {

@@ -1,5 +1,7 @@
 //! Reads machines and events from MAAS. Makes no writes.
 
+use std::collections::BTreeSet;
+
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterSpec, Owner};
 use maas_client::{Client, EventFilter, Machine, MachineFilter, NodeStatus};
@@ -10,7 +12,7 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
-use super::store::annotations::{JOINED, agent_name, parse_owner, pool_tag};
+use super::store::annotations::{BROKEN, JOINED, agent_name, parse_owner, pool_tag};
 use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
 use crate::cluster_manager::ClusterManager;
 use crate::reconcile::Reporter;
@@ -241,6 +243,7 @@ pub(super) struct Observer {
     last_event_id: Option<i64>,
     /// System IDs of members that were marked fixed. They have no agent name to search for.
     fixed: Option<Vec<String>>,
+    failed_releases: BTreeSet<String>,
     initial_machines: Hosts,
     last_status: Look,
     /// The number of machines that are ready and up to date.
@@ -266,11 +269,29 @@ impl Observer {
     ) -> Result<Snapshot, Error> {
         let (spec, fixed) = (&desired.spec, self.fixed.as_deref());
         let mut snapshot = list_machines_into_snapshot(ctx, &spec.id, Some(spec), fixed).await?;
-        self.fixed = Some(std::mem::take(&mut snapshot.fixed));
+        // A machine whose release fails loses its agent name too, and returns to the status Deployed.
+        self.failed_releases
+            .retain(|id| snapshot.owners.contains_key(id));
+        let is_replaced = |it: &&Machine| it.workload_annotations.contains_key(BROKEN);
+        let replaced = snapshot
+            .member_machines()
+            .filter(is_replaced)
+            .map(|it| &it.system_id);
+        let ids = snapshot
+            .fixed
+            .iter()
+            .chain(replaced)
+            .chain(snapshot.retiring.keys());
+        self.fixed = Some(ids.chain(&self.failed_releases).cloned().collect());
         if let Some(document) = &desired.document {
             add_just_allocated_members(ctx, document, &mut snapshot).await?;
         }
         Ok(snapshot)
+    }
+
+    pub(super) fn track_failed_release(&mut self, system_id: &str) {
+        self.failed_releases.insert(system_id.to_owned());
+        self.fixed = None;
     }
 
     pub(super) async fn init_event_cursor(&mut self, maas: &Client) -> Result<(), Error> {

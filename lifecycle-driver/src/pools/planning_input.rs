@@ -20,6 +20,7 @@ use super::store::annotations::{
 use super::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::inventory::to_engine_machine;
 use crate::status::count;
+use crate::status::repairs::stored_incident;
 
 const REMOVED_BY_OPERATOR: &str = "an operator has removed it";
 
@@ -110,8 +111,11 @@ fn to_engine_node(
     node.system_id = Some(machine.system_id.clone());
     let unready = snapshot.unready.get(&machine.system_id);
     let overdue = unready.filter(|it| it.must_be_replaced(snapshot.at_ms));
+    let incident = stored_incident(machine);
     node.must_go = if annotations.contains_key(REMOVED) {
         Some(removal_reason(annotations))
+    } else if incident.leaving_step().is_some() {
+        Some(incident.reason)
     } else {
         overdue.map(unready_reason)
     };
@@ -162,7 +166,9 @@ fn to_engine_node(
         let drain = workers.map(|it| it.drain_status(&machine.system_id, since, blocker));
         node.drain = drain.unwrap_or_else(done);
     } else {
-        node.cordoned = workers.is_some_and(|it| it.is_cordoned_by_user(&machine.system_id));
+        // A removal is an explicit request, which overrides a cordon.
+        let is_cordoned = workers.is_some_and(|it| it.is_cordoned_by_user(&machine.system_id));
+        node.cordoned = is_cordoned && !annotations.contains_key(REMOVED);
     }
     Some(node)
 }

@@ -1,6 +1,6 @@
 //! Ready checks of deployed machines, and the hooks that run before a release and after a deployment.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures_util::future::{join_all, select_ok};
@@ -12,7 +12,6 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::hooks::{Hook, HookRuns};
 use super::observe::Tick;
-use super::repair::state::Repairs;
 use super::snapshot::{Snapshot, TimeoutAction, Unready};
 use super::store::annotations::JOINED;
 use super::store::ownership::is_running;
@@ -32,13 +31,13 @@ impl Readiness {
         self.unready.values().any(|it| !it.is_overdue(now))
     }
 
-    /// Runs the ready checks, and returns the deployed machines that are not ready. `repairs` is not changed: it is
-    /// borrowed mutably because it is not `Sync`.
+    /// Runs the ready checks, and returns the deployed machines that are not ready. `repaired_pools` are the pools for
+    /// which the operation has a repair policy.
     pub(super) async fn find_unready_members(
         &mut self,
         tick: Tick<'_>,
         hooks: &mut HookRuns,
-        repairs: &mut Repairs,
+        repaired_pools: &BTreeSet<String>,
     ) -> BTreeMap<String, Unready> {
         let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
         let deployed = snapshot.members().filter_map(|(machine, owner)| {
@@ -62,22 +61,20 @@ impl Readiness {
                     let (name, pool) = (&machine.name, &machine.pool);
                     report.report_step(format!("{name} of {pool} is not ready: {reason}"));
                 }
-                let ready = &template.ready;
-                let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
-                // If the pool has a repair policy, that policy decides when the machine is replaced.
-                let is_repaired = repairs.has_policy_for(&machine.pool);
-                let is_redeploying = repairs.is_redeploying(&machine.uid);
-                let within_s = match is_redeploying {
-                    true => 0,
-                    false => replace_after_s.unwrap_or(ready.within_s),
-                };
+                // If the pool has a repair policy, only a repair may replace the machine.
+                let is_repaired =
+                    template.repair.is_some() || repaired_pools.contains(&machine.pool);
+                let replace_after_s = template
+                    .ready
+                    .replace_after_s
+                    .filter(|_| has_joined && !is_repaired);
+                let within_s = replace_after_s.unwrap_or(template.ready.within_s);
                 Unready {
                     reason,
                     since_ms: previous.map_or(snapshot.at_ms, |previous| previous.since_ms),
                     within_ms: Millis::from(within_s) * 1000,
                     on_timeout: match (replace_after_s, &template.pool_tag) {
                         (None, _) => TimeoutAction::Keep,
-                        _ if is_repaired && !is_redeploying => TimeoutAction::Keep,
                         (Some(_), Some(_)) => TimeoutAction::Redeploy,
                         (Some(_), None) => TimeoutAction::Replace,
                     },
@@ -157,8 +154,7 @@ pub(super) async fn machine_unready_reason(
     owner: &Owner,
 ) -> Option<String> {
     if !is_running(machine) {
-        let (status, power) = (&machine.status_name, &machine.power_state);
-        return Some(format!("it is {status} and {power}"));
+        return snapshot.health_failure(machine);
     }
     // Ready checks and hooks never run for other users' machines.
     if snapshot.shows_foreign {
@@ -168,6 +164,30 @@ pub(super) async fn machine_unready_reason(
     let reason = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
     let workers = snapshot.workers.as_ref();
     reason.or_else(|| workers?.not_ready_reason(&machine.system_id))
+}
+
+/// Runs the ready checks of all members, for an operation that does not wait for new machines.
+pub(super) async fn check_members_once(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+) {
+    let checks = snapshot
+        .members()
+        .filter(|(machine, _)| is_running(machine))
+        .map(async |(machine, owner)| {
+            let reason = machine_unready_reason(ctx, desired, snapshot, machine, owner).await?;
+            Some((
+                machine.system_id.clone(),
+                Unready::without_timeout(reason, snapshot.at_ms),
+            ))
+        });
+    snapshot.unready = join_all(checks.collect::<Vec<_>>())
+        .await
+        .into_iter()
+        .flatten()
+        .collect();
+    snapshot.has_ready_results = true;
 }
 
 pub(super) fn has_readiness_check(

@@ -48,7 +48,7 @@ impl ReconcileState {
             || self.hooks.has_pending_hooks(now)
             || self.releases.has_pending_retry(now)
             || self.repairs.is_busy()
-            || !ctx.is_continuous() && self.repairs.has_pending_work()
+            || !ctx.is_continuous() && self.repairs.is_pending()
     }
 
     pub(super) fn waiting_reasons(&self, decision: &Decision) -> Vec<String> {
@@ -56,6 +56,7 @@ impl ReconcileState {
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);
         let waits = waits.map(|entry| format!("{}: {}", entry.subject, entry.message));
         let waits = self.releases.failure_messages().chain(waits);
+        let waits = self.repairs.waiting_reasons().chain(waits);
         waits.chain(self.candidates.unusable_reasons()).collect()
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The order of requests matters to concurrent controllers: change it only with `make prove`.
 
+use lifecycle_core::repair::Membership;
 use lifecycle_core::{Decision, Millis, State, World, decide, ms_of};
 use maas_client::NodeStatus;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
@@ -16,6 +17,9 @@ use super::observe::Tick;
 use super::planning_input::{build_planning_input, spec_without_scaling};
 use super::reconcile_state::ReconcileState;
 use super::release_limit::ReleaseLimiter;
+use super::repair::count_missing_machines;
+use super::repair::execute::execute_repairs;
+use super::repair::observation::refresh_power_states;
 use super::repair::state::Repairs;
 use super::same_machine::{is_member_being_released, pin_tagged_machines};
 use super::scale::{apply_size_overrides, save_size_overrides};
@@ -131,7 +135,9 @@ pub(super) async fn sync_state(
     Box::pin(renew_drain_leases(tick, lease)).await?;
     state.memory.load(snapshot);
     // The remaining reads follow the renewal, because ready checks can be slow and must not delay it.
+    Box::pin(refresh_power_states(ctx, snapshot)).await;
     Box::pin(observe_readiness(ctx, desired, snapshot, state, report)).await?;
+    Box::pin(state.repairs.observe(ctx, desired, snapshot)).await?;
     let is_member = |id: &str| snapshot.owners.contains_key(id);
     state.hooks.forget_former_members(is_member);
     state.candidates.forget_former_members(is_member);
@@ -164,7 +170,8 @@ async fn observe_readiness(
     let tick = Tick::new(ctx, desired, snapshot, report);
     snapshot.workers = drains.observe_nodes(tick, &mut state.reported).await?;
     let tick = Tick::new(ctx, desired, snapshot, report);
-    let checks = readiness.find_unready_members(tick, &mut state.hooks, &mut state.repairs);
+    let repaired_pools = state.repairs.policies.keys().cloned().collect();
+    let checks = readiness.find_unready_members(tick, &mut state.hooks, &repaired_pools);
     snapshot.unready = checks.await;
     if report.now_ms() - started_ms > STALE_SNAPSHOT_MS {
         let fresh = Box::pin(state.observer.read_snapshot(ctx, desired)).await?;
@@ -176,6 +183,7 @@ async fn observe_readiness(
             snapshot.mark_unchecked_machines_unready(&checked);
         }
     }
+    snapshot.has_ready_results = true;
     Ok(())
 }
 
@@ -186,6 +194,7 @@ pub(super) fn plan_next_actions(
     snapshot: Snapshot,
     state: &mut ReconcileState,
 ) -> Box<TickPlan> {
+    state.repairs.plan(desired, &snapshot);
     let (document, is_repair_only) = (desired.document.as_ref(), state.repairs.is_repair_only());
     let spec = match is_repair_only {
         true => spec_without_scaling(desired, &snapshot),
@@ -211,13 +220,17 @@ pub(super) fn plan_next_actions(
     let awaits_redeploy =
         document.is_some_and(|it| is_member_being_released(it, &snapshot, &decision));
     state.observer.set_plan_summary(up_to_date, awaits_redeploy);
-    state.memory.update(&decision);
+    state.memory.update(&decision, &snapshot);
     let cluster = decision.status.clusters.get(&desired.spec.id);
     let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
     let is_running = cluster.is_some_and(|cluster| cluster.state == State::Running);
     let is_reached = match document {
+        Some(_) if is_repair_only => {
+            count_missing_machines(desired, &snapshot, &state.repairs) == 0
+                && is_settled(&snapshot, state)
+        }
         Some(_) => is_running && is_settled(&snapshot, state),
-        None => status.machines.is_empty(),
+        None => status.machines.is_empty() && snapshot.retiring.is_empty(),
     };
     let is_done = is_reached && !state.limiter.is_exceeded();
     let is_busy = || {
@@ -241,14 +254,19 @@ pub(super) fn plan_next_actions(
 /// Whether all members are ready, and no hook, repair or Node deletion is outstanding.
 fn is_settled(snapshot: &Snapshot, state: &ReconcileState) -> bool {
     let is_ready = snapshot.members().all(|(machine, owner)| {
-        !state.repairs.is_pool_in_scope(owner.pool.as_ref())
+        let is_settled = match state.repairs.is_repair_only() {
+            // The repair state machine decides whether an unhealthy machine is worth waiting for.
+            true => snapshot.membership(machine) == Membership::InService,
+            false => snapshot.to_node_status(machine, owner).ready,
+        };
+        is_settled
             || snapshot.is_in_maintenance(machine)
-            || snapshot.to_node_status(machine, owner).ready
+            || !state.repairs.is_pool_in_scope(owner.pool.as_ref())
     });
     is_ready
         && !state.hooks.has_pending_hooks(snapshot.at_ms)
         && !snapshot.has_orphaned_nodes()
-        && state.repairs.is_done()
+        && !state.repairs.is_pending()
 }
 
 /// Stores the engine's memory and the pool sizes in MAAS, then reports the changes since the last tick.
@@ -283,8 +301,14 @@ pub(super) async fn execute_plan(
     let (snapshot, decision) = (&plan.snapshot, &mut plan.decision);
     let tick = Tick::new(ctx, desired, snapshot, report);
     if desired.document.is_some() {
-        Box::pin(Executor::new(tick, state).repair_and_retire_members()).await?;
+        Box::pin(Executor::new(tick, state).handle_failed_tests()).await?;
     }
+    Box::pin(execute_repairs(
+        tick,
+        &mut state.repairs,
+        &mut state.reported,
+    ))
+    .await?;
     let (drift, actions) = (&mut state.drift, &mut decision.actions);
     drift.drop_unapproved_actions(actions, Guard::new(ctx), snapshot, &desired.spec);
     if state.repairs.is_repair_only() {
@@ -314,10 +338,12 @@ pub(super) async fn sleep_until_next_poll(
         false => 1,
     };
     for _ in 0..MAX_QUIET_INTERVALS {
-        let must_poll = !is_waiting_for_maas || state.has_pending_work(ctx, report.now_ms());
+        let has_work = state.has_pending_work(ctx, report.now_ms()) || state.repairs.is_pending();
+        let must_poll = has_work || !is_waiting_for_maas;
         for _ in 0..checks {
-            let sleep = ctx.clock.sleep(ctx.watch.poll_interval() / checks);
-            let sleep = state.repairs.drive_during_sleep(sleep);
+            let sleep = state
+                .repairs
+                .sleep(&ctx.clock, ctx.watch.poll_interval() / checks);
             state.hooks.drive_during_sleep(sleep, report).await;
             if must_poll && !awaits_redeploy {
                 return;
@@ -355,13 +381,12 @@ impl<'a> PoolsReconciler<'a> {
     }
 
     /// Runs until the desired state is reached, and returns the last plan.
-    pub(super) async fn run(mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
+    pub(super) async fn run(&mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
         let (ctx, desired) = (self.ctx, self.desired);
-        let outcome = Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await;
+        let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
         if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
             let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
-            let repairs = &mut self.state.repairs;
-            let cleanup = release_own_allocations(ctx, desired, lease, releases, repairs, report);
+            let cleanup = release_own_allocations(ctx, desired, lease, releases, report);
             if let Err(error) = Box::pin(cleanup).await {
                 report.report_poll_failure(&error);
             }
@@ -374,8 +399,7 @@ impl<'a> PoolsReconciler<'a> {
     }
 
     pub(super) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {
-        let ctx = self.ctx;
-        Box::pin(reconcile(&mut self, &ctx.clock, &ctx.watch, report)).await?;
+        self.run(report).await?;
         Ok(self.state.repairs)
     }
 }
@@ -434,7 +458,7 @@ impl Reconciler for PoolsReconciler<'_> {
         let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
         Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
         // A repair would wait forever for a replacement that cannot be deployed.
-        let is_blocked = plan.user_data_error.is_some() && !state.repairs.has_running_steps();
+        let is_blocked = plan.user_data_error.is_some() && !state.repairs.is_busy();
         let drift = state.drift.to_error(&desired.spec.id);
         let error = drift.or_else(|| plan.take_blocking_error(&mut state.limiter));
         if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {

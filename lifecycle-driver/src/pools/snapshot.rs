@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle_core::repair::{Membership, Retirement};
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Action, ClusterSpec, Code, Millis, Owner, PoolSpec, Rev, Verb, moment_text};
-use maas_client::Machine;
+use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::addresses;
@@ -13,15 +14,17 @@ use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
 use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::store::annotations::{
-    CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
-    parse_timestamp,
+    BROKEN, CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, RETIRING,
+    REVISION, parse_owner, parse_timestamp,
 };
 use super::store::ownership::{
-    Caller, ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names,
-    has_left_pool, is_in_use, is_running, is_writable_and_not_leaving, runs_other_image,
+    Caller, ForeignMachines, RELEASE_STATUSES, annotated_owner, check_unlocked,
+    deduplicate_node_names, has_left_pool, is_in_use, is_running, is_writable_and_not_leaving,
+    runs_other_image,
 };
 use crate::cluster_manager::ManagedWorkers;
 use crate::inventory::convert_machine_status;
+use crate::status::repairs::{recorded_health_failure, repair_status, stored_incident};
 use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
@@ -34,6 +37,12 @@ pub(super) struct Snapshot {
     pub(super) owners: BTreeMap<String, Owner>,
     /// Deployed machines that are not ready, by system ID.
     pub(super) unready: BTreeMap<String, Unready>,
+    /// Whether the ready checks have run. Otherwise only the stored incidents show which machines fail them.
+    pub(super) has_ready_results: bool,
+    /// Machines that a repair has replaced, by system ID. They are not members, and not in `machines`.
+    pub(super) retiring: BTreeMap<String, Retiring>,
+    /// System IDs of the machines that have the maintenance tag in MAAS, and not only in this snapshot.
+    pub(super) tagged_for_maintenance: BTreeSet<String>,
     /// The Kubernetes Nodes, if the machines are workers of a cluster.
     pub(super) workers: Option<Workers>,
     /// In-use machines whose pool is unknown, by system ID. They are never changed.
@@ -156,20 +165,45 @@ impl Snapshot {
             if owner.cluster != self.name || has_left_pool(&machine) {
                 continue;
             }
-            if caller.owns(&machine) {
-                self.add_machine(machine, Some(owner));
-            } else {
+            let annotations = &machine.workload_annotations;
+            let reason = annotations.get(BROKEN).cloned();
+            let is_released = reason.is_some() && RELEASE_STATUSES.contains(&machine.status);
+            if !caller.owns(&machine) {
                 self.foreign.insert(machine);
+            } else if is_released || annotations.contains_key(RETIRING) {
+                let (id, stage) = (
+                    machine.system_id.clone(),
+                    Retiring::stage_before_ready(&machine),
+                );
+                let (pool, reason) = (owner.pool.unwrap_or_default(), reason.unwrap_or_default());
+                self.retiring.insert(
+                    id,
+                    Retiring {
+                        machine,
+                        pool,
+                        reason,
+                        stage,
+                    },
+                );
+            } else {
+                self.add_machine(machine, Some(owner));
             }
         }
     }
 
     pub(super) fn add_machine(&mut self, mut machine: Machine, owner: Option<Owner>) {
-        if is_restart_or_test_running(&machine.workload_annotations) {
+        if self.is_in_maintenance(&machine) {
+            self.tagged_for_maintenance
+                .insert(machine.system_id.clone());
+        }
+        // The tag makes the engine skip a machine that a rolling restart or a repair step is using.
+        if is_restart_or_test_running(&machine.workload_annotations)
+            || stored_incident(&machine).is_out_of_service()
+        {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
         // A machine whose status changes between two requests can be in both responses.
-        if self.machine(&machine.system_id).is_none() {
+        if self.machine_or_retiring(&machine.system_id).is_none() {
             self.owners
                 .extend(owner.map(|owner| (machine.system_id.clone(), owner)));
             self.machines.push(machine);
@@ -178,6 +212,67 @@ impl Snapshot {
 
     pub(super) fn machine(&self, system_id: &str) -> Option<&Machine> {
         self.machines.iter().find(|it| it.system_id == system_id)
+    }
+
+    pub(super) fn machine_or_retiring(&self, system_id: &str) -> Option<&Machine> {
+        let retiring = self.retiring.get(system_id).map(|it| &it.machine);
+        retiring.or_else(|| self.machine(system_id))
+    }
+
+    /// Returns a member's relation to its pool, in the terms of the repair state machine.
+    pub(super) fn membership(&self, machine: &Machine) -> Membership {
+        let (id, annotations) = (&machine.system_id, &machine.workload_annotations);
+        let has = |key| annotations.contains_key(key);
+        let has_node = self.workers.as_ref().is_some_and(|it| it.has_node(id));
+        let is_joining = !has(JOINED)
+            || self
+                .cluster
+                .find_worker(id)
+                .is_some_and(|it| it.is_joining && !has_node);
+        let is_overdue = self
+            .unready
+            .get(id)
+            .is_some_and(|it| it.is_overdue(self.at_ms));
+        match machine.status {
+            NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready => {
+                Membership::Releasing
+            }
+            NodeStatus::FailedReleasing | NodeStatus::FailedDiskErasing => {
+                Membership::ReleaseFailed
+            }
+            // MAAS restores the status if it cannot power the machine off, but not the operating system.
+            NodeStatus::Deployed if has(LEAVING) && machine.osystem.is_empty() => {
+                Membership::ReleaseFailed
+            }
+            NodeStatus::FailedDeployment => Membership::FailedToJoin,
+            NodeStatus::Allocated | NodeStatus::Deploying => Membership::Joining,
+            _ if is_joining && is_overdue => Membership::FailedToJoin,
+            _ if is_joining => Membership::Joining,
+            _ if has(LEAVING)
+                || has(REMOVED)
+                || stored_incident(machine).leaving_step().is_some() =>
+            {
+                Membership::Leaving
+            }
+            _ => Membership::InService,
+        }
+    }
+
+    /// Returns the reason why a member is unhealthy.
+    pub(super) fn health_failure(&self, machine: &Machine) -> Option<String> {
+        if !is_running(machine) {
+            return Some(format!(
+                "it is {} and {}",
+                machine.status_name, machine.power_state
+            ));
+        }
+        match self.has_ready_results {
+            true => self
+                .unready
+                .get(&machine.system_id)
+                .map(|it| it.reason.clone()),
+            false => recorded_health_failure(machine),
+        }
     }
 
     pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {
@@ -256,6 +351,31 @@ impl Snapshot {
                 back: false,
             });
             status.nodes.push(self.to_node_status(machine, owner));
+            let (pool, failure) = (
+                owner.pool.as_deref().unwrap_or_default(),
+                self.health_failure(machine),
+            );
+            status.repairs.extend(repair_status(
+                (machine, pool),
+                self.membership(machine),
+                failure,
+                self.at_ms,
+            ));
+        }
+        for Retiring {
+            machine,
+            pool,
+            reason,
+            stage,
+        } in self.retiring.values()
+        {
+            let (membership, reason) = (Membership::Retiring(*stage), Some(reason.clone()));
+            status.repairs.extend(repair_status(
+                (machine, pool),
+                membership,
+                reason,
+                self.at_ms,
+            ));
         }
         status
     }
@@ -266,9 +386,7 @@ impl Snapshot {
 
     pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
         let annotations = &machine.workload_annotations;
-        let is_ready = is_running(machine)
-            && annotations.contains_key(JOINED)
-            && !self.unready.contains_key(&machine.system_id);
+        let is_ready = annotations.contains_key(JOINED) && self.health_failure(machine).is_none();
         NodeSeen {
             name: machine.hostname.clone(),
             uid: machine.system_id.clone(),
@@ -290,7 +408,10 @@ impl Snapshot {
     }
 
     pub(super) fn require_members(&self) -> Result<Vec<String>, Error> {
-        let machines: Vec<String> = self.members().map(|(it, _)| it.hostname.clone()).collect();
+        let machines = self
+            .member_machines()
+            .chain(self.retiring.values().map(|it| &it.machine));
+        let machines: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
         if machines.is_empty() {
             let message = format!("no machine belongs to {}", self.name);
             return Err(Error::new(ErrorKind::NotFound, message)
@@ -350,10 +471,9 @@ impl Snapshot {
     }
 
     pub(super) fn check_none_in_maintenance(&self) -> Result<(), Error> {
-        // `add_machine` gives machines that are being serviced the maintenance tag, but they do not block a deletion.
-        let is_serviced = |it: &&Machine| is_restart_or_test_running(&it.workload_annotations);
-        let members = self.member_machines().filter(|it| !is_serviced(it));
-        let in_maintenance = members.filter(|it| self.is_in_maintenance(it));
+        let members = self.member_machines();
+        let in_maintenance =
+            members.filter(|it| self.tagged_for_maintenance.contains(&it.system_id));
         let hostnames = in_maintenance.map(|it| &*it.hostname).collect();
         inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
     }
@@ -371,11 +491,13 @@ impl Snapshot {
         running.map(|(it, _)| it.system_id.clone()).collect()
     }
 
-    /// Treats new machines that finished deploying during the ready checks as unready until the next tick checks them.
+    /// Treats new and unhealthy machines that started during the ready checks as unready until the next tick.
     pub(super) fn mark_unchecked_machines_unready(&mut self, checked: &BTreeSet<String>) {
-        let has_joined = |machine: &Machine| machine.workload_annotations.contains_key(JOINED);
+        let was_ready = |it: &Machine| {
+            it.workload_annotations.contains_key(JOINED) && !stored_incident(it).is_open()
+        };
         let new = self.members().filter(|(machine, _)| {
-            is_running(machine) && !has_joined(machine) && !checked.contains(&machine.system_id)
+            is_running(machine) && !was_ready(machine) && !checked.contains(&machine.system_id)
         });
         let new: Vec<String> = new.map(|(it, _)| it.system_id.clone()).collect();
         for system_id in new {
@@ -391,6 +513,24 @@ impl Snapshot {
             };
             !workers.left_over.is_empty() || self.member_machines().any(is_leftover)
         })
+    }
+}
+
+/// A machine that a repair has replaced, and that is not marked Broken yet.
+pub(super) struct Retiring {
+    pub(super) machine: Machine,
+    pub(super) pool: String,
+    pub(super) reason: String,
+    pub(super) stage: Retirement,
+}
+
+impl Retiring {
+    pub(super) const fn stage_before_ready(machine: &Machine) -> Retirement {
+        match machine.status {
+            NodeStatus::Releasing | NodeStatus::DiskErasing => Retirement::Releasing,
+            NodeStatus::Broken | NodeStatus::New => Retirement::Finished,
+            _ => Retirement::NotReleased,
+        }
     }
 }
 

@@ -73,7 +73,7 @@ pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Lo
 pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_snapshot(ctx, name, None).await?.or_other_users();
     // After an interrupted deletion, only the tags may remain.
-    if snapshot.members().next().is_some() || !list_pool_tags(ctx, name).await?.is_empty() {
+    if snapshot.require_members().is_ok() || !list_pool_tags(ctx, name).await?.is_empty() {
         return Ok(());
     }
     let (names, is_paused) = tokio::join!(list_pools(ctx), check_not_paused_by_tag(ctx, name));

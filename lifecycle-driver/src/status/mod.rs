@@ -3,6 +3,7 @@
 pub(crate) mod created_resources;
 pub(crate) mod machine_tracking;
 pub(crate) mod planning_input;
+pub(crate) mod repairs;
 
 use std::collections::BTreeMap;
 
@@ -11,6 +12,7 @@ use lifecycle_core::{MachineStatus, Millis, Timings, ms_of};
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
+use self::repairs::RepairStatus;
 use crate::EventKind;
 use crate::inventory::{MachineSummary, convert_machine_status};
 
@@ -36,6 +38,9 @@ pub struct Look {
     pub nodes: Vec<NodeSeen>,
     /// The MAAS machines that back the nodes, or did so earlier in this operation.
     pub machines: Vec<MachineSeen>,
+    /// The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub repairs: Vec<RepairStatus>,
 }
 
 /// A provisioning condition.

@@ -21,15 +21,14 @@ use super::hooks::Hook;
 use super::observe::Tick;
 use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
-use super::repair::remediation::Remediator;
 use super::same_machine::preserved_disks::{
     check_disks_unregistered, reregister_disks, unregister_preserved_disks,
 };
 use super::same_machine::{add_to_pool_tag, check_disks_identifiable};
 use super::snapshot::Snapshot;
 use super::store::annotations::{
-    COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT, REVISION,
-    SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
+    BROKEN, COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
+    REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
 };
 use super::store::lease::is_leased_by_other;
 use super::store::ownership::node_name;
@@ -50,12 +49,10 @@ impl<'a> Executor<'a> {
         self.state.reported.warn(problem, self.tick.report);
     }
 
-    /// Does the work of each tick that is not an action of the engine.
-    pub(super) async fn repair_and_retire_members(&mut self) -> Result<(), Error> {
+    /// Handles members that have failed hardware tests, which the engine skips.
+    pub(super) async fn handle_failed_tests(&mut self) -> Result<(), Error> {
         self.mark_test_failures_broken().await?;
-        Box::pin(self.reserve_released_member_ips()).await?;
-        let (repairs, reported) = (&mut self.state.repairs, &mut self.state.reported);
-        Box::pin(Remediator::new(self.tick, repairs, reported).repair_unhealthy()).await
+        Box::pin(self.reserve_released_member_ips()).await
     }
 
     async fn reserve_released_member_ips(&mut self) -> Result<(), Error> {
@@ -113,7 +110,7 @@ impl<'a> Executor<'a> {
         for action in &decision.actions {
             let target = snapshot.machine_for_action(action);
             let has_changed =
-                target.is_some_and(|it| self.state.repairs.changed_since_snapshot(&it.system_id));
+                target.is_some_and(|it| self.state.repairs.is_changing_step(&it.system_id));
             if has_changed || guard_holds(world, action).is_err() {
                 continue;
             }
@@ -124,7 +121,10 @@ impl<'a> Executor<'a> {
                     continue;
                 }
                 let (ctx, now) = (self.tick.ctx, report.now_ms());
-                let is_due = self.state.releases.is_attempt_due(system_id, ctx, now);
+                // After its first release request, a replaced machine is retried by the repair.
+                let is_replaced =
+                    target.is_some_and(|it| it.workload_annotations.contains_key(BROKEN));
+                let is_due = is_replaced || self.state.releases.is_attempt_due(system_id, ctx, now);
                 if !is_due || !self.run_before_release_hook(system_id).await {
                     continue;
                 }
@@ -169,6 +169,7 @@ impl<'a> Executor<'a> {
                 {
                     let (releases, now) = (&mut self.state.releases, self.tick.report.now_ms());
                     releases.record_attempt(machine, Some(&error), now);
+                    self.state.observer.track_failed_release(system_id);
                     let mut problem = Problem::from_error(&error);
                     let (name, cause) = (&machine.hostname, &problem.message);
                     problem.message = format!("{name} is not given back yet: {cause}");
@@ -213,9 +214,14 @@ impl<'a> Executor<'a> {
             }
             (Verb::Release { erase, .. }, Some(machine)) => {
                 let described = template.map(|template| (template, *erase));
-                let (releases, repairs) = (&mut self.state.releases, &mut self.state.repairs);
-                let release = release_machine(tick, lease, releases, repairs, machine, described);
-                Box::pin(release).await
+                Box::pin(release_machine(
+                    tick,
+                    lease,
+                    &mut self.state.releases,
+                    machine,
+                    described,
+                ))
+                .await
             }
             (Verb::PowerOn { .. }, Some(machine)) => Box::pin(self.power_on(machine)).await,
             (Verb::DeleteNodeObject { node }, _) => match &snapshot.workers {
@@ -286,6 +292,15 @@ impl<'a> Executor<'a> {
         let (cluster, pool) = (action.cluster(), action.pool());
         let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
         let system_id = &machine.system_id;
+        if self
+            .state
+            .repairs
+            .retirements
+            .adopt_if_retiring(ctx, system_id)
+            .await?
+        {
+            return Ok(());
+        }
         let node = node_name(pool, system_id);
         let mut updates = vec![
             (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),

@@ -14,18 +14,19 @@ use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
 use crate::pools::observe::{Tick, read_snapshot};
 use crate::pools::preflight::{erase_conflict_error, region_erases_disks};
-use crate::pools::repair::policy::history_for_release_comment;
-use crate::pools::repair::remediation::mark_broken_if_replaced;
-use crate::pools::repair::state::Repairs;
+use crate::pools::repair::annotation::history_for_release_comment;
+use crate::pools::repair::retirement::Intent;
 use crate::pools::same_machine::preserved_disks::parse_disk_lists;
 use crate::pools::store::annotations::{
-    BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, annotated_pool,
+    BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, RETIRING, annotated_pool,
     encode_event_comment, parse_timestamp, pool_tag,
 };
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
+use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
 use crate::status::count;
+use crate::status::repairs::stored_incident;
 
 /// The delay after the first failure. It doubles with each further failure.
 const INITIAL_BACKOFF_MS: Millis = 30_000;
@@ -149,7 +150,16 @@ pub(super) async fn acquire_drain_lease(
     };
     let own = lease.controller_id(report).clone();
     let now_ms = report.now_ms();
-    if is_releasing(&now) || other_lease_holder(&now, &own, now_ms).is_some() {
+    // Another controller may have started or cancelled a repair step since the snapshot.
+    let step = |it: &Machine| {
+        stored_incident(it)
+            .attempt
+            .map(|attempt| (attempt.step, attempt.phase))
+    };
+    if is_releasing(&now)
+        || step(&now) != step(machine)
+        || other_lease_holder(&now, &own, now_ms).is_some()
+    {
         return Ok(false);
     }
     if now.tag_names.contains(&ctx.policy.maintenance_tag) {
@@ -209,7 +219,6 @@ pub(super) async fn release_machine(
     tick: Tick<'_>,
     lease: &mut Lease,
     releases: &mut Releases,
-    repairs: &mut Repairs,
     machine: &Machine,
     described: Option<(&Template, Erase)>,
 ) -> Result<(), Error> {
@@ -233,6 +242,54 @@ pub(super) async fn release_machine(
         }
         Err(error) => return Err(error),
     }
+    let comment = lease.holder_annotations(report).to_vec();
+    send_release_request(
+        ctx,
+        &tick.snapshot.name,
+        machine,
+        described,
+        comment,
+        report,
+    )
+    .await?;
+    releases.mark_released(&machine.system_id);
+    releases.record_attempt(machine, None, report.now_ms());
+    Ok(())
+}
+
+pub(crate) async fn repeat_release_of_replaced_machine(
+    ctx: &Context,
+    desired: &DesiredState,
+    machine: &Machine,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let template = desired.templates.get(&annotated_pool(machine));
+    let described = template.map(|template| (template, template.erase));
+    // Another controller may have released the machine since the snapshot.
+    if !is_same_allocation(machine, &ctx.maas.machine(&machine.system_id).get().await?) {
+        return Ok(());
+    }
+    send_release_request(
+        ctx,
+        &desired.spec.id,
+        machine,
+        described,
+        Vec::new(),
+        report,
+    )
+    .await
+}
+
+/// Releases a machine of the document `name`. `comment` has annotations to keep in the event log.
+async fn send_release_request(
+    ctx: &Context,
+    name: &str,
+    machine: &Machine,
+    described: Option<(&Template, Erase)>,
+    mut comment: Vec<(&str, String)>,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let annotations = &machine.workload_annotations;
     let is_new = annotations.contains_key(NEW) && !annotations.contains_key(JOINED);
     let template = described.map(|(template, _)| template);
     let annotated = match annotations.get(ERASE).map(|it| &**it) {
@@ -241,13 +298,8 @@ pub(super) async fn release_machine(
         _ => Erase::None,
     };
     let erase = described.map_or(annotated, |(_, erase)| erase);
-    if mark_broken_if_replaced(tick, repairs, machine, erase).await? {
-        releases.mark_released(&machine.system_id);
-        addresses::free_reserved_ips(ctx, machine, report).await;
-        return Ok(());
-    }
     let must_preserve =
-        !is_new && erase == Erase::None && preserves_disks(tick, machine, template).await?;
+        !is_new && erase == Erase::None && preserves_disks(ctx, name, machine, template).await?;
     let pool = annotated_pool(machine);
     // An administrator may have enabled erasing since the preflight checks.
     if must_preserve && region_erases_disks(ctx).await? {
@@ -266,9 +318,15 @@ pub(super) async fn release_machine(
             // Before MAAS 3.5, a setting supplies any option that the request omits.
             .quick_erase(false),
     };
-    // A release removes the annotations, but its comment stays in the event log.
-    let mut comment = lease.holder_annotations(report).to_vec();
-    comment.extend(history_for_release_comment(machine, report.now_ms()));
+    if annotations.contains_key(BROKEN) || annotations.contains_key(RETIRING) {
+        comment.extend(Intent::from_annotations(machine, name).to_annotations());
+        if !annotations.contains_key(RETIRING) {
+            ctx.annotate(&machine.system_id, vec![(RETIRING, pool.clone())])
+                .await?;
+        }
+    } else {
+        comment.extend(history_for_release_comment(machine, report.now_ms()));
+    }
     let options = options.comment(encode_event_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
     if must_preserve && released.status == NodeStatus::DiskErasing {
@@ -277,26 +335,25 @@ pub(super) async fn release_machine(
         handle.abort(None).await?;
         return Err(erase_conflict_error(&pool));
     }
-    releases.mark_released(&machine.system_id);
-    releases.record_attempt(machine, None, report.now_ms());
     addresses::free_reserved_ips(ctx, machine, report).await;
     Ok(())
 }
 
 /// Whether disk contents must survive the release. Without a template, the disk list in the pool's tag decides.
 async fn preserves_disks(
-    tick: Tick<'_>,
+    ctx: &Context,
+    name: &str,
     machine: &Machine,
     template: Option<&Template>,
 ) -> Result<bool, Error> {
     if let Some(template) = template {
         return Ok(template.preserved_disks().is_some());
     }
-    let tag = pool_tag(&tick.snapshot.name, &annotated_pool(machine));
+    let tag = pool_tag(name, &annotated_pool(machine));
     if !machine.tag_names.contains(&tag) {
         return Ok(false);
     }
-    let comment = read_tag_comment(tick.ctx, &tag).await?.unwrap_or_default();
+    let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();
     let mut lists = parse_disk_lists(&comment).into_iter();
     Ok(lists.any(|record| record.machine == machine.system_id && !record.keeps.is_empty()))
 }
@@ -330,7 +387,6 @@ pub(crate) async fn release_own_allocations(
     desired: &DesiredState,
     lease: &mut Lease,
     releases: &mut Releases,
-    repairs: &mut Repairs,
     report: &Reporter,
 ) -> Result<(), Error> {
     let snapshot = read_snapshot(ctx, &desired.spec.id, None).await?;
@@ -343,7 +399,7 @@ pub(crate) async fn release_own_allocations(
         );
         let by = machine.workload_annotations.get(BY);
         if is_new && by == Some(&own) {
-            release_machine(tick, lease, releases, repairs, machine, None).await?;
+            release_machine(tick, lease, releases, machine, None).await?;
         }
     }
     Ok(())

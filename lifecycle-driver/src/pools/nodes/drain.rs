@@ -17,7 +17,7 @@ use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::PODS_END;
 use crate::pools::observe::Tick;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::{LEAVING, parse_timestamp};
+use crate::pools::store::annotations::{LEAVING, REMOVED, parse_timestamp};
 
 const MAX_LISTED_PODS: usize = 10;
 /// The resources that show attached volumes and blocking disruption budgets.
@@ -55,12 +55,18 @@ impl Drains {
             return Ok(None);
         };
         let mut workers = read_worker_nodes(api, snapshot, desired.document.as_ref()).await?;
-        for (machine, _) in snapshot.members() {
-            let (name, is_cordoned) = (
+        for (machine, owner) in snapshot.members() {
+            // A repair policy reports cordons itself, because a label overrides them.
+            let has_policy = desired
+                .pool_template(owner)
+                .is_some_and(|it| it.repair.is_some());
+            let (name, is_removed) = (
                 &machine.hostname,
-                workers.is_cordoned_by_user(&machine.system_id),
+                machine.workload_annotations.contains_key(REMOVED),
             );
-            if is_cordoned && reported.insert_if_new(format!("{name} is cordoned")) {
+            let is_skipped =
+                !has_policy && !is_removed && workers.is_cordoned_by_user(&machine.system_id);
+            if is_skipped && reported.insert_if_new(format!("{name} is cordoned")) {
                 report.report_step(format!(
                     "{name} is left alone: somebody has cordoned it; `kubectl uncordon` ends that"
                 ));

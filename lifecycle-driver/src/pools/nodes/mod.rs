@@ -130,7 +130,9 @@ pub(super) async fn read_worker_nodes(
     let left_over = free.chain(others).filter_map(|(system_id, node)| {
         let owner = parse_owner(&node.metadata.annotations)?;
         let annotation = node.metadata.annotations.get(NODE_ANNOTATION);
-        let mut foreign = snapshot.foreign.machines();
+        // A replaced machine keeps its Node until it is released, because its pods may still be running.
+        let unreleased = snapshot.retiring.values().map(|it| &it.machine);
+        let mut foreign = snapshot.foreign.machines().chain(unreleased);
         let is_member = owner.cluster == snapshot.name
             && !foreign.any(|it| it.workload_annotations.get(NODE_ANNOTATION) == annotation);
         // A Ready Node without a known machine runs on a machine that has a new owner.

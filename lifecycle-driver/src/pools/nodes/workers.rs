@@ -12,6 +12,7 @@ use serde_json::{Map, Value, json};
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
+use crate::pools::rolling_restart::annotation::SERVICE;
 use crate::pools::store::annotations::{LEAVING, NODE_ANNOTATION};
 use crate::problem::ignore_error_kinds;
 
@@ -88,7 +89,17 @@ impl Workers {
 
     pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
-        worker.is_some_and(|it| it.node.spec.unschedulable && !is_cordoned_by_driver(&it.node))
+        worker.is_some_and(|Worker { node, .. }| {
+            node.spec.unschedulable
+                && !is_cordoned_by_driver(node)
+                && !node.metadata.annotations.contains_key(SERVICE)
+        })
+    }
+
+    pub(crate) fn is_schedulable(&self, system_id: &str) -> bool {
+        self.by_machine
+            .get(system_id)
+            .is_some_and(|it| !it.node.spec.unschedulable)
     }
 
     pub(crate) fn drain_status(

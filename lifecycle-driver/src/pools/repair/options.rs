@@ -4,7 +4,7 @@ use std::fmt;
 
 use call_definitions::{Setters, data};
 use lifecycle_core::spec::Repair;
-use lifecycle_core::{Millis, Pct, duration_text, moment_text};
+use lifecycle_core::{Millis, duration_text, moment_text};
 use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
@@ -26,18 +26,7 @@ pub struct RepairOptions {
     pub watch: bool,
 }
 
-impl RepairOptions {
-    pub(super) fn manual_repair_policy() -> Repair {
-        Repair::new()
-            .restart_after_s(1)
-            .power_cycle_after_s(2)
-            .max_unhealthy(Pct::Percent(100))
-            .restart_label("")
-            .replace_label("")
-    }
-}
-
-/// A machine that is unhealthy, or whose repair was requested by hostname.
+/// A machine that is unhealthy or in repair, or whose repair was requested.
 #[data]
 pub struct SilentServer {
     /// The machine's hostname.
@@ -48,10 +37,18 @@ pub struct SilentServer {
     pub why: String,
     /// The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch.
     pub since_ms: Option<Millis>,
-    /// The next step: `restart`, `power_cycle`, `test` or `replace`. Absent if the policy allows no further step.
+    /// The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
+    /// an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
     pub next: Option<String>,
-    /// The time at which the next step is due, in milliseconds since the Unix epoch.
+    /// The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
+    /// machines.
     pub next_ms: Option<Millis>,
+    /// The reason why the machine gets no step now.
+    pub blocker: Option<String>,
+    /// Whether a repair has replaced the machine, but cannot release it or mark it Broken.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub is_stuck: bool,
 }
 
 /// The planned steps of [`ServiceTargets::repair`](crate::pools::ServiceTargets::repair).
@@ -59,8 +56,12 @@ pub struct SilentServer {
 pub struct RepairPreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
-    /// The unhealthy machines, and the machines that were requested by hostname.
+    /// The machines that are unhealthy or in repair, or whose repair was requested by hostname or by a node label.
     pub machines: Vec<SilentServer>,
+    /// The number of machines that the repair allocates now, because pools with a repair policy are too small.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub allocations: u32,
     /// Warnings, such as skipped machines or a pool with too many unhealthy machines to repair.
     pub warnings: Vec<Problem>,
 }
@@ -71,12 +72,16 @@ impl fmt::Display for SilentServer {
         if let Some(since_ms) = self.since_ms {
             write_escaped!(f, ", since {}", moment_text(since_ms))?;
         }
-        match (&self.next, self.next_ms) {
-            (Some(next), Some(next_ms)) => {
+        if self.is_stuck {
+            f.write_str("; stuck")?;
+        }
+        match (&self.next, self.next_ms, &self.blocker) {
+            (Some(next), Some(next_ms), _) => {
                 write_escaped!(f, "; {next} at {}", moment_text(next_ms))
             }
-            (Some(next), None) => write_escaped!(f, "; {next}"),
-            (None, _) => f.write_str("; nothing more is allowed"),
+            (Some(next), None, Some(blocker)) => write_escaped!(f, "; {next} waits: {blocker}"),
+            (None, _, Some(blocker)) => write_escaped!(f, "; no step: {blocker}"),
+            _ => Ok(()),
         }
     }
 }
@@ -84,13 +89,20 @@ impl fmt::Display for SilentServer {
 impl fmt::Display for RepairPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &*self.machines {
-            [] => write_line!(f, "all servers of {} answer", self.name)?,
+            [] => write_line!(f, "All machines of {} are healthy", self.name)?,
             machines => {
-                let targets = format_count(machines.len(), "server");
-                write_line!(f, "{targets} of {} to look after", self.name)?;
+                let targets = format_count(machines.len(), "machine");
+                write_line!(f, "{targets} of {} to repair", self.name)?;
                 let mut machines = machines.iter();
                 machines.try_for_each(|machine| write_line!(f, "  {machine}"))?;
             }
+        }
+        if self.allocations > 0 {
+            write_line!(
+                f,
+                "{} to allocate",
+                format_count(self.allocations as usize, "missing machine")
+            )?;
         }
         write_notices(f, '!', self.warnings.iter().map(Notice::from))
     }
@@ -107,24 +119,29 @@ pub struct RepairedServers {
     pub replaced: Vec<String>,
     /// Hostnames of the unhealthy machines for which the policy allowed no step.
     pub silent: Vec<String>,
+    /// Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub stuck: Vec<String>,
     /// The duration of the repair in seconds, measured by the driver's clock.
     pub duration_s: u32,
 }
 
 impl fmt::Display for RepairedServers {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let recovered = format!("back after {}", duration_text(self.duration_s));
+        let recovered = format!("recovered after {}", duration_text(self.duration_s));
         let kinds = [
             (&*recovered, &self.machines),
             ("replaced", &self.replaced),
-            ("silent, and nothing may be done", &self.silent),
+            ("still unhealthy", &self.silent),
+            ("stuck", &self.stuck),
         ];
         let parts = kinds.iter().filter(|(_, names)| !names.is_empty());
         let parts: Vec<String> = parts
             .map(|(label, names)| format!("{label}: {}", names.join(", ")))
             .collect();
         match &*parts {
-            [] => write_escaped!(f, "{}: no server had to be brought back", self.name),
+            [] => write_escaped!(f, "{}: no machine was repaired", self.name),
             parts => write_escaped!(f, "{}: {}", self.name, parts.join("; ")),
         }
     }

@@ -1,63 +1,75 @@
-//! Repair state that persists between ticks, including the steps that run in the background.
+//! The repair state of one operation: its settings, the user's requests, and the latest decisions.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::pin::pin;
+use std::time::Duration;
 
-use futures_util::future::{BoxFuture, Either, select};
-use futures_util::stream::{FuturesUnordered, StreamExt};
+use lifecycle_core::repair::{self, Blocker, Incident, MachineDecision, Membership, Phase};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Owner, World};
-use sdk_transport::Error;
+use sdk_transport::{Clock, Error};
 
+use super::actions::Actions;
+use super::execute::Progress;
+use super::observation::{MemberObserver, observe_retiring_machine, pool_policy};
 use super::options::RepairOptions;
-use super::policy::RepairPolicy;
+use super::retirement::Retirements;
+use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
+use crate::pools::snapshot::Snapshot;
+use crate::pools::store::lease::{ActiveController, ControllerId};
 
-pub(crate) enum StepOutcome {
-    Recovered,
-    ClaimedByOther,
-    /// The machine is still unreachable, could not be drained, or failed its tests.
-    Failed(Error),
+/// Maximum time between two health checks during a repair, whatever the poll interval is.
+const MAX_POLL_INTERVAL_MS: Millis = 120_000;
+const MIN_POLL_INTERVAL_MS: Millis = 1000;
+
+/// The state machine's input and output for one machine.
+pub(super) struct MachinePlan {
+    pub(super) hostname: String,
+    pub(super) pool: String,
+    pub(super) input: repair::Machine,
+    pub(super) decision: MachineDecision,
 }
 
-pub(super) struct FinishedStep {
-    pub(super) system_id: String,
-    pub(super) hostname: String,
-    /// The key of the node label that requested the step.
-    pub(super) label: Option<String>,
-    pub(super) outcome: StepOutcome,
+impl MachinePlan {
+    pub(super) fn needs_write(&self) -> bool {
+        self.decision.incident != self.input.incident
+    }
+
+    /// The reason why the machine needs a repair.
+    pub(super) fn reason(&self) -> String {
+        let stored = Some(&self.decision.incident.reason).filter(|it| !it.is_empty());
+        match (
+            self.input.label,
+            self.input.health_failure.as_ref().or(stored),
+        ) {
+            (repair::Label::Replace, _) => "a node label requests its replacement".to_owned(),
+            (repair::Label::Restart, _) => "a node label requests its restart".to_owned(),
+            (_, Some(reason)) => reason.clone(),
+            (_, None) => "its repair was requested".to_owned(),
+        }
+    }
 }
 
 #[derive(Default)]
 pub(crate) struct Repairs {
-    pub(super) is_enabled: bool,
+    /// Whether the operation starts steps. Otherwise it only ends incidents and finishes interrupted work.
+    is_enabled: bool,
     is_repair_only: bool,
-    /// The time of the first tick.
-    pub(super) started_ms: Option<Millis>,
-    /// Whether all pools have been checked at least once.
-    pub(super) has_checked: bool,
     /// The policy for pools that have none in their document.
-    pub(super) allowed: Option<Repair>,
-    /// Hostnames of the machines whose requested repair is still pending.
-    pub(super) requested: BTreeSet<String>,
-    running: FuturesUnordered<BoxFuture<'static, FinishedStep>>,
-    pub(super) finished: Vec<FinishedStep>,
-    pub(super) running_ids: BTreeSet<String>,
-    /// System IDs of the machines that a repair changed after the current snapshot was read.
-    pub(super) just_changed: BTreeSet<String>,
-    pub(super) next_due_ms: Option<Millis>,
-    /// System IDs of the machines that the engine must redeploy.
-    pub(super) redeploying: BTreeSet<String>,
-    /// Machines to mark broken once they are released: the reason, by system ID.
-    pub(super) to_mark_broken: BTreeMap<String, String>,
-    /// Machines with no step left: the reason, by hostname.
-    pub(super) given_up: BTreeMap<String, String>,
-    /// Hostnames of the machines that recovered.
-    pub(super) recovered: BTreeSet<String>,
-    /// Hostnames of the machines that are being replaced.
-    pub(super) replaced: BTreeSet<String>,
-    /// The pools that allow repairs, each with whether one of its steps powers a machine on.
-    pools: BTreeMap<String, bool>,
+    allowed: Option<Repair>,
+    /// The policies of the pools that allow repairs.
+    pub(crate) policies: BTreeMap<String, Repair>,
+    /// Open requests by hostname, each with its time and the installation that it concerns, once observed.
+    pub(super) requests: BTreeMap<String, Option<(Millis, Option<i64>)>>,
+    controller: Option<ActiveController>,
+    /// The input of the next decision, by pool.
+    pub(super) inputs: BTreeMap<String, repair::Pool>,
+    pub(super) plans: Vec<MachinePlan>,
+    /// The system IDs of the unhealthy machines in each pool that exceeds `max_unhealthy`.
+    pub(super) too_many_unhealthy: BTreeMap<String, Vec<String>>,
+    pub(super) actions: Actions,
+    pub(crate) retirements: Retirements,
+    pub(super) progress: Progress,
 }
 
 impl Repairs {
@@ -65,12 +77,6 @@ impl Repairs {
         Self {
             is_enabled: true,
             ..Self::default()
-        }
-    }
-
-    pub(super) fn abandon_manual_repair(&mut self, hostname: &str, reason: &str) {
-        if self.requested.remove(hostname) {
-            self.given_up.insert(hostname.to_owned(), reason.to_owned());
         }
     }
 
@@ -85,30 +91,160 @@ impl Repairs {
     pub(super) fn from_options(options: &RepairOptions) -> Self {
         Self {
             allowed: options.allowed.clone(),
-            requested: options.machines.iter().cloned().collect(),
+            requests: options
+                .machines
+                .iter()
+                .map(|name| (name.clone(), None))
+                .collect(),
             is_repair_only: true,
             ..Self::enabled()
         }
     }
 
+    /// A policy in the document overrides the policy in the options.
     pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
-        let policies = RepairPolicy::for_pools(desired, self.allowed.as_ref(), &BTreeSet::new());
-        let policies = policies.into_iter().filter(|_| self.is_enabled);
-        let pools = policies.map(|RepairPolicy { pool, repair, .. }| {
-            let powers_on = repair.restart_after_s.or(repair.power_cycle_after_s);
-            (pool, powers_on.is_some())
+        let pools = desired.spec.pools().filter(|_| self.is_enabled);
+        let policies = pools.filter_map(|pool| {
+            let own = desired
+                .templates
+                .get(&pool.id)
+                .and_then(|it| it.repair.as_ref());
+            Some((pool.id.clone(), own.or(self.allowed.as_ref())?.clone()))
         });
-        self.pools = pools.collect();
+        self.policies = policies.collect();
+    }
+
+    /// Reads the input of the state machine. `snapshot` must have the results of the ready checks.
+    pub(crate) async fn observe(
+        &mut self,
+        ctx: &Context,
+        desired: &DesiredState,
+        snapshot: &mut Snapshot,
+    ) -> Result<(), Error> {
+        self.retirements
+            .observe(ctx, snapshot, desired.manager.is_some())
+            .await?;
+        self.close_requests_for_replaced_machines(snapshot);
+        let register = || ActiveController::register(snapshot.at_ms);
+        let controller = self.controller.get_or_insert_with(register).id.to_string();
+        let new_input = |pool: &str| repair::Pool {
+            observed_ms: snapshot.at_ms,
+            controller: controller.clone(),
+            policy: pool_policy(desired, pool, self.policies.get(pool).cloned()),
+            ..repair::Pool::default()
+        };
+        let retiring = snapshot.retiring.values().map(|it| &it.pool);
+        let pools: BTreeSet<&String> = snapshot
+            .owners
+            .values()
+            .flat_map(|it| &it.pool)
+            .chain(retiring)
+            .collect();
+        self.inputs = pools
+            .into_iter()
+            .map(|pool| (pool.clone(), new_input(pool)))
+            .collect();
+        let mut observer = MemberObserver::new(ctx, desired, snapshot);
+        for (pool, input) in &mut self.inputs {
+            for machine in snapshot.pool_members(pool) {
+                let requested_ms = self
+                    .requests
+                    .get(&machine.hostname)
+                    .and_then(|it| Some(it.as_ref()?.0));
+                let observed =
+                    observer.observe_member((machine, pool), &input.policy, requested_ms.is_some());
+                input.machines.push(repair::Machine {
+                    requested_ms,
+                    ..observed.await?
+                });
+            }
+            let retiring = snapshot.retiring.values().filter(|it| it.pool == *pool);
+            input
+                .machines
+                .extend(retiring.map(observe_retiring_machine));
+            for machine in &mut input.machines {
+                machine.last_action = self.actions.last_report(&machine.system_id);
+                let holder = machine
+                    .incident
+                    .attempt
+                    .as_ref()
+                    .map(|attempt| attempt.holder.clone());
+                let has_stopped =
+                    |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended());
+                input.stopped_controllers.extend(holder.filter(has_stopped));
+            }
+        }
+        let now_ms = ctx.now_ms().max(snapshot.at_ms);
+        self.inputs
+            .values_mut()
+            .for_each(|input| input.now_ms = now_ms);
+        Ok(())
+    }
+
+    /// A request concerns one installation, so it fails if the machine leaves its pool or is redeployed.
+    fn close_requests_for_replaced_machines(&mut self, snapshot: &Snapshot) {
+        self.requests.retain(|hostname, request| {
+            let member = snapshot
+                .member_machines()
+                .find(|it| it.hostname == *hostname);
+            let is_same = member.is_some_and(|machine| {
+                let current = machine.current_installation_result_id;
+                request.get_or_insert((snapshot.at_ms, current)).1 == current
+            });
+            if !is_same {
+                let reason = format!("{} has replaced {hostname}", snapshot.name);
+                self.progress.failed.insert(hostname.clone(), reason);
+            }
+            is_same
+        });
+    }
+
+    /// Runs the state machine. Performs no I/O.
+    pub(crate) fn plan(&mut self, desired: &DesiredState, snapshot: &Snapshot) {
+        let has_health_checks = desired.document.is_some() || desired.manager.is_some();
+        (self.plans, self.too_many_unhealthy) = Default::default();
+        for (pool, input) in &self.inputs {
+            let repair::Decision {
+                machines,
+                too_many_unhealthy,
+            } = repair::decide(input);
+            if !too_many_unhealthy.is_empty() {
+                self.too_many_unhealthy
+                    .insert(pool.clone(), too_many_unhealthy);
+            }
+            for (machine, mut decision) in input.machines.iter().zip(machines) {
+                let is_retiring = matches!(machine.membership, Membership::Retiring(_));
+                let is_in_scope =
+                    self.is_pool_in_scope(Some(pool)) || machine.incident != Incident::default();
+                if !(is_retiring
+                    || machine.requested_ms.is_some()
+                    || has_health_checks && is_in_scope)
+                {
+                    (decision.incident, decision.action) = (machine.incident.clone(), None);
+                    (decision.is_pending, decision.next, decision.ended) = (false, None, None);
+                }
+                let found = snapshot.machine_or_retiring(&machine.system_id);
+                let hostname = found.map(|it| it.hostname.clone()).unwrap_or_default();
+                self.plans.push(MachinePlan {
+                    hostname,
+                    pool: pool.clone(),
+                    input: machine.clone(),
+                    decision,
+                });
+            }
+        }
     }
 
     pub(crate) fn has_policy_for(&self, pool: &str) -> bool {
-        self.pools.contains_key(pool)
+        self.policies.contains_key(pool)
     }
 
     /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
     pub(crate) fn handles_powered_off_machines(&self, pool: &str) -> bool {
-        let powers_on = self.pools.get(pool);
-        powers_on.is_some_and(|powers_on| *powers_on || self.is_repair_only)
+        let powers_on = |it: &Repair| it.restart_after_s.or(it.power_cycle_after_s).is_some();
+        self.policies
+            .get(pool)
+            .is_some_and(|policy| self.is_repair_only || powers_on(policy))
     }
 
     /// Whether the operation covers a pool. A repair-only operation skips pools that allow no repairs.
@@ -127,62 +263,80 @@ impl Repairs {
         machines.retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
     }
 
-    pub(crate) fn changed_since_snapshot(&self, system_id: &str) -> bool {
-        self.just_changed.contains(system_id)
-    }
-
-    pub(crate) fn is_done(&self) -> bool {
-        !self.is_enabled || self.has_checked && !self.has_pending_work()
-    }
-
-    pub(super) fn has_active_step(&self, system_id: &str) -> bool {
-        self.running_ids.contains(system_id) || self.just_changed.contains(system_id)
-    }
-
-    pub(super) fn schedule_check_at(&mut self, at_ms: Millis) {
-        self.next_due_ms = Some(self.next_due_ms.map_or(at_ms, |next| next.min(at_ms)));
-    }
-
-    pub(crate) fn has_running_steps(&self) -> bool {
-        !self.running_ids.is_empty()
-    }
-
-    pub(crate) fn is_busy(&self) -> bool {
-        self.has_running_steps()
-            || !self.just_changed.is_empty()
-            || !self.requested.is_empty()
-            || !self.to_mark_broken.is_empty()
-    }
-
-    pub(crate) fn has_pending_work(&self) -> bool {
-        self.is_busy() || self.next_due_ms.is_some()
-    }
-
-    /// Drives the running steps until `sleep` completes or a step finishes.
-    pub(crate) async fn drive_during_sleep(&mut self, sleep: impl Future<Output = ()>) {
-        if self.running.is_empty() {
-            return sleep.await;
-        }
-        if let Either::Right((Some(finished), _)) = select(pin!(sleep), self.running.next()).await {
-            self.finished.push(finished);
-        }
-    }
-
-    /// Registers a step for a machine. The step runs during [`Self::drive_during_sleep`].
-    pub(super) fn spawn_step(
-        &mut self,
-        system_id: String,
-        step: impl Future<Output = FinishedStep> + Send + 'static,
-    ) {
-        self.running_ids.insert(system_id);
-        self.running.push(Box::pin(step));
-    }
-
     pub(crate) const fn is_repair_only(&self) -> bool {
         self.is_repair_only
     }
 
-    pub(crate) fn is_redeploying(&self, system_id: &str) -> bool {
-        self.redeploying.contains(system_id)
+    /// Whether a step begins, ends or changes its phase in this tick, so that the engine's view is out of date.
+    pub(crate) fn is_changing_step(&self, system_id: &str) -> bool {
+        let phase = |incident: &Incident| {
+            incident
+                .attempt
+                .as_ref()
+                .map(|it| (it.step, it.phase.clone()))
+        };
+        let plan = self
+            .plans
+            .iter()
+            .find(|plan| plan.input.system_id == system_id);
+        plan.is_some_and(|plan| phase(&plan.input.incident) != phase(&plan.decision.incident))
+    }
+
+    /// Whether a one-shot run must continue.
+    pub(crate) fn is_pending(&self) -> bool {
+        self.plans
+            .iter()
+            .any(|plan| plan.decision.is_pending || plan.needs_write())
+    }
+
+    /// Whether a step is in progress, as opposed to being due later.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.plans.iter().any(|MachinePlan { decision, .. }| {
+            let has_attempt = decision
+                .incident
+                .attempt
+                .as_ref()
+                .is_some_and(|it| it.phase != Phase::Leaving);
+            decision.is_pending
+                && (has_attempt || decision.action.is_some() || decision.next.is_none())
+        })
+    }
+
+    /// Describes the machines that cannot progress without intervention.
+    pub(crate) fn waiting_reasons(&self) -> impl Iterator<Item = String> {
+        self.plans
+            .iter()
+            .filter_map(|plan| match &plan.decision.blocker {
+                _ if plan.decision.state == repair::State::Stuck => {
+                    Some(format!("{} is stuck", plan.hostname))
+                }
+                None
+                | Some(
+                    Blocker::NoPolicy | Blocker::OtherController | Blocker::MaxParallel { .. },
+                ) => None,
+                Some(blocker) => Some(format!("{} is not repaired: {blocker}", plan.hostname)),
+            })
+    }
+
+    /// Sleeps while actions run, for `interval` or until the next decision is due.
+    pub(crate) async fn sleep(&mut self, clock: &Clock, interval: Duration) {
+        let now_ms = clock.now().as_millisecond();
+        let due_ms = self
+            .plans
+            .iter()
+            .filter_map(|plan| plan.decision.check_at_ms)
+            .min();
+        let wait_ms = match self.actions.take_has_new_outcome() {
+            true => Some(0),
+            false => due_ms
+                .map(|at_ms| at_ms - now_ms)
+                .or(self.is_pending().then_some(MAX_POLL_INTERVAL_MS)),
+        };
+        let limit = wait_ms.map(|ms| {
+            ms.clamp(MIN_POLL_INTERVAL_MS, MAX_POLL_INTERVAL_MS)
+                .unsigned_abs()
+        });
+        let interval = limit.map_or(interval, |ms| interval.min(Duration::from_millis(ms)));
+        self.actions.run_during(clock.sleep(interval)).await;
     }
 }

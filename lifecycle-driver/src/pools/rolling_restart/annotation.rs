@@ -15,17 +15,18 @@ use url::Url;
 
 use super::options::ServiceOptions;
 
-pub(super) const SERVICE: &str = "palette-maas.service";
+pub(crate) const SERVICE: &str = "palette-maas.service";
 
 /// The work that one call performs on each machine. Without tests, the machine is restarted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct JobSpec {
+pub(crate) struct JobSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) parameters: Parameters,
+    /// The repair step of a job that an earlier release started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) repair: Option<RepairStep>,
+    pub(crate) repair: Option<RepairStep>,
 }
 
 impl JobSpec {
@@ -48,7 +49,7 @@ impl JobSpec {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Phase {
+pub(crate) enum Phase {
     Draining,
     /// The machine is being restarted or tested.
     Working,
@@ -56,24 +57,24 @@ pub(super) enum Phase {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct JobProgress {
+pub(crate) struct JobProgress {
     #[serde(flatten)]
-    pub(super) job: JobSpec,
-    pub(super) phase: Phase,
+    pub(crate) job: JobSpec,
+    pub(crate) phase: Phase,
     /// When the phase began.
-    pub(super) since_ms: Millis,
+    pub(crate) since_ms: Millis,
     /// The ID of the controller that holds the lease on this job.
     #[serde(rename = "by")]
-    pub(super) holder: String,
-    pub(super) renewed_ms: Millis,
+    pub(crate) holder: String,
+    pub(crate) renewed_ms: Millis,
     /// The node's boot ID before the restart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) boot_id: Option<String>,
+    pub(crate) boot_id: Option<String>,
 }
 
 impl JobProgress {
     /// Returns `None` if the annotation is missing or unreadable.
-    pub(super) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
+    pub(crate) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
         serde_json::from_str(annotations.get(SERVICE)?).ok()
     }
 

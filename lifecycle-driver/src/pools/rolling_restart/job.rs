@@ -12,7 +12,7 @@ use tokio::sync::Mutex;
 
 use super::annotation::{JobProgress, Phase, SERVICE};
 use super::preflight::{needs_power_cut, power_cut_error};
-use super::{REPAIR_OFF_S, ServiceRun, clear_job_annotation};
+use super::{RESTART_TIMEOUT_S, ServiceRun, clear_job_annotation};
 use crate::pools::addresses;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{NOT_SERVICED, OTHER_PROGRAM};
@@ -22,6 +22,7 @@ use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::drain_before_restart;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::readiness::{has_readiness_check, machine_unready_reason};
+use crate::pools::snapshot::Snapshot;
 use crate::pools::store::lease::{ControllerId, LEASE_MS, RENEW_INTERVAL_MS};
 use crate::problem::{Problem, ignore_error_kinds};
 use crate::reconcile::{Reporter, is_transient};
@@ -34,15 +35,13 @@ const REQUEST_SETTLE_MS: Millis = 120_000;
 const SHUTDOWN_TIMEOUT_S: u32 = 1800;
 /// Maximum time for the test system to power off. A machine that stays on has booted its installed system.
 const TEST_SYSTEM_OFF_S: u32 = 300;
-/// Time after which a concurrent annotation write by another controller is visible.
-const CLAIM_SETTLE_TIME: Duration = Duration::from_secs(15);
 
 pub(super) struct ServiceJob<'a> {
-    pub(super) service: &'a ServiceRun<'a>,
-    pub(super) ctx: &'a Context,
-    pub(super) report: &'a Reporter,
+    service: &'a ServiceRun<'a>,
+    ctx: &'a Context,
+    report: &'a Reporter,
     pub(super) system_id: String,
-    pub(super) hostname: String,
+    hostname: String,
     /// The current value of the annotation. The lock is held during writes.
     current_record: Mutex<Option<JobProgress>>,
 }
@@ -86,11 +85,8 @@ impl<'a> ServiceJob<'a> {
                 self.call_hook(Hook::BeforeService).await?;
                 self.service.set_out_of_service(name, true);
                 self.save_phase(Phase::Draining, None).await?;
-                self.check_lease_still_held().await?;
                 self.set_remediation_hold(true).await?;
-                if !self.service.is_unreachable {
-                    self.drain().await?;
-                }
+                self.drain().await?;
                 let boot_id = self.boot_id().await?;
                 let record = self.save_phase(Phase::Working, boot_id).await?;
                 self.start_restart_or_tests().await?;
@@ -112,29 +108,21 @@ impl<'a> ServiceJob<'a> {
         Ok(())
     }
 
-    pub(super) fn maas_handle(&self) -> MachineHandle {
+    fn maas_handle(&self) -> MachineHandle {
         self.ctx.maas.machine(&self.system_id)
     }
 
-    /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
-    async fn query_power_and_reload(&self) -> Result<Machine, Error> {
-        self.maas_handle().query_power_state().await?;
-        self.maas_handle().get().await
-    }
-
-    /// Calls a hook with the machine's current status, unless the machine now has another owner.
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {
-        let (snapshot, hooks) = (self.service.read_snapshot().await?, &self.ctx.hooks);
-        match snapshot.member(&self.system_id) {
-            Some((machine, owner)) if self.ctx.identity.owns(machine).await? => {
-                let machine = snapshot.to_node_status(machine, owner);
-                hooks.call(hook, &machine).await.map(drop)
-            }
-            _ => Ok(()),
-        }
+        call_hook_if_owned(
+            self.ctx,
+            &self.service.read_snapshot().await?,
+            &self.system_id,
+            hook,
+        )
+        .await
     }
 
-    pub(super) async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
+    async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
         let Some(manager) = &self.service.desired.manager else {
             return Ok(());
         };
@@ -217,13 +205,6 @@ impl<'a> ServiceJob<'a> {
 
     /// Powers the machine off, then starts the tests if there are any.
     async fn start_restart_or_tests(&self) -> Result<(), Error> {
-        if self.service.uses_hard_power_off() {
-            self.cut_power().await?;
-            return match &*self.service.job.tests {
-                [] => Ok(()),
-                _ => self.start_tests().await,
-            };
-        }
         if self.service.options.tests.is_empty() {
             let message = format!("restarting {}", self.hostname);
             self.report.report_now(message).await;
@@ -261,14 +242,14 @@ impl<'a> ServiceJob<'a> {
             self.ctx.clock.sleep(remaining).await;
         }
         if record.job.tests.is_empty() {
-            let current = self.query_power_and_reload().await?;
+            let current = query_power_and_reload(&machine).await?;
             // A machine that has rebooted in the meantime needs no further restart.
             let has_rebooted = record.boot_id.is_some() && self.boot_id().await? != record.boot_id;
             if current.power_state != PowerState::Off && !has_rebooted {
                 if is_resumed {
                     self.start_restart_or_tests().await?;
                 }
-                self.wait_until_off(self.service.shutdown_wait_s()).await?;
+                self.wait_until_off(RESTART_TIMEOUT_S).await?;
             }
             return Ok(());
         }
@@ -311,11 +292,10 @@ impl<'a> ServiceJob<'a> {
         let (ctx, desired, report) = (self.ctx, self.service.desired, self.report);
         let (name, since_ms) = (&self.hostname, report.now_ms());
         let check_deadline = |reason: &str| {
-            let within_s = self.service.ready_timeout_s();
-            if report.now_ms().saturating_sub(since_ms) < ms_of(within_s) {
+            if report.now_ms().saturating_sub(since_ms) < ms_of(RESTART_TIMEOUT_S) {
                 return Ok(());
             }
-            let time = duration_text(within_s);
+            let time = duration_text(RESTART_TIMEOUT_S);
             let message = format!("{name} is not back after {time}: {reason}");
             Err(
                 Error::new(ErrorKind::FailedState, message).with_hint(message![
@@ -381,14 +361,13 @@ impl<'a> ServiceJob<'a> {
         Ok(workers.and_then(|workers| workers.boot_id(&self.system_id)))
     }
 
-    /// Cordons the node and disables its scale-down by the autoscaler, or reverts both.
-    pub(super) async fn set_cordoned(&self, is_cordoned: bool) -> Result<(), Error> {
-        let Some(workers) = self.service.read_snapshot().await?.workers else {
-            return Ok(());
-        };
-        let id = &self.system_id;
-        workers.set_scale_down_disabled(id, is_cordoned).await?;
-        workers.set_restart_cordon(id, SERVICE, is_cordoned).await
+    async fn set_cordoned(&self, is_cordoned: bool) -> Result<(), Error> {
+        set_service_cordon(
+            &self.service.read_snapshot().await?,
+            &self.system_id,
+            is_cordoned,
+        )
+        .await
     }
 
     /// Drains the node. If the drain deadline passes, returns the machine to service and fails.
@@ -421,30 +400,16 @@ impl<'a> ServiceJob<'a> {
         ))
     }
 
-    /// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power.
     async fn request_shutdown(&self) -> Result<(), Error> {
-        let machine = self.query_power_and_reload().await?;
-        if machine.power_state == PowerState::Off {
-            return Ok(());
-        }
-        let (ctx, options) = (self.ctx, self.service.options);
-        let name = &machine.hostname;
-        let needs_power_cut = needs_power_cut(&machine);
-        if needs_power_cut && !ctx.hooks.is_registered(Hook::ShutDown) && !options.allow_power_cut {
-            return Err(power_cut_error(name));
-        }
-        self.report
-            .report_now(format!("shutting {name} down"))
-            .await;
-        if needs_power_cut && ctx.hooks.is_registered(Hook::ShutDown) {
-            return self.call_hook(Hook::ShutDown).await;
-        }
-        // The response is unreliable: only the power state shows whether the shutdown worked.
-        let soft = PowerOffOptions::new().stop_mode("soft");
-        match Guard::new(ctx).power_off(&machine, &soft).await {
-            Err(error) if may_still_power_off(&error) => Ok(()),
-            result => result.map(drop),
-        }
+        let (service, may_cut_power) = (self.service, self.service.options.allow_power_cut);
+        request_shutdown(
+            self.ctx,
+            service.read_snapshot(),
+            &self.system_id,
+            may_cut_power,
+            self.report,
+        )
+        .await
     }
 
     async fn shut_down(&self) -> Result<(), Error> {
@@ -477,12 +442,8 @@ impl<'a> ServiceJob<'a> {
         if machine.status != NodeStatus::FailedTesting || !addresses::has_ip_annotation(&machine) {
             return Ok(());
         }
-        // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose
-        // its next step.
-        if self.service.job.repair.is_none() {
-            // If this fails, the addresses are reserved below.
-            drop(Guard::new(self.ctx).override_failed_testing(&machine).await);
-        }
+        // A Deployed machine keeps its addresses when it powers off. If this fails, the addresses are reserved below.
+        drop(Guard::new(self.ctx).override_failed_testing(&machine).await);
         self.wait_for_post_test_power_off().await?;
         let machine = self.maas_handle().get().await?;
         addresses::reserve_released_ips(self.ctx, &machine, self.report).await
@@ -502,33 +463,6 @@ impl<'a> ServiceJob<'a> {
         Error::refused(NOT_SERVICED, message).with_hint(message![Retry, " goes on with the others"])
     }
 
-    /// Fails a repair job if another controller has overwritten its annotation.
-    async fn check_lease_still_held(&self) -> Result<(), Error> {
-        if self.service.job.repair.is_none() {
-            return Ok(());
-        }
-        self.ctx.clock.sleep(CLAIM_SETTLE_TIME).await;
-        let machine = self.maas_handle().get().await?;
-        let record = JobProgress::parse(&machine.workload_annotations);
-        if record.is_some_and(|record| record.holder == self.service.holder) {
-            return Ok(());
-        }
-        let message = format!("another program looks after {}", self.hostname);
-        Err(Error::refused(OTHER_PROGRAM, message))
-    }
-
-    async fn cut_power(&self) -> Result<(), Error> {
-        let machine = self.query_power_and_reload().await?;
-        if machine.power_state == PowerState::Off {
-            return Ok(());
-        }
-        let message = format!("cutting the power of {}", self.hostname);
-        self.report.report_now(message).await;
-        let guard = Guard::new(self.ctx);
-        guard.power_off(&machine, &PowerOffOptions::new()).await?;
-        self.wait_until_off(REPAIR_OFF_S).await
-    }
-
     async fn wait_until_off(&self, timeout_s: u32) -> Result<(), Error> {
         let options = WaitOptions::new().timeout(Duration::from_secs(timeout_s.into()));
         let off = self
@@ -536,6 +470,75 @@ impl<'a> ServiceJob<'a> {
             .wait_power(PowerState::Off, &options)
             .await;
         off.map(drop)
+    }
+}
+
+/// Reads a machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
+async fn query_power_and_reload(machine: &MachineHandle) -> Result<Machine, Error> {
+    machine.query_power_state().await?;
+    machine.get().await
+}
+
+/// Calls a hook with the machine's current status, unless the machine now has another owner.
+pub(crate) async fn call_hook_if_owned(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    system_id: &str,
+    hook: Hook,
+) -> Result<(), Error> {
+    match snapshot.member(system_id) {
+        Some((machine, owner)) if ctx.identity.owns(machine).await? => ctx
+            .hooks
+            .call(hook, &snapshot.to_node_status(machine, owner))
+            .await
+            .map(drop),
+        _ => Ok(()),
+    }
+}
+
+/// Cordons a machine's node and disables its scale-down by the autoscaler, or reverts both.
+pub(crate) async fn set_service_cordon(
+    snapshot: &Snapshot,
+    system_id: &str,
+    is_cordoned: bool,
+) -> Result<(), Error> {
+    let Some(workers) = &snapshot.workers else {
+        return Ok(());
+    };
+    workers
+        .set_scale_down_disabled(system_id, is_cordoned)
+        .await?;
+    workers
+        .set_restart_cordon(system_id, SERVICE, is_cordoned)
+        .await
+}
+
+/// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power. `snapshot` is
+/// awaited only for the hook.
+pub(crate) async fn request_shutdown(
+    ctx: &Context,
+    snapshot: impl Future<Output = Result<Snapshot, Error>>,
+    system_id: &str,
+    may_cut_power: bool,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let machine = query_power_and_reload(&ctx.maas.machine(system_id)).await?;
+    if machine.power_state == PowerState::Off {
+        return Ok(());
+    }
+    let (name, has_hook) = (&machine.hostname, ctx.hooks.is_registered(Hook::ShutDown));
+    if needs_power_cut(&machine) && !has_hook && !may_cut_power {
+        return Err(power_cut_error(name));
+    }
+    report.report_now(format!("shutting {name} down")).await;
+    if needs_power_cut(&machine) && has_hook {
+        return call_hook_if_owned(ctx, &snapshot.await?, system_id, Hook::ShutDown).await;
+    }
+    // The response is unreliable: only the power state shows whether the shutdown worked.
+    let soft = PowerOffOptions::new().stop_mode("soft");
+    match Guard::new(ctx).power_off(&machine, &soft).await {
+        Err(error) if may_still_power_off(&error) => Ok(()),
+        result => result.map(drop),
     }
 }
 

@@ -3,10 +3,9 @@
 //! An annotation on each machine records its progress, so repeating an interrupted call resumes it.
 
 pub(super) mod annotation;
-mod job;
+pub(super) mod job;
 pub(super) mod options;
 pub(super) mod preflight;
-pub(super) mod repair_step;
 mod scheduler;
 pub(super) mod targets;
 
@@ -14,7 +13,6 @@ use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use lifecycle_core::spec::RepairStep;
 use sdk_transport::{Error, Suggestion::Retry};
 
 use self::annotation::{JobSpec, SERVICE};
@@ -30,8 +28,6 @@ struct ServiceRun<'a> {
     desired: &'a DesiredState,
     options: &'a ServiceOptions,
     job: JobSpec,
-    /// Whether the machine is unreachable, and therefore cannot be drained.
-    is_unreachable: bool,
     report: &'a Reporter,
     /// The controller ID that this run writes into annotations.
     holder: String,
@@ -69,20 +65,6 @@ impl ServiceRun<'_> {
             false => self.out_of_service_hostnames().remove(hostname),
         };
     }
-
-    fn uses_hard_power_off(&self) -> bool {
-        self.is_unreachable && self.job.repair > Some(RepairStep::Restart)
-    }
-
-    fn shutdown_wait_s(&self) -> u32 {
-        self.job.repair.map_or(RESTART_TIMEOUT_S, |_| REPAIR_OFF_S)
-    }
-
-    fn ready_timeout_s(&self) -> u32 {
-        self.job
-            .repair
-            .map_or(RESTART_TIMEOUT_S, |_| REPAIR_READY_S)
-    }
 }
 
 pub(super) fn resume_hint(desired: &DesiredState) -> String {
@@ -92,10 +74,6 @@ pub(super) fn resume_hint(desired: &DesiredState) -> String {
 
 /// Maximum time for a machine to power off, and again to become ready, in a rolling restart.
 const RESTART_TIMEOUT_S: u32 = 3600;
-/// Maximum time for a possibly hung system to power off during a repair.
-const REPAIR_OFF_S: u32 = 600;
-/// Maximum time for a repaired machine to become ready. Firmware alone takes ten minutes on machines with much memory.
-const REPAIR_READY_S: u32 = 1800;
 
 async fn clear_job_annotation(ctx: &Context, system_id: &str) -> Result<(), Error> {
     let annotations = vec![(SERVICE, String::new())];

@@ -25,6 +25,7 @@ use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
+use crate::status::repairs::stored_incident;
 use crate::{Agreement, Problem, Purpose};
 
 /// Estimated maximum time for a machine to drain, restart and become ready.
@@ -220,27 +221,7 @@ pub(crate) async fn check_repair_tests(
     Ok(())
 }
 
-pub(crate) async fn unrepairable_reason(
-    ctx: &Context,
-    snapshot: &Snapshot,
-    machine: &Machine,
-) -> Result<Option<String>, Error> {
-    if let Some(reason) = machine_skip_reason(snapshot, machine) {
-        return Ok(Some(reason));
-    }
-    let hosts = list_vm_host_ids(ctx).await?;
-    Ok(unsafe_to_restart_reason(machine, true, &hosts))
-}
-
-pub(crate) async fn unreplaceable_reason(
-    ctx: &Context,
-    machine: &Machine,
-) -> Result<Option<String>, Error> {
-    let reason = unsafe_power_off_reason(machine, &list_vm_host_ids(ctx).await?);
-    Ok(reason.map(str::to_owned))
-}
-
-async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
+pub(crate) async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
     let hosts = match ctx.maas.vm_hosts().list().await {
         // Newer MAAS versions have removed VM hosts.
         Err(error) if error.kind() == ErrorKind::Gone => return Ok(BTreeSet::new()),
@@ -340,25 +321,16 @@ fn unsafe_to_restart_reason(
         || resumes && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
     Some(if !has_valid_status {
         format!("it is {}", machine.status_name)
-    } else if let Some(reason) = unsafe_power_off_reason(machine, hosts) {
-        reason.to_owned()
+    } else if machine.ephemeral_deploy {
+        "it runs from memory, and nothing of it is there after a restart".to_owned()
+    } else if hosts.contains(&machine.system_id) {
+        "it is a VM host, whose machines would stop with it".to_owned()
     } else if machine.osystem.is_empty() {
         "MAAS has forgotten what runs on it, and would take it for a free one after a failure"
             .to_owned()
     } else {
         return None;
     })
-}
-
-/// Returns the reason why powering the machine off would destroy its system or stop its VMs.
-fn unsafe_power_off_reason(machine: &Machine, hosts: &BTreeSet<String>) -> Option<&'static str> {
-    if machine.ephemeral_deploy {
-        Some("it runs from memory, and nothing of it is there after a restart")
-    } else if hosts.contains(&machine.system_id) {
-        Some("it is a VM host, whose machines would stop with it")
-    } else {
-        None
-    }
 }
 
 fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
@@ -386,7 +358,7 @@ pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Opt
     let worker = snapshot.cluster.find_worker(&machine.system_id);
     if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(reason.clone())
-    } else if ["", "manual"].contains(&&*machine.power_type) {
+    } else if !has_power_control(machine) {
         Some("MAAS cannot switch it".to_owned())
     } else {
         None
@@ -435,6 +407,8 @@ pub(super) fn machine_unavailable_reason(
     let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
     if machine.locked {
         Some("it is locked".to_owned())
+    } else if stored_incident(machine).attempt.is_some() {
+        Some("it is being repaired".to_owned())
     } else if !is_restart_or_test_running(annotations) {
         let in_maintenance = snapshot.is_in_maintenance(machine);
         in_maintenance.then(|| "it is in maintenance".to_owned())
@@ -450,13 +424,20 @@ pub(super) fn machine_unavailable_reason(
     }
 }
 
-/// The only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
-const GRACEFUL_POWER_TYPE: &str = "ipmi";
 const POWER_CUT_REASON: &str = "it can ask only servers with the power type ipmi to shut down";
+
+pub(crate) fn has_power_control(machine: &Machine) -> bool {
+    !["", "manual"].contains(&&*machine.power_type)
+}
+
+/// IPMI is the only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
+pub(crate) fn supports_graceful_shutdown(machine: &Machine) -> bool {
+    machine.power_type == "ipmi"
+}
 
 /// Whether the machine is running and MAAS can only stop it by cutting its power.
 pub(super) fn needs_power_cut(machine: &Machine) -> bool {
-    is_running(machine) && machine.power_type != GRACEFUL_POWER_TYPE
+    is_running(machine) && !supports_graceful_shutdown(machine)
 }
 
 pub(super) fn power_cut_error(names: &str) -> Error {

@@ -26,6 +26,7 @@ use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::NOT_SERVICED;
 use crate::pools::observe::{read_snapshot_with_nodes, to_progress};
 use crate::pools::readiness::machine_unready_reason;
+use crate::pools::repair::end_incidents_of_healthy_machines;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::lease::ActiveController;
 use crate::problem::problems_to_error;
@@ -71,7 +72,6 @@ pub(super) async fn run_restarts_or_tests(
         desired,
         options,
         job: plan.job,
-        is_unreachable: false,
         report,
         holder: own.id.to_string(),
         out_of_service: Mutex::default(),
@@ -213,7 +213,14 @@ async fn clear_finished_job_annotations(
     service: &ServiceRun<'_>,
     hostnames: &[String],
 ) -> Result<(), Error> {
-    let snapshot = service.read_snapshot().await?;
+    let mut snapshot = service.read_snapshot().await?;
+    Box::pin(end_incidents_of_healthy_machines(
+        service.ctx,
+        service.desired,
+        &mut snapshot,
+        service.report,
+    ))
+    .await?;
     for (machine, _) in snapshot.members() {
         let record = JobProgress::parse(&machine.workload_annotations);
         // Another controller may have started a different job on the machine.

@@ -17,7 +17,7 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
 use crate::pools::desired_state::{DesiredState, PoolsFile};
 use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
-use crate::pools::observe::{read_snapshot, read_snapshot_with_nodes};
+use crate::pools::observe::read_snapshot;
 use crate::pools::preflight::resolve_images_and_sizes;
 use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedServers};
 use crate::pools::repair::{preview_repairs, run_repair};
@@ -173,11 +173,9 @@ impl ServiceTargets {
         &'a self,
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
-        Box::pin(async move {
-            let desired = self.desired_state().await?;
-            let snapshot = read_snapshot_with_nodes(&self.ctx, &desired).await?;
-            preview_repairs(&self.ctx, &desired, &snapshot.or_other_users(), options).await
-        })
+        Box::pin(
+            async move { preview_repairs(&self.ctx, &self.desired_state().await?, options).await },
+        )
     }
 
     /// Repairs unhealthy machines step by step, until all are ready or no step is left.
@@ -186,8 +184,8 @@ impl ServiceTargets {
     /// marked broken and replaced.
     ///
     /// # Errors
-    /// - [`Refused`](ErrorKind::Refused): a step is impossible. This is checked before anything changes.
-    /// - `Refused` or [`FailedState`](ErrorKind::FailedState): a machine is still unhealthy after all allowed steps.
+    /// - [`Refused`](ErrorKind::Refused): the policy cannot be applied, or a machine pool exceeds `max_unhealthy`.
+    /// - [`FailedState`](ErrorKind::FailedState): a machine is still unhealthy after the last step that this run tried.
     /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
     /// - The error of a failed request.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {

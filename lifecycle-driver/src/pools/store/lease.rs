@@ -14,7 +14,7 @@ use sdk_transport::Error;
 use super::annotations::{
     BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, parse_event_comment, parse_timestamp,
 };
-use super::{RELEASE_EVENT, last_event_by_caller};
+use super::{RELEASE_EVENTS, last_event_by_caller};
 use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
@@ -163,7 +163,7 @@ pub(crate) async fn find_releases_by_others(
 ) -> Result<Vec<ForeignWrite>, Error> {
     let mut writes = Vec::new();
     for (id, hostname) in departed {
-        let Some(event) = last_event_by_caller(ctx, &id, RELEASE_EVENT).await? else {
+        let Some(event) = last_event_by_caller(ctx, &id, &RELEASE_EVENTS).await? else {
             continue;
         };
         let by = parse_event_comment(&event.description, BY);

@@ -14,7 +14,8 @@ use super::context::Context;
 use super::snapshot::Snapshot;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 
-pub(super) const RELEASE_EVENT: &str = "User releasing node";
+/// The types of the MAAS events that contain the comment of a release, without and with disk erasing.
+pub(super) const RELEASE_EVENTS: [&str; 2] = ["User releasing node", "User erasing disk"];
 /// The type of the MAAS event that contains the comment of a deployment.
 pub(super) const DEPLOYMENT_EVENT: &str = "User starting deployment";
 
@@ -110,17 +111,24 @@ pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<
     Ok(found.map(|tag| tag.comment))
 }
 
+/// Returns a machine's events, newest first.
+pub(super) async fn list_machine_events(
+    ctx: &Context,
+    system_id: &str,
+) -> Result<Vec<Event>, Error> {
+    let filter = EventFilter::new().system_id([system_id.to_owned()]);
+    let filter = filter.level("DEBUG").limit(1000);
+    Ok(ctx.maas.events().query(&filter).await?.events)
+}
+
 pub(super) async fn last_event_by_caller(
     ctx: &Context,
     system_id: &str,
-    kind: &str,
+    kinds: &[&str],
 ) -> Result<Option<Event>, Error> {
-    let filter = EventFilter::new()
-        .system_id([system_id.to_owned()])
-        .level("DEBUG")
-        .limit(1000);
-    let mut events = ctx.maas.events().query(&filter).await?.events.into_iter();
-    match events.find(|event| event.kind == kind) {
+    let mut events = list_machine_events(ctx, system_id).await?.into_iter();
+    // After erasing the disks, MAAS logs a second release without a description.
+    match events.find(|event| kinds.contains(&&*event.kind) && !event.description.is_empty()) {
         Some(event) if ctx.identity.is_event_author(&event).await? => Ok(Some(event)),
         _ => Ok(None),
     }

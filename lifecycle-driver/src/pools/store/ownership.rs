@@ -64,6 +64,13 @@ impl Identity {
         Ok(is_author(self.cached_caller()) || is_author(self.fetch_caller().await?))
     }
 
+    pub(crate) async fn username(&self) -> Result<String, Error> {
+        match self.cached_caller().username {
+            Some(username) => Ok(username),
+            None => Ok(self.fetch_caller().await?.username.unwrap_or_default()),
+        }
+    }
+
     fn cached_caller(&self) -> Caller {
         let cached = self.cached.lock();
         cached.unwrap_or_else(PoisonError::into_inner).clone()

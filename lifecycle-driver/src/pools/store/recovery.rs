@@ -9,7 +9,7 @@ use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::annotations::{
-    COMPLETE, CREATED, DeployComment, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
+    BROKEN, COMPLETE, CREATED, DeployComment, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
     parse_timestamp,
 };
 use super::ownership::{is_in_use, node_name};
@@ -95,7 +95,7 @@ async fn read_deploy_comment(
     ctx: &Context,
     system_id: &str,
 ) -> Result<Option<DeployComment>, Error> {
-    let last = last_event_by_caller(ctx, system_id, DEPLOYMENT_EVENT).await?;
+    let last = last_event_by_caller(ctx, system_id, &[DEPLOYMENT_EVENT]).await?;
     Ok(last.and_then(|event| DeployComment::from_event(&event.description)))
 }
 
@@ -113,8 +113,16 @@ impl EngineMemory {
         (self.memory.clone(), self.record.clone())
     }
 
-    pub(crate) fn update(&mut self, decision: &Decision) {
+    /// A machine that a repair replaces is not excluded from later allocations, because it will be Broken until an
+    /// operator marks it fixed.
+    pub(crate) fn update(&mut self, decision: &Decision, snapshot: &Snapshot) {
         self.memory = decision.memory.clone();
+        for machine in snapshot
+            .member_machines()
+            .filter(|it| it.workload_annotations.contains_key(BROKEN))
+        {
+            self.memory.machines.remove(&machine.system_id);
+        }
     }
 
     /// Returns when all pools were first complete.

@@ -1,0 +1,438 @@
+//! The requests and hooks behind each repair action. Slow actions continue in the background.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::pin::pin;
+use std::time::Duration;
+
+use futures_util::future::{BoxFuture, Either, select};
+use futures_util::stream::{FuturesUnordered, StreamExt};
+use lifecycle_core::Millis;
+use lifecycle_core::repair::{self, Action, ActionReport, Attempt, Outcome, Retirement, Step};
+use lifecycle_core::spec::{Repair, label_of};
+use maas_client::{AllocateOptions, Machine, NodeStatus, PowerOffOptions, PowerState, TestOptions};
+use sdk_transport::{Error, ErrorKind};
+
+use super::retirement::{Intent, move_into_quarantine, move_out_of_quarantine};
+use super::state::MachinePlan;
+use crate::Problem;
+use crate::pools::addresses;
+use crate::pools::context::{Context, is_worth_retrying};
+use crate::pools::desired_state::DesiredState;
+use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, STUCK};
+use crate::pools::execute::release::repeat_release_of_replaced_machine;
+use crate::pools::guarded_requests::Guard;
+use crate::pools::hooks::Hook;
+use crate::pools::nodes::drain::drain_before_restart;
+use crate::pools::observe::{Tick, read_snapshot_with_nodes};
+use crate::pools::rolling_restart::job::{
+    call_hook_if_owned, request_shutdown, set_service_cordon,
+};
+use crate::pools::same_machine::{add_to_pool_tag, remove_from_pool_tag};
+use crate::pools::store::annotations::encode_event_comment;
+use crate::reconcile::{Reporter, is_transient};
+
+/// The agent name under which a replaced machine is allocated until it is marked Broken.
+const RETIREMENT_AGENT: &str = "palette-maas-repair";
+/// Real time for which a tick waits for its actions. A slow hook or an unreachable BMC then delays no other machine.
+const FOREGROUND_TIME: Duration = Duration::from_secs(1);
+/// An action is repeated after this many transient errors before its step fails, because MAAS responds in the same way
+/// to an unreachable BMC and to a restart of the region.
+const MAX_TRANSIENT_ERRORS: u32 = 2;
+
+/// The state that one action of an attempt passes to the next.
+#[derive(Default)]
+struct ActionMemory {
+    transient_errors: u32,
+    is_out_of_service: bool,
+    /// The UIDs of the pods that the node had when it was cordoned.
+    initial_pods: Option<BTreeSet<String>>,
+    last_message: String,
+}
+
+type FinishedAction = (Box<ActionTarget>, Result<Outcome, Error>);
+
+/// The running actions of one operation, and the last action of each machine.
+#[derive(Default)]
+pub(super) struct Actions {
+    running: FuturesUnordered<BoxFuture<'static, FinishedAction>>,
+    last: BTreeMap<String, (ActionReport, ActionMemory)>,
+    has_started: bool,
+    has_new_outcome: bool,
+    /// An error that no later decision resolves.
+    fatal_error: Option<Error>,
+}
+
+impl Actions {
+    pub(super) fn last_report(&self, system_id: &str) -> Option<ActionReport> {
+        self.last.get(system_id).map(|(report, _)| report.clone())
+    }
+
+    pub(super) fn take_has_new_outcome(&mut self) -> bool {
+        std::mem::take(&mut self.has_new_outcome)
+    }
+
+    pub(super) fn start(
+        &mut self,
+        mut target: Box<ActionTarget>,
+        action: Action,
+        started_ms: Millis,
+    ) {
+        let id = target.machine.system_id.clone();
+        let report = ActionReport {
+            action,
+            started_ms,
+            outcome: Outcome::Running,
+        };
+        let previous = self.last.insert(id, (report, ActionMemory::default()));
+        let claimed_ms = target
+            .attempt
+            .as_ref()
+            .map_or(started_ms, |attempt| attempt.claimed_ms);
+        if let Some((_, memory)) = previous.filter(|(report, _)| report.started_ms >= claimed_ms) {
+            target.memory = memory;
+        }
+        self.has_started = true;
+        self.running.push(Box::pin(async move {
+            let result = Box::pin(target.execute(action)).await;
+            (target, result)
+        }));
+    }
+
+    /// Gives the actions that have just started time to finish.
+    pub(super) async fn wait_briefly(&mut self) -> Result<(), Error> {
+        if std::mem::take(&mut self.has_started) {
+            let deadline = tokio::time::Instant::now() + FOREGROUND_TIME;
+            while let Ok(Some(finished)) =
+                tokio::time::timeout_at(deadline, self.running.next()).await
+            {
+                self.record_result(finished);
+            }
+        }
+        self.fatal_error.take().map_or(Ok(()), Err)
+    }
+
+    /// Runs the actions until `sleep` completes or an action finishes.
+    pub(super) async fn run_during(&mut self, sleep: impl Future<Output = ()>) {
+        if self.running.is_empty() {
+            return sleep.await;
+        }
+        if let Either::Left((Some(finished), _)) = select(self.running.next(), pin!(sleep)).await {
+            self.record_result(finished);
+        }
+    }
+
+    fn record_result(&mut self, (mut target, result): FinishedAction) {
+        let Some((report, memory)) = self.last.get_mut(&target.machine.system_id) else {
+            return;
+        };
+        let errors = &mut target.memory.transient_errors;
+        *errors = if result.as_ref().is_err_and(is_transient) {
+            *errors + 1
+        } else {
+            0
+        };
+        let is_repeated = target.attempt.is_some() && (1..=MAX_TRANSIENT_ERRORS).contains(errors);
+        let is_cleanup = matches!(
+            report.action,
+            Action::ReturnToService { .. } | Action::RemoveFromPool
+        );
+        report.outcome = result.unwrap_or_else(|error| {
+            if error.kind() == ErrorKind::Unauthorized || is_cleanup && !is_worth_retrying(&error) {
+                self.fatal_error = Some(error);
+            } else if is_repeated || is_cleanup {
+                target.report.report_poll_failure(&error);
+            } else {
+                if target.attempt.is_none() {
+                    let message = format!(
+                        "cannot finish the repair of {}: {}",
+                        target.name(),
+                        error.message()
+                    );
+                    target
+                        .report
+                        .warn(Problem::warning(STUCK, message).hint("check its BMC"));
+                }
+                return Outcome::Failed(error.message().to_owned());
+            }
+            Outcome::Incomplete
+        });
+        self.has_new_outcome |= report.outcome != Outcome::Incomplete;
+        *memory = target.memory;
+    }
+}
+
+/// A machine, with all that an action needs in order to outlive the tick.
+pub(super) struct ActionTarget {
+    ctx: Context,
+    desired: DesiredState,
+    report: Reporter,
+    machine: Machine,
+    /// The pool of the machine and, once it is retiring, the reason.
+    intent: Intent,
+    stage: Option<Retirement>,
+    policy: Repair,
+    controller: String,
+    attempt: Option<Attempt>,
+    is_healthy: bool,
+    memory: ActionMemory,
+}
+
+impl ActionTarget {
+    pub(super) fn new(
+        tick: Tick<'_>,
+        machine: &Machine,
+        plan: &MachinePlan,
+        input: &repair::Pool,
+    ) -> Box<Self> {
+        let retiring = tick.snapshot.retiring.get(&machine.system_id);
+        let reason = retiring.map_or_else(|| plan.reason(), |it| it.reason.clone());
+        Box::new(Self {
+            ctx: tick.ctx.clone(),
+            desired: tick.desired.clone(),
+            report: tick.report.clone(),
+            machine: machine.clone(),
+            intent: Intent {
+                document: tick.snapshot.name.clone(),
+                pool: plan.pool.clone(),
+                reason,
+            },
+            stage: retiring.map(|it| it.stage),
+            policy: input.policy.repair.clone().unwrap_or_default(),
+            controller: input.controller.clone(),
+            attempt: plan
+                .decision
+                .incident
+                .attempt
+                .clone()
+                .filter(|_| retiring.is_none()),
+            is_healthy: plan.input.health_failure.is_none(),
+            memory: ActionMemory::default(),
+        })
+    }
+
+    fn name(&self) -> &str {
+        &self.machine.hostname
+    }
+
+    async fn execute(&mut self, action: Action) -> Result<Outcome, Error> {
+        let (ctx, machine, report, name) = (&self.ctx, &self.machine, &self.report, self.name());
+        let (guard, is_first_try) = (Guard::new(ctx), self.memory.transient_errors == 0);
+        match action {
+            Action::TakeOutOfService { drain } => {
+                return Box::pin(self.take_out_of_service(drain)).await;
+            }
+            Action::ShutDown => {
+                if is_first_try {
+                    report.report_now(format!("restarting {name}")).await;
+                }
+                let snapshot = read_snapshot_with_nodes(ctx, &self.desired);
+                Box::pin(request_shutdown(
+                    ctx,
+                    snapshot,
+                    &machine.system_id,
+                    true,
+                    report,
+                ))
+                .await?;
+            }
+            Action::CutPower => {
+                if is_first_try {
+                    report
+                        .report_now(format!("cutting the power of {name}"))
+                        .await;
+                }
+                if ctx
+                    .maas
+                    .machine(&machine.system_id)
+                    .query_power_state()
+                    .await?
+                    != PowerState::Off
+                {
+                    guard.power_off(machine, &PowerOffOptions::new()).await?;
+                }
+            }
+            Action::StartTests => Box::pin(self.start_tests()).await?,
+            Action::PowerOn => {
+                addresses::reserve_released_ips(ctx, machine, report).await?;
+                report.report_now(format!("powering {name} on")).await;
+                guard.power_on_if_off(machine).await?;
+            }
+            Action::ReturnToService { remove_label } => {
+                Box::pin(self.return_to_service(remove_label)).await?
+            }
+            Action::RemoveFromPool => Box::pin(self.remove_from_pool()).await?,
+            Action::Release => {
+                Box::pin(repeat_release_of_replaced_machine(
+                    ctx,
+                    &self.desired,
+                    machine,
+                    report,
+                ))
+                .await?
+            }
+            Action::Reserve => {
+                let options = AllocateOptions::new().system_id([machine.system_id.clone()]);
+                let comment = encode_event_comment(&self.intent.to_annotations());
+                guard
+                    .allocate(&options.agent_name(RETIREMENT_AGENT).comment(comment))
+                    .await?;
+            }
+            Action::MarkBroken => {
+                guard.mark_broken(machine, &self.intent.reason).await?;
+                report.report_step(format!("{name} is marked Broken: {}", self.intent.reason));
+            }
+            Action::Forget => {
+                if self.stage == Some(Retirement::TakenByOther) {
+                    let message = format!(
+                        "another MAAS client allocated {name} before it could be marked Broken"
+                    );
+                    let hint =
+                        format!("tell its owner why it was replaced: {}", self.intent.reason);
+                    report.warn(Problem::warning(LEFT_ALONE, message).hint(hint));
+                }
+                move_out_of_quarantine(ctx, machine).await?;
+            }
+        }
+        Ok(Outcome::Done)
+    }
+
+    async fn take_out_of_service(&mut self, drain: bool) -> Result<Outcome, Error> {
+        let (ctx, desired, report) = (&self.ctx, &self.desired, &self.report);
+        let (id, name) = (&self.machine.system_id, &self.machine.hostname);
+        if !self.memory.is_out_of_service {
+            report
+                .report_detail_now(format!("taking {name} out of service"))
+                .await;
+            self.call_hook(Hook::BeforeService).await?;
+            self.set_remediation_hold(true).await?;
+            self.memory.is_out_of_service = true;
+        }
+        if !drain || desired.kubernetes.is_none() {
+            return Ok(Outcome::Done);
+        }
+        let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+        if snapshot
+            .workers
+            .as_ref()
+            .is_some_and(|workers| workers.is_schedulable(id))
+        {
+            self.memory.initial_pods = None;
+        }
+        set_service_cordon(&snapshot, id, true).await?;
+        let since_ms = self
+            .attempt
+            .as_ref()
+            .map_or(snapshot.at_ms, |attempt| attempt.phase_ms);
+        match drain_before_restart(
+            &snapshot,
+            desired,
+            id,
+            since_ms,
+            &mut self.memory.initial_pods,
+        )
+        .await?
+        {
+            None => Ok(Outcome::Done),
+            Some(wait) if wait.is_late => Err(Error::refused(NOT_SERVICED, wait.reason)),
+            Some(wait) => {
+                if self.memory.last_message != wait.reason {
+                    report.report_step(format!("{name} is not drained yet: {}", wait.reason));
+                    self.memory.last_message = wait.reason;
+                }
+                Ok(Outcome::Incomplete)
+            }
+        }
+    }
+
+    async fn start_tests(&self) -> Result<(), Error> {
+        let (guard, tests) = (Guard::new(&self.ctx), &self.policy.tests);
+        self.report
+            .report_now(format!("testing {}: {}", self.name(), tests.join(", ")))
+            .await;
+        // Otherwise MAAS would make the machine Ready once its tests pass.
+        self.override_failed_tests().await?;
+        addresses::annotate_auto_ips(&self.ctx, &self.machine).await?;
+        let options = TestOptions::new().testing_scripts(tests.clone());
+        guard.run_tests(&self.machine, &options).await.map(drop)
+    }
+
+    async fn return_to_service(&self, remove_label: bool) -> Result<(), Error> {
+        let (ctx, desired, machine, id) = (
+            &self.ctx,
+            &self.desired,
+            &self.machine,
+            &self.machine.system_id,
+        );
+        let step = self.attempt.as_ref().map(|attempt| attempt.step);
+        if matches!(step, Some(Step::Redeploy | Step::Replace)) {
+            let template = desired.templates.get(&self.intent.pool);
+            return match template.and_then(|it| it.pool_tag.as_ref()) {
+                Some(tag) => add_to_pool_tag(ctx, tag, id).await,
+                None => Ok(()),
+            };
+        }
+        if let Err(error) = addresses::reserve_released_ips(ctx, machine, &self.report).await {
+            self.report.warn(Problem::from_error(&error));
+        }
+        if desired.kubernetes.is_some() {
+            let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+            set_service_cordon(&snapshot, id, false).await?;
+            let label = label_of(&self.policy.restart_label).filter(|_| remove_label);
+            if let Some(((key, _), workers)) = label.zip(snapshot.workers) {
+                workers.remove_label(id, key).await?;
+            }
+        }
+        self.set_remediation_hold(false).await?;
+        if self.is_healthy
+            && let Err(error) = self.call_hook(Hook::AfterService).await
+        {
+            self.report.warn(Problem::from_error(&error));
+        }
+        Ok(())
+    }
+
+    async fn remove_from_pool(&self) -> Result<(), Error> {
+        let (ctx, machine, name) = (&self.ctx, &self.machine, &self.intent.document);
+        // MAAS cannot release a machine in the status Failed testing.
+        self.override_failed_tests().await?;
+        if let Some(manager) = &self.desired.manager {
+            move_into_quarantine(ctx, machine).await?;
+            manager.replace_machine(name, &machine.system_id).await
+        } else if self
+            .attempt
+            .as_ref()
+            .is_some_and(|attempt| attempt.step == Step::Replace)
+        {
+            remove_from_pool_tag(ctx, name, machine).await
+        } else {
+            Ok(())
+        }
+    }
+
+    async fn call_hook(&self, hook: Hook) -> Result<(), Error> {
+        if !self.ctx.hooks.is_registered(hook) {
+            return Ok(());
+        }
+        let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
+        call_hook_if_owned(&self.ctx, &snapshot, &self.machine.system_id, hook).await
+    }
+
+    async fn override_failed_tests(&self) -> Result<(), Error> {
+        if self.machine.status == NodeStatus::FailedTesting {
+            Guard::new(&self.ctx)
+                .override_failed_testing(&self.machine)
+                .await?;
+        }
+        Ok(())
+    }
+
+    async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
+        let Some(manager) = &self.desired.manager else {
+            return Ok(());
+        };
+        let holder = is_held.then_some(&*self.controller);
+        manager
+            .set_remediation_hold(&self.intent.document, &self.machine.system_id, holder)
+            .await
+    }
+}

@@ -1,0 +1,132 @@
+//! Storage of incidents: in a workload annotation, and in release comments, which outlive the annotations.
+
+use lifecycle_core::Millis;
+use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Shutdown, Step, Trigger};
+use maas_client::Machine;
+use sdk_transport::{Error, ErrorKind};
+
+use crate::pools::context::Context;
+use crate::pools::observe::Tick;
+use crate::pools::rolling_restart::annotation::{self as service, JobProgress, SERVICE};
+use crate::pools::store::annotations::{BROKEN, REMOVED, RETIRING, parse_event_comment};
+use crate::pools::store::{RELEASE_EVENTS, last_event_by_caller, reload_if_owned};
+use crate::problem::{ignore_error_kinds, none_if_not_found};
+use crate::status::repairs::{REPAIR, stored_incident};
+
+/// Returns the stored incident. Earlier releases recorded a step in progress in the service annotation.
+pub(crate) fn read_incident(machine: &Machine) -> Incident {
+    let mut incident = stored_incident(machine);
+    let job = JobProgress::parse(&machine.workload_annotations);
+    let Some((step, job)) = job.and_then(|job| Some((job.job.repair?, job))) else {
+        return incident;
+    };
+    if job.phase != service::Phase::Done {
+        // The step was recorded as tried before it began, which is no evidence that it ran.
+        incident.tried.remove(&step);
+    }
+    let (step, at_ms) = (Step::from(step), job.since_ms);
+    let trigger = incident
+        .label_restart
+        .as_ref()
+        .map_or(Trigger::Policy, |_| Trigger::Label);
+    let phase = match job.phase {
+        service::Phase::Draining => Phase::Draining,
+        service::Phase::Working if step == Step::Test => Phase::StartingTests,
+        service::Phase::Working => Phase::PoweringOff,
+        service::Phase::Done => Phase::Finishing(Ending::Recovered),
+    };
+    let (boot_id, renewed_ms) = (job.boot_id, job.renewed_ms);
+    let shutdown = Shutdown {
+        step,
+        trigger,
+        at_ms,
+        boot_id: boot_id.clone(),
+        is_accepted: false,
+        is_complete: false,
+    };
+    incident.shutdown = (job.phase == service::Phase::Working).then_some(shutdown);
+    let attempt = Attempt::new(step, trigger, &job.holder, at_ms);
+    incident.attempt = Some(Attempt {
+        phase,
+        renewed_ms,
+        boot_id,
+        ..attempt
+    });
+    incident
+}
+
+pub(super) fn has_legacy_repair_job(machine: &Machine) -> bool {
+    JobProgress::parse(&machine.workload_annotations).is_some_and(|it| it.job.repair.is_some())
+}
+
+/// An empty incident has an empty value, which removes the annotation.
+fn to_annotation(incident: &Incident) -> (&'static str, String) {
+    let text = serde_json::to_string(incident).ok();
+    (
+        REPAIR,
+        text.filter(|_| *incident != Incident::default())
+            .unwrap_or_default(),
+    )
+}
+
+/// Stores an incident unless the machine's annotations have changed since the snapshot. Returns whether it did.
+///
+/// The annotations that have the machine replaced are set and removed in the same request.
+pub(super) async fn store_incident(
+    tick: Tick<'_>,
+    (machine, pool): (&Machine, &str),
+    incident: &Incident,
+    reason: &str,
+) -> Result<bool, Error> {
+    let (ctx, is_managed) = (tick.ctx, tick.desired.manager.is_some());
+    // The workers of a cluster have no owner annotation, so their ownership is not checked.
+    let current = match is_managed {
+        true => none_if_not_found(ctx.maas.machine(&machine.system_id).get().await)?,
+        false => reload_if_owned(ctx, tick.snapshot, machine).await?,
+    };
+    let stored =
+        |it: &Machine| [REPAIR, SERVICE].map(|key| it.workload_annotations.get(key).cloned());
+    if current.is_none_or(|current| current.locked || stored(&current) != stored(machine)) {
+        return Ok(false);
+    }
+    let mut updates = vec![to_annotation(incident)];
+    updates.extend(has_legacy_repair_job(machine).then(|| (SERVICE, String::new())));
+    let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
+    match (
+        is_replaced(&stored_incident(machine)),
+        is_replaced(incident),
+    ) {
+        (false, true) if is_managed => {
+            updates.extend([(BROKEN, reason.to_owned()), (RETIRING, pool.to_owned())])
+        }
+        (false, true) => updates.extend([
+            (BROKEN, reason.to_owned()),
+            (REMOVED, ctx.now_ms().to_string()),
+        ]),
+        (true, false) => updates.extend([(BROKEN, String::new()), (REMOVED, String::new())]),
+        _ => {}
+    }
+    // The machine may have been released in the meantime.
+    let written = ctx.annotate(&machine.system_id, updates).await;
+    Ok(ignore_error_kinds(&[ErrorKind::StateConflict], written)?.is_some())
+}
+
+/// Returns the history to put into the comment of a release, so that it applies to the next installation.
+pub(crate) fn history_for_release_comment(
+    machine: &Machine,
+    now_ms: Millis,
+) -> Option<(&'static str, String)> {
+    let history = stored_incident(machine).history_after_release(now_ms);
+    (history != Incident::default()).then(|| to_annotation(&history))
+}
+
+pub(super) async fn read_history_from_last_release(
+    ctx: &Context,
+    machine: &Machine,
+) -> Result<Incident, Error> {
+    let event = last_event_by_caller(ctx, &machine.system_id, &RELEASE_EVENTS).await?;
+    let text = event.and_then(|event| parse_event_comment(&event.description, REPAIR));
+    Ok(text
+        .and_then(|text| serde_json::from_str(&text).ok())
+        .unwrap_or_default())
+}

@@ -1,0 +1,206 @@
+//! Executes the decisions of the repair state machine: stores incidents, reports changes and starts actions.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{Discriminant, discriminant};
+
+use lifecycle_core::repair::{Action, Blocker, Ending, Label, Phase, State, Step, Trigger};
+use sdk_transport::Error;
+
+use super::actions::ActionTarget;
+use super::annotation::store_incident;
+use super::preview::too_many_unhealthy_warnings;
+use super::state::{MachinePlan, Repairs};
+use crate::Problem;
+use crate::pools::context::ReportOnce;
+use crate::pools::error_codes::{NOT_SERVICED, STUCK};
+use crate::pools::observe::Tick;
+
+/// The reason for a replacement must fit into the text that MAAS stores.
+const MAX_REASON_CHARS: usize = 200;
+
+/// The results of an operation's repairs so far, by hostname.
+#[derive(Default)]
+pub(super) struct Progress {
+    pub(super) recovered: BTreeSet<String>,
+    pub(super) replaced: BTreeSet<String>,
+    /// The machines whose last step or whose request failed, with the reason.
+    pub(super) failed: BTreeMap<String, String>,
+    /// The kind of the blocker that was last reported for each machine.
+    blockers: BTreeMap<String, Discriminant<Blocker>>,
+    /// The machines that have been reported as stuck.
+    stuck: BTreeSet<String>,
+}
+
+pub(crate) async fn execute_repairs(
+    tick: Tick<'_>,
+    repairs: &mut Repairs,
+    reported: &mut ReportOnce,
+) -> Result<(), Error> {
+    for warning in too_many_unhealthy_warnings(repairs) {
+        reported.warn(warning, tick.report);
+    }
+    // Claims are stored first, because their settling time began with the decision.
+    repairs
+        .plans
+        .sort_by_key(|plan| plan.decision.incident.attempt.is_none());
+    for plan in &repairs.plans {
+        let (id, decision) = (&plan.input.system_id, &plan.decision);
+        let Some(machine) = tick.snapshot.machine_or_retiring(id) else {
+            continue;
+        };
+        let reason: String = plan.reason().chars().take(MAX_REASON_CHARS).collect();
+        if plan.needs_write()
+            && !store_incident(tick, (machine, &plan.pool), &decision.incident, &reason).await?
+        {
+            continue;
+        }
+        let has_policy = repairs.policies.contains_key(&plan.pool);
+        repairs
+            .progress
+            .report_changes(tick, plan, has_policy)
+            .await?;
+        repairs.progress.report_blocker(tick, plan).await?;
+        if decision.closes_request {
+            repairs.requests.remove(&plan.hostname);
+        }
+        if let Some((action, input)) = decision.action.zip(repairs.inputs.get(&plan.pool)) {
+            let target = ActionTarget::new(tick, machine, plan, input);
+            repairs.actions.start(target, action, input.now_ms);
+        }
+        if decision.action == Some(Action::Forget) {
+            repairs.retirements.forget(id);
+        }
+    }
+    repairs.actions.wait_briefly().await
+}
+
+impl Progress {
+    async fn report_changes(
+        &mut self,
+        tick: Tick<'_>,
+        plan: &MachinePlan,
+        has_policy: bool,
+    ) -> Result<(), Error> {
+        let (report, name, pool, reason) = (tick.report, &plan.hostname, &plan.pool, plan.reason());
+        let (before, after) = (&plan.input.incident, &plan.decision.incident);
+        if has_policy && !before.is_open() && after.is_open() && after.attempt.is_none() {
+            report.report_step(format!("{name} of {pool} is unhealthy: {reason}"));
+        } else if before.is_open()
+            && !after.is_open()
+            && after.attempt.is_none()
+            && plan.input.health_failure.is_none()
+        {
+            report.report_step(format!("{name} is healthy again"));
+            // A step of this operation worked, although only after its timeout.
+            self.recovered
+                .extend(self.failed.remove(name).map(|_| name.clone()));
+        }
+        match after
+            .leaving_step()
+            .filter(|step| before.leaving_step() != Some(*step))
+        {
+            Some(Step::Replace) => {
+                self.replaced.insert(name.clone());
+                report
+                    .report_now(format!("replacing {name}: {reason}"))
+                    .await;
+            }
+            Some(_) => report.report_step(format!("{name} needs a redeployment: {reason}")),
+            None => {}
+        }
+        if after
+            .attempt
+            .as_ref()
+            .is_some_and(|it| it.phase == Phase::Leaving)
+        {
+            self.failed.remove(name);
+        }
+        if plan.decision.state == State::Stuck && self.stuck.insert(name.clone()) {
+            let message =
+                format!("{name} has left {pool}, but is not released and marked Broken yet");
+            report.warn(
+                Problem::warning(STUCK, message).hint("check its BMC; every run tries again"),
+            );
+        }
+        match &plan.decision.ended {
+            Some((_, _, Ending::Recovered)) => {
+                report.report_step(format!("{name} is in service again"));
+                self.failed.remove(name);
+                self.recovered.insert(name.clone());
+            }
+            Some((step, _, Ending::Cancelled(reason))) => {
+                report.report_step(format!("the step {step} of {name} is cancelled: {reason}"));
+                self.replaced.remove(name);
+            }
+            Some((step, trigger, Ending::Failed(reason))) => {
+                report.warn(Problem::warning(
+                    NOT_SERVICED,
+                    format!("the step {step} of {name} failed: {reason}"),
+                ));
+                match trigger {
+                    Trigger::Label => create_node_event(tick, plan, reason).await?,
+                    _ => drop(self.failed.insert(name.clone(), reason.clone())),
+                }
+            }
+            None => {}
+        }
+        Ok(())
+    }
+
+    /// Reports a blocker once. If it blocks a label's request, the node gets an event too, and the label stays.
+    async fn report_blocker(&mut self, tick: Tick<'_>, plan: &MachinePlan) -> Result<(), Error> {
+        let (name, decision) = (&plan.hostname, &plan.decision);
+        let Some(blocker) = decision
+            .blocker
+            .as_ref()
+            .filter(|it| **it != Blocker::NoPolicy)
+        else {
+            self.blockers.remove(name);
+            return Ok(());
+        };
+        if decision.closes_request {
+            self.failed
+                .entry(name.clone())
+                .or_insert_with(|| blocker.to_string());
+        }
+        let kind = discriminant(blocker);
+        if self.blockers.insert(name.clone(), kind) == Some(kind) {
+            return Ok(());
+        }
+        let is_labelled = matches!(plan.input.label, Label::Restart | Label::Replace);
+        match blocker {
+            Blocker::TooManyUnhealthy | Blocker::NotInService => {}
+            Blocker::OtherController | Blocker::RetryAt(_) => {
+                tick.report.report_step(format!("{name} waits: {blocker}"))
+            }
+            _ if is_labelled => {
+                let message = format!("{name}: {}, but {blocker}", plan.reason());
+                tick.report.warn(Problem::warning(NOT_SERVICED, message));
+                create_node_event(tick, plan, &blocker.to_string()).await?;
+            }
+            Blocker::MaxParallel { .. } => {
+                tick.report.report_step(format!("{name} waits: {blocker}"))
+            }
+            _ => tick
+                .report
+                .report_step(format!("{name} is not repaired: {blocker}")),
+        }
+        Ok(())
+    }
+}
+
+async fn create_node_event(tick: Tick<'_>, plan: &MachinePlan, message: &str) -> Result<(), Error> {
+    let reason = if plan.input.label == Label::Replace {
+        "NotReplaced"
+    } else {
+        "NotRestarted"
+    };
+    match &tick.snapshot.workers {
+        Some(workers) => {
+            workers
+                .create_event(&plan.input.system_id, reason, message, tick.snapshot.at_ms)
+                .await
+        }
+        None => Ok(()),
+    }
+}

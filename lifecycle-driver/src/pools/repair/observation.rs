@@ -1,0 +1,228 @@
+//! Builds the input of the repair state machine from a snapshot. Makes no writes.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use lifecycle_core::repair::{self, Blocker, Label, Membership, Policy, Step, Tests};
+use lifecycle_core::spec::{Repair, label_of};
+use maas_client::{Machine, NodeStatus};
+use sdk_transport::Error;
+
+use super::annotation::{has_legacy_repair_job, read_history_from_last_release, read_incident};
+use crate::inventory::to_engine_machine;
+use crate::pools::context::Context;
+use crate::pools::desired_state::{DesiredState, Template};
+use crate::pools::execute::hardware_tests::{describe_test_failure, test_results};
+use crate::pools::hooks::Hook;
+use crate::pools::preflight::region_erases_disks;
+use crate::pools::readiness::has_readiness_check;
+use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
+use crate::pools::rolling_restart::preflight::{
+    has_power_control, list_vm_host_ids, supports_graceful_shutdown,
+};
+use crate::pools::snapshot::{Retiring, Snapshot};
+use crate::status::repairs::REPAIR;
+
+/// An unreachable BMC must not delay the health checks of other machines for longer than this.
+const BMC_QUERY_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Queries the BMCs of machines in repair, because the power state that MAAS stores can be five minutes old.
+pub(crate) async fn refresh_power_states(ctx: &Context, snapshot: &mut Snapshot) {
+    let in_repair = snapshot
+        .machines
+        .iter_mut()
+        .filter(|it| read_incident(it).needs_power_query());
+    let queries = in_repair.map(async |machine| {
+        let handle = ctx.maas.machine(&machine.system_id);
+        if let Ok(Ok(state)) =
+            tokio::time::timeout(BMC_QUERY_TIMEOUT, handle.query_power_state()).await
+        {
+            machine.power_state = state;
+        }
+    });
+    join_all(queries.collect::<Vec<_>>()).await;
+}
+
+pub(super) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
+    let template = desired.templates.get(pool);
+    Policy {
+        repair,
+        replace_after_s: template.and_then(|it| it.ready.replace_after_s),
+        redeploys_first: template.is_some_and(|it| it.pool_tag.is_some()),
+        max_parallel: desired.spec.pool(pool).map_or(1, |it| it.max_parallel),
+        is_managed: desired.manager.is_some(),
+    }
+}
+
+pub(super) fn observe_retiring_machine(
+    Retiring { machine, stage, .. }: &Retiring,
+) -> repair::Machine {
+    repair::Machine {
+        system_id: machine.system_id.clone(),
+        membership: Membership::Retiring(*stage),
+        power: to_engine_machine(machine).power,
+        protection: machine.locked.then_some(Blocker::Locked),
+        restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
+        incident: read_incident(machine),
+        ..repair::Machine::default()
+    }
+}
+
+/// Observes the members of pools. Region-wide facts are read at most once, and only if a machine needs a repair.
+pub(super) struct MemberObserver<'a> {
+    ctx: &'a Context,
+    desired: &'a DesiredState,
+    snapshot: &'a Snapshot,
+    vm_hosts: Option<BTreeSet<String>>,
+}
+
+impl<'a> MemberObserver<'a> {
+    pub(super) const fn new(
+        ctx: &'a Context,
+        desired: &'a DesiredState,
+        snapshot: &'a Snapshot,
+    ) -> Self {
+        Self {
+            ctx,
+            desired,
+            snapshot,
+            vm_hosts: None,
+        }
+    }
+
+    pub(super) async fn observe_member(
+        &mut self,
+        (machine, pool): (&Machine, &str),
+        policy: &Policy,
+        is_requested: bool,
+    ) -> Result<repair::Machine, Error> {
+        let (ctx, mut observed) = (self.ctx, self.convert_member(machine, policy));
+        let is_labelled = matches!(observed.label, Label::Restart | Label::Replace);
+        let is_unhealthy =
+            observed.health_failure.is_some() && observed.membership != Membership::Joining;
+        let is_due_for_repair = is_unhealthy && policy.repair.is_some();
+        if is_due_for_repair
+            && !policy.is_managed
+            && !machine.workload_annotations.contains_key(REPAIR)
+        {
+            observed.incident = read_history_from_last_release(ctx, machine).await?;
+        }
+        let step = observed
+            .incident
+            .attempt
+            .as_ref()
+            .map(|attempt| attempt.step);
+        if !(is_due_for_repair || is_requested || is_labelled || step.is_some()) {
+            return Ok(observed);
+        }
+        if self.vm_hosts.is_none() {
+            self.vm_hosts = Some(list_vm_host_ids(ctx).await?);
+        }
+        if self
+            .vm_hosts
+            .as_ref()
+            .is_some_and(|hosts| hosts.contains(&machine.system_id))
+        {
+            observed.protection.get_or_insert(Blocker::VmHost);
+        }
+        let preserved = self
+            .desired
+            .templates
+            .get(pool)
+            .and_then(Template::preserved_disks);
+        if preserved.is_some() && region_erases_disks(ctx).await? {
+            observed.replace_blocker = Some(Blocker::RegionErasesDisks);
+        }
+        if observed.tests == Tests::Failed {
+            observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
+        }
+        if step == Some(Step::Test) {
+            let results = test_results(ctx, &machine.system_id).await?.into_iter();
+            observed.tests_ended_ms = results
+                .filter_map(|set| Some(set.ended?.as_millisecond()))
+                .max();
+        }
+        Ok(observed)
+    }
+
+    fn convert_member(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
+        let (snapshot, id) = (self.snapshot, &*machine.system_id);
+        let node = snapshot
+            .workers
+            .as_ref()
+            .filter(|workers| workers.has_node(id));
+        let has_label = |label: &str| {
+            let found = label_of(label).zip(node);
+            found.is_some_and(|((key, value), node)| node.node_label(id, key) == Some(value))
+        };
+        let in_palette_maintenance = snapshot
+            .cluster
+            .find_worker(id)
+            .is_some_and(|it| it.is_cordoned);
+        let cluster_blocker = snapshot
+            .cluster
+            .tests_unsupported_reason
+            .clone()
+            .map(Blocker::Cluster);
+        repair::Machine {
+            system_id: id.to_owned(),
+            membership: snapshot.membership(machine),
+            installation: machine.current_installation_result_id,
+            health_failure: snapshot.health_failure(machine),
+            has_readiness_check: has_readiness_check(self.ctx, self.desired, snapshot, id),
+            power: to_engine_machine(machine).power,
+            tests: match machine.status {
+                NodeStatus::Testing => Tests::Running,
+                NodeStatus::FailedTesting => Tests::Failed,
+                _ => Tests::Idle,
+            },
+            protection: self.protection_reason(machine),
+            restart_blocker: match has_power_control(machine) {
+                true => machine.osystem.is_empty().then_some(Blocker::UnknownSystem),
+                false => Some(Blocker::NoPowerControl),
+            },
+            test_blocker: cluster_blocker.clone(),
+            replace_blocker: cluster_blocker,
+            can_shut_down: supports_graceful_shutdown(machine)
+                || self.ctx.hooks.is_registered(Hook::ShutDown),
+            is_cordoned_by_user: in_palette_maintenance
+                || node.is_some_and(|it| it.is_cordoned_by_user(id)),
+            is_schedulable: node.is_some_and(|it| it.is_schedulable(id)),
+            boot_id: node.and_then(|it| it.boot_id(id)),
+            label: match policy.repair.as_ref().filter(|_| node.is_some()) {
+                Some(repair) if has_label(&repair.replace_label) => Label::Replace,
+                Some(repair) if has_label(&repair.restart_label) => Label::Restart,
+                Some(_) => Label::Absent,
+                None => Label::Unknown,
+            },
+            incident: read_incident(machine),
+            ..repair::Machine::default()
+        }
+    }
+
+    fn protection_reason(&self, machine: &Machine) -> Option<Blocker> {
+        use NodeStatus::{Deployed, FailedTesting, Testing};
+        let worker = self.snapshot.cluster.find_worker(&machine.system_id);
+        let is_in_service = self.snapshot.membership(machine) == Membership::InService;
+        Some(if machine.locked {
+            Blocker::Locked
+        } else if self
+            .snapshot
+            .tagged_for_maintenance
+            .contains(&machine.system_id)
+        {
+            Blocker::InMaintenance
+        } else if is_restart_or_test_running(&machine.workload_annotations)
+            && !has_legacy_repair_job(machine)
+        {
+            Blocker::BeingServiced
+        } else if is_in_service && !matches!(machine.status, Deployed | Testing | FailedTesting) {
+            Blocker::Status(machine.status_name.clone())
+        } else if machine.ephemeral_deploy {
+            Blocker::RunsFromMemory
+        } else {
+            Blocker::Cluster(worker?.skip_reason.clone()?)
+        })
+    }
+}

@@ -1,0 +1,140 @@
+//! The preview of a repair: the state machine's first decision, with warnings.
+
+use lifecycle_core::duration_text;
+use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
+use sdk_transport::{Error, ErrorKind};
+
+use super::options::{RepairOptions, RepairPreview, SilentServer};
+use super::state::{MachinePlan, Repairs};
+use crate::Problem;
+use crate::pools::context::Context;
+use crate::pools::desired_state::DesiredState;
+use crate::pools::error_codes::{LEFT_ALONE, REPLACED};
+use crate::pools::preflight::check_maas_support;
+use crate::pools::rolling_restart::preflight::{machine_skip_reason, skipped_machine_warning};
+use crate::pools::snapshot::Snapshot;
+use crate::pools::store::annotations::WORKER;
+
+/// Checks that the repair is possible, and makes its first decision without executing it.
+pub(super) async fn plan_first_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    options: &RepairOptions,
+) -> Result<Repairs, Error> {
+    snapshot.check_not_paused()?;
+    if let Some(document) = &desired.document {
+        check_maas_support(ctx, document).await?;
+    }
+    let mut repairs = Repairs::from_options(options);
+    repairs.load_policies(desired);
+    super::observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
+    let known = snapshot.require_members()?;
+    for name in &options.machines {
+        let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
+            let message = format!("{} has no machine {name}", snapshot.name);
+            return Err(Error::new(ErrorKind::NotFound, message)
+                .with_hint(format!("it has {}", known.join(", "))));
+        };
+        if desired.kubernetes.is_none() && machine.workload_annotations.contains_key(WORKER) {
+            let message = format!(
+                "{name} is a Kubernetes worker, and cannot be drained without a kubeconfig"
+            );
+            let hint = format!(
+                "name its document with `kubernetes`: `palette-maas repair FILE --machine {name}`"
+            );
+            return Err(Error::invalid_input(message).with_hint(hint));
+        }
+    }
+    Ok(repairs)
+}
+
+pub(super) fn to_preview(
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    repairs: &Repairs,
+) -> RepairPreview {
+    let mut warnings = snapshot.other_user_warnings();
+    warnings.extend(snapshot.other_owner_blocker());
+    let covered = repairs
+        .plans
+        .iter()
+        .filter(|it| repairs.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
+    for machine in covered.filter_map(|plan| snapshot.machine(&plan.input.system_id)) {
+        let reason = machine_skip_reason(snapshot, machine);
+        warnings.extend(reason.map(|reason| skipped_machine_warning(machine, &reason)));
+    }
+    warnings.extend(too_many_unhealthy_warnings(repairs));
+    warnings.extend(preemption_warning(snapshot, repairs));
+    RepairPreview {
+        name: snapshot.name.clone(),
+        machines: repairs
+            .plans
+            .iter()
+            .filter_map(|plan| describe_plan(plan, snapshot))
+            .collect(),
+        allocations: super::count_missing_machines(desired, snapshot, repairs),
+        warnings,
+    }
+}
+
+fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<SilentServer> {
+    let (input, decision) = (&plan.input, &plan.decision);
+    let is_requested =
+        input.requested_ms.is_some() || matches!(input.label, Label::Restart | Label::Replace);
+    let retiring = snapshot.retiring.get(&input.system_id);
+    (is_requested || decision.state != State::Healthy).then(|| SilentServer {
+        name: plan.hostname.clone(),
+        pool: plan.pool.clone(),
+        why: retiring.map_or_else(|| plan.reason(), |it| it.reason.clone()),
+        since_ms: input
+            .incident
+            .since_ms
+            .filter(|since| decision.incident.since_ms == Some(*since)),
+        next: decision.next.map(|next| next.step.to_string()),
+        next_ms: decision.next.and_then(|next| next.due_ms),
+        blocker: decision.blocker.as_ref().map(Blocker::to_string),
+        is_stuck: decision.state == State::Stuck,
+    })
+}
+
+pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
+    let warnings = repairs.too_many_unhealthy.iter().map(|(pool, ids)| {
+        let members = || repairs.plans.iter().filter(|plan| plan.pool == *pool);
+        let unhealthy = members().filter(|plan| ids.contains(&plan.input.system_id));
+        let mut names: Vec<&str> = unhealthy.map(|plan| &*plan.hostname).collect();
+        names.sort_unstable();
+        let (count, total, names) = (names.len(), members().count(), names.join(", "));
+        let message = format!(
+            "{count} of {total} machines of {pool} are unhealthy, and none is repaired: {names}"
+        );
+        Problem::warning(LEFT_ALONE, message).hint("check the network, or raise `max_unhealthy`")
+    });
+    warnings.collect()
+}
+
+/// Warns if the cluster's own health check could replace a machine before a repair step has finished.
+fn preemption_warning(snapshot: &Snapshot, repairs: &Repairs) -> Option<Problem> {
+    let (timeout_s, can_suspend) = (
+        snapshot.cluster.remediation_timeout_s?,
+        snapshot.cluster.can_suspend_remediation,
+    );
+    let step = repairs.inputs.values().find_map(|input| {
+        let is_requested = |it: &lifecycle_core::repair::Machine| {
+            it.requested_ms.is_some() || it.label == Label::Restart
+        };
+        first_preempted_step(
+            &input.policy,
+            input.machines.iter().any(is_requested),
+            timeout_s,
+            can_suspend,
+        )
+    })?;
+    let (name, timeout) = (&snapshot.name, duration_text(timeout_s));
+    let message = format!(
+        "the health check of {name} replaces an unhealthy machine after {timeout}, before the step {step} can finish"
+    );
+    Some(
+        Problem::warning(REPLACED, message).hint("raise the timeout of the cluster's health check"),
+    )
+}

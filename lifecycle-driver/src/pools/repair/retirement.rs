@@ -1,0 +1,278 @@
+//! Finds the machines that a repair has replaced and that are not marked Broken yet.
+//!
+//! A release removes a machine's annotations, so the intent to mark it Broken is stored elsewhere. For machine pools,
+//! it is in the comments of the release and of the allocation that follows. The Cluster API provider writes no comment,
+//! so its machines are quarantined in a separate MAAS resource pool, which also prevents their reallocation.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::repair::Retirement;
+use maas_client::{
+    CreateResourcePool, Event, EventFilter, Machine, MachineFilter, MachineUpdate, NodeStatus,
+};
+use sdk_transport::{Error, ErrorKind};
+
+use crate::pools::context::Context;
+use crate::pools::snapshot::{Retiring, Snapshot};
+use crate::pools::store::annotations::{BROKEN, RETIRING, annotated_pool, parse_event_comment};
+use crate::pools::store::{DEPLOYMENT_EVENT, RELEASE_EVENTS, list_machine_events};
+use crate::problem::{ignore_error_kinds, none_if_not_found};
+use crate::status::repairs::stored_incident;
+
+/// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
+const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
+const ALLOCATION_EVENT: &str = "User acquiring node";
+const MARKING_EVENTS: [&str; 2] = ["User marking node broken", "User marking node fixed"];
+const DAY_MS: i64 = 86_400_000;
+
+/// The intent to mark a machine Broken.
+#[derive(Clone, Debug)]
+pub(crate) struct Intent {
+    pub(crate) document: String,
+    pub(crate) pool: String,
+    pub(crate) reason: String,
+}
+
+impl Intent {
+    /// Returns the annotations to encode in the comment of a request.
+    pub(crate) fn to_annotations(&self) -> [(&'static str, String); 2] {
+        [
+            (RETIRING, format!("{}/{}", self.document, self.pool)),
+            (BROKEN, self.reason.clone()),
+        ]
+    }
+
+    pub(crate) fn from_annotations(machine: &Machine, document: &str) -> Self {
+        let annotation = |key| machine.workload_annotations.get(key).cloned();
+        Self {
+            document: document.to_owned(),
+            pool: annotation(RETIRING).unwrap_or_else(|| annotated_pool(machine)),
+            reason: annotation(BROKEN).unwrap_or_else(|| "a repair replaced it".to_owned()),
+        }
+    }
+
+    fn from_event(event: &Event) -> Option<Self> {
+        let owner = parse_event_comment(&event.description, RETIRING)?;
+        let (document, pool) = owner.split_once('/')?;
+        let reason = parse_event_comment(&event.description, BROKEN)?;
+        Some(Self {
+            document: document.to_owned(),
+            pool: pool.to_owned(),
+            reason,
+        })
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct Retirements {
+    /// The machines that are being replaced or may need marking, by system ID.
+    tracked: BTreeMap<String, Intent>,
+    /// Whether the machines that earlier processes left unfinished have been looked for.
+    has_searched: bool,
+}
+
+impl Retirements {
+    /// Moves all retiring machines to [`Snapshot::retiring`], so that no pool allocates them.
+    pub(super) async fn observe(
+        &mut self,
+        ctx: &Context,
+        snapshot: &mut Snapshot,
+        is_managed: bool,
+    ) -> Result<(), Error> {
+        if !self.has_searched {
+            let mut found = match is_managed {
+                true => list_quarantined_machines(ctx, &snapshot.name).await?,
+                false => list_unfinished_intents(ctx, EventFilter::new().limit(1000)).await?,
+            };
+            found.retain(|_, intent| intent.document == snapshot.name);
+            (self.tracked, self.has_searched) = (found, true);
+        }
+        let retiring = snapshot.retiring.values().map(|it| &it.machine);
+        for machine in snapshot.member_machines().chain(retiring) {
+            if machine.workload_annotations.contains_key(BROKEN) {
+                let intent = Intent::from_annotations(machine, &snapshot.name);
+                self.tracked.insert(machine.system_id.clone(), intent);
+            } else if !is_quarantined(machine)
+                && !snapshot.retiring.contains_key(&machine.system_id)
+            {
+                self.forget(&machine.system_id);
+            }
+        }
+        for (id, intent) in self.tracked.clone() {
+            let found = match snapshot.member(&id) {
+                // The provider has allocated the machine again, because its pool names no resource pool.
+                Some((machine, _)) if is_managed && stored_incident(machine).attempt.is_none() => {
+                    Some((machine.clone(), Retirement::TakenByOther))
+                }
+                None if !snapshot.retiring.contains_key(&id) => {
+                    read_retirement_stage(ctx, &id).await?
+                }
+                _ => continue,
+            };
+            let Some((machine, stage)) = found else {
+                self.forget(&id);
+                continue;
+            };
+            snapshot.machines.retain(|it| it.system_id != id);
+            let (pool, reason) = (intent.pool, intent.reason);
+            snapshot.retiring.insert(
+                id,
+                Retiring {
+                    machine,
+                    pool,
+                    reason,
+                    stage,
+                },
+            );
+        }
+        Ok(())
+    }
+
+    /// Returns whether a free machine is about to be marked Broken, by the repair of any document. If so, this
+    /// operation takes over the marking.
+    pub(crate) async fn adopt_if_retiring(
+        &mut self,
+        ctx: &Context,
+        system_id: &str,
+    ) -> Result<bool, Error> {
+        let filter = EventFilter::new()
+            .system_id([system_id.to_owned()])
+            .limit(20);
+        let found = list_unfinished_intents(ctx, filter).await?;
+        if found.is_empty() {
+            return Ok(false);
+        }
+        let is_free = matches!(
+            read_retirement_stage(ctx, system_id).await?,
+            Some((_, Retirement::Free))
+        );
+        self.tracked.extend(found.into_iter().filter(|_| is_free));
+        Ok(is_free)
+    }
+
+    pub(super) fn forget(&mut self, system_id: &str) {
+        self.tracked.remove(system_id);
+    }
+}
+
+fn changes_allocation(event: &Event) -> bool {
+    let kinds = [
+        RELEASE_EVENTS,
+        MARKING_EVENTS,
+        [ALLOCATION_EVENT, DEPLOYMENT_EVENT],
+    ];
+    kinds.as_flattened().contains(&&*event.kind)
+}
+
+/// Returns the machines for which the caller's latest request carried an intent.
+async fn list_unfinished_intents(
+    ctx: &Context,
+    filter: EventFilter,
+) -> Result<BTreeMap<String, Intent>, Error> {
+    let filter = filter.level("DEBUG").owner(ctx.identity.username().await?);
+    let events = ctx.maas.events().query(&filter).await?.events;
+    let mut machines = BTreeSet::new();
+    let latest = events
+        .iter()
+        .filter(|event| changes_allocation(event) && machines.insert(&event.node));
+    Ok(latest
+        .filter_map(|event| Some((event.node.clone(), Intent::from_event(event)?)))
+        .collect())
+}
+
+/// Reads a replaced machine, and what has happened to it since the intent was stored.
+async fn read_retirement_stage(
+    ctx: &Context,
+    system_id: &str,
+) -> Result<Option<(Machine, Retirement)>, Error> {
+    let Some(machine) = none_if_not_found(ctx.maas.machine(system_id).get().await)? else {
+        return Ok(None);
+    };
+    let (mut events, caller) = (
+        list_machine_events(ctx, system_id).await?,
+        ctx.identity.username().await?,
+    );
+    events.retain(changes_allocation);
+    let intent = events
+        .iter()
+        .position(|it| it.username == caller && Intent::from_event(it).is_some());
+    let is_reserved = intent == Some(0) && events[0].kind == ALLOCATION_EVENT;
+    // Without a comment, the quarantine or this process's memory holds the intent.
+    let later = &events[..intent.filter(|_| !is_quarantined(&machine)).unwrap_or(0)];
+    let allocation = later.iter().rfind(|event| event.kind == ALLOCATION_EVENT);
+    let is_recent = |event: &Event| {
+        event
+            .created
+            .is_none_or(|at| ctx.now_ms() - at.as_millisecond() < DAY_MS)
+    };
+    let is_marked = later
+        .iter()
+        .any(|event| MARKING_EVENTS.contains(&&*event.kind));
+    let is_replaced =
+        is_quarantined(&machine) || machine.workload_annotations.contains_key(RETIRING);
+    let stage = match machine.status {
+        _ if is_marked || allocation.is_some_and(|event| !is_recent(event)) => Retirement::Finished,
+        _ if allocation.is_some() => Retirement::TakenByOther,
+        NodeStatus::Ready => Retirement::Free,
+        NodeStatus::Allocated if is_reserved => Retirement::Reserved,
+        NodeStatus::Allocated | NodeStatus::Deploying => Retirement::TakenByOther,
+        _ if is_replaced => Retiring::stage_before_ready(&machine),
+        _ => Retirement::Finished,
+    };
+    Ok(Some((machine, stage)))
+}
+
+fn resource_pool_name(machine: &Machine) -> &str {
+    machine.pool.as_ref().map_or("default", |pool| &pool.name)
+}
+
+fn is_quarantined(machine: &Machine) -> bool {
+    resource_pool_name(machine).starts_with(QUARANTINE_PREFIX)
+}
+
+async fn list_quarantined_machines(
+    ctx: &Context,
+    cluster: &str,
+) -> Result<BTreeMap<String, Intent>, Error> {
+    let pools = ctx.maas.resource_pools().list().await?.complete()?;
+    let mut pools: Vec<String> = pools.into_iter().map(|pool| pool.name).collect();
+    pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
+    if pools.is_empty() {
+        return Ok(BTreeMap::new());
+    }
+    let machines = ctx.list_machines(&MachineFilter::new().pool(pools)).await?;
+    Ok(machines
+        .iter()
+        .map(|it| (it.system_id.clone(), Intent::from_annotations(it, cluster)))
+        .collect())
+}
+
+pub(super) async fn move_into_quarantine(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+    if is_quarantined(machine) {
+        return Ok(());
+    }
+    let quarantine = format!("{QUARANTINE_PREFIX}{}", resource_pool_name(machine));
+    let created = ctx
+        .maas
+        .resource_pools()
+        .create(&quarantine, &CreateResourcePool::new())
+        .await;
+    ignore_error_kinds(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], created)?;
+    let update = MachineUpdate::new().pool(quarantine);
+    ctx.maas
+        .machine(&machine.system_id)
+        .update(&update)
+        .await
+        .map(drop)
+}
+
+pub(super) async fn move_out_of_quarantine(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+    let (pools, quarantine) = (ctx.maas.resource_pools(), resource_pool_name(machine));
+    if let Some(original) = quarantine.strip_prefix(QUARANTINE_PREFIX) {
+        let update = MachineUpdate::new().pool(original);
+        ctx.maas.machine(&machine.system_id).update(&update).await?;
+        // Other machines may still be in the resource pool, so a failure is ignored.
+        drop(pools.delete(pools.get(quarantine).await?.id).await);
+    }
+    Ok(())
+}
