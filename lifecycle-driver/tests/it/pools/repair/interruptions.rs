@@ -1,0 +1,286 @@
+//! Repairs whose controllers are killed, run from a timer, run concurrently, or are upgraded.
+
+use std::collections::BTreeMap;
+
+use lifecycle_core::spec::Repair;
+use lifecycle_driver::pools::RepairOptions;
+use serde::Deserialize;
+use testbed::maas::MachineSummary;
+
+use super::fixture::{MINUTE, RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
+use crate::support::pools_fixture::{HOUR, allocated_hostnames, driver_and_client};
+use crate::support::request_history::write_requests;
+use crate::support::simulated_time::testbed_builder;
+
+/// Each controller is killed after one more write than the previous one, so every write is followed by a crash.
+#[tokio::test]
+async fn replacement_finishes_despite_crashes_between_its_writes() {
+    let (lab, file, name) = RepairFixture::start_with_pool(Repair::new(), Some(60)).await;
+    for writes in 1..=10 {
+        let name = if writes == 1 {
+            name.clone()
+        } else {
+            lab.hostnames().remove(0)
+        };
+        lab.make_unreachable(&name, 100);
+        lab.testbed.history().clear();
+        let mut repair = lab.driver.repair(&file, &RepairOptions::new());
+        lab.run_until(&mut repair, HOUR, || {
+            write_requests(&lab.testbed).len() >= writes
+        })
+        .await;
+        drop(repair);
+        lab.testbed.clock().advance(10 * MINUTE).await;
+        let (_, log) = lab.repair(&file).await;
+        assert_eq!(lab.machine(&name).status, "Broken", "{writes}: {log}");
+        assert_eq!(
+            allocated_hostnames(&lab.client).await.len(),
+            4,
+            "{writes}: {log}"
+        );
+        lab.client
+            .machine(&lab.machine(&name).system_id)
+            .mark_fixed(None)
+            .await
+            .unwrap();
+        lab.make_reachable(&name);
+    }
+}
+
+#[tokio::test]
+async fn restart_happens_once_despite_a_crash_after_any_write() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(Repair::new().restart_after_s(60), None).await;
+    for writes in 1..=11 {
+        let starts = lab.machine(&name).starts;
+        lab.make_unreachable(&name, 1);
+        lab.testbed.history().clear();
+        let mut repair = lab.driver.repair(&file, &RepairOptions::new());
+        lab.run_until(&mut repair, HOUR, || {
+            write_requests(&lab.testbed).len() >= writes
+        })
+        .await;
+        drop(repair);
+        let (_, log) = lab.repair(&file).await;
+        let machine = lab.machine(&name);
+        assert_eq!(
+            (machine.starts, &*machine.power_state),
+            (starts + 1, "on"),
+            "{writes}: {log}"
+        );
+        assert_eq!(
+            lab.driver.status("lab").await.unwrap().repairs,
+            [],
+            "{writes}: {log}"
+        );
+        lab.testbed.clock().advance(25 * HOUR).await;
+    }
+}
+
+#[tokio::test]
+async fn short_runs_from_a_five_minute_timer_escalate_to_a_replacement() {
+    let policy = Repair::new().restart_after_s(600).power_cycle_after_s(1200);
+    let (lab, file, name) = RepairFixture::start_with_pool(policy, Some(1800)).await;
+    lab.make_unreachable(&name, 100);
+    let mut log = String::new();
+    for _ in 0..30 {
+        log += &lab
+            .run_for(
+                lab.new_driver().repair(&file, &RepairOptions::new()),
+                MINUTE,
+            )
+            .await;
+        lab.testbed.clock().advance(4 * MINUTE).await;
+    }
+    let steps = ["restarting", "cutting the power of", "replacing"]
+        .map(|step| log.find(&format!("{step} {name}")));
+    assert!(steps[0].is_some() && steps.is_sorted(), "{log}");
+    assert_eq!(lab.machine(&name).status, "Broken", "{log}");
+}
+
+#[derive(Deserialize)]
+struct StoredRepair {
+    situation: String,
+    /// The time at which the annotations were read.
+    at_ms: i64,
+    annotations: BTreeMap<String, String>,
+}
+
+#[tokio::test]
+async fn repair_annotations_of_an_earlier_release_are_read() {
+    let text = include_str!("../../../../../tests/fixtures/repair-c788ab80/annotations.json");
+    for stored in serde_json::from_str::<Vec<StoredRepair>>(text).unwrap() {
+        let start = jiff::Timestamp::from_millisecond(stored.at_ms).unwrap();
+        let lab = RepairFixture::on(
+            testbed_builder()
+                .machines(0)
+                .start_time(start)
+                .start()
+                .await
+                .unwrap(),
+        );
+        let file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(4000));
+        lab.driver.apply(&file).await.unwrap();
+        let name = &lab.hostnames()[1];
+        let annotations = stored
+            .annotations
+            .iter()
+            .map(|(key, value)| (&**key, &**value));
+        lab.testbed
+            .region()
+            .annotate(&lab.machine(name).system_id, annotations)
+            .unwrap();
+        let expected: &[&str] = match &*stored.situation {
+            // The record has no evidence for its waiting time, or for the interrupted step.
+            "waiting for the restart" | "restart claimed" => &["restarting"],
+            // The once-a-day rule still applies.
+            "restart failed" => &["cutting the power of"],
+            "powered off for the restart" => {
+                lab.power_off(name);
+                &["powering"]
+            }
+            "marked for replacement" => &["is marked Broken"],
+            situation => panic!("{situation}"),
+        };
+        lab.make_unreachable(name, 1);
+        let (_, log) = lab.repair(&file).await;
+        let steps = ["restarting", "cutting the power of", "is marked Broken"];
+        let is_as_expected = |step: &&str| log.contains(step) == expected.contains(step);
+        assert!(
+            steps.iter().chain(expected).all(is_as_expected),
+            "{}: {log}",
+            stored.situation
+        );
+        assert!(
+            !lab.machine(name)
+                .annotations
+                .contains_key("palette-maas.service"),
+            "{log}"
+        );
+    }
+}
+
+/// Each controller claims the machine with an annotation, and reads it back before acting.
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "requests must finish within 15 simulated seconds, which a busy host misses; `make prove` runs it"]
+async fn concurrent_controllers_restart_a_machine_once() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(Repair::new().restart_after_s(60), None).await;
+    lab.testbed.clock().set_speed(60.0).unwrap();
+    lab.testbed.clock().resume();
+    let before = lab.machine(&name).starts;
+    lab.make_unreachable(&name, 1);
+    let controllers = (0..3).map(|_| {
+        let driver = lab.with_ready_check(driver_and_client(&lab.testbed).0);
+        lab.run_for(driver.keep(file.clone()), 20 * MINUTE)
+    });
+    let log = futures_util::future::join_all(controllers).await;
+    assert_eq!(lab.machine(&name).starts, before + 1, "{log:#?}");
+    assert_eq!(
+        lab.driver.status("lab").await.unwrap().repairs,
+        [],
+        "{log:#?}"
+    );
+}
+
+/// Every four hours a machine hangs. Some BMCs and hardware tests fail, and every controller is killed after 50
+/// minutes. `PROVE=1` simulates a month with 60 machines.
+#[tokio::test]
+async fn repair_soak_recovers_machines_or_marks_them_broken() {
+    let (size, rounds, machines) = match std::env::var("PROVE") {
+        Ok(_) => (60, 180_u32, 250),
+        Err(_) => (12, 12, 80),
+    };
+    let lab = RepairFixture::on(
+        testbed_builder()
+            .seed(7)
+            .machines(machines)
+            .start()
+            .await
+            .unwrap(),
+    );
+    let repair = Repair::new()
+        .restart_after_s(300)
+        .power_cycle_after_s(900)
+        .test_after_s(1800)
+        .tests(["memtester"]);
+    let mut file = pool_with_repair_policy(size, repair, Some(5400));
+    file.document.pools[0].machines = Default::default();
+    file.document.pools[0].max_parallel = 3;
+    lab.driver.apply(&file).await.unwrap();
+    let (region, clock) = (lab.testbed.region(), lab.testbed.clock());
+    let before = region.machines();
+    for round in 1..=rounds {
+        let members = lab.hostnames();
+        let victim = &members[round as usize * 7 % members.len()];
+        // Every fifth machine never recovers and fails its tests. Every fourth machine has a dead BMC for a while.
+        let is_beyond_repair = round.is_multiple_of(5);
+        if is_beyond_repair {
+            region.fail_test(victim, "memtester", "bit 3 is stuck\n", None);
+        }
+        region.lose_power_controller(victim, round.is_multiple_of(4));
+        lab.make_unreachable(
+            victim,
+            if is_beyond_repair {
+                1000
+            } else {
+                1 + round % 2
+            },
+        );
+        let (end, mut log) = (clock.now() + 4 * HOUR, String::new());
+        log += &lab
+            .run_for(
+                lab.new_driver().keep(file.clone()),
+                (5 + round % 20) * MINUTE,
+            )
+            .await;
+        while clock.now() < end {
+            let started = clock.now();
+            log += &lab
+                .run_for(
+                    lab.new_driver().repair(&file, &RepairOptions::new()),
+                    50 * MINUTE,
+                )
+                .await;
+            if clock.now() < started + 50 * MINUTE {
+                break;
+            }
+        }
+        region.lose_power_controller(victim, false);
+        log += &lab.repair(&file).await.1;
+        let status = lab.driver.status("lab").await.unwrap();
+        assert_eq!(status.repairs, [], "{log}");
+        assert_eq!(
+            status.nodes.iter().filter(|node| node.ready).count(),
+            size as usize,
+            "{log}"
+        );
+        if is_beyond_repair || !lab.hostnames().contains(victim) {
+            let machine = lab.details(victim).await;
+            assert!(
+                machine.status_name == "Broken" && !machine.error_description.is_empty(),
+                "{log}"
+            );
+        }
+        clock
+            .advance(
+                end.duration_since(clock.now())
+                    .try_into()
+                    .unwrap_or_default(),
+            )
+            .await;
+    }
+    // Deployed machines that were never unreachable are untouched, both inside and outside the pools.
+    let state = |it: &MachineSummary| (it.status.clone(), it.agent_name.clone(), it.starts);
+    for then in before
+        .iter()
+        .filter(|it| it.status == "Deployed" && !lab.was_ever_unreachable(&it.hostname))
+    {
+        assert_eq!(
+            state(&lab.machine(&then.hostname)),
+            state(then),
+            "{}",
+            then.hostname
+        );
+    }
+}

@@ -1,0 +1,119 @@
+//! The limits on repairs: `max_unhealthy`, `max_parallel` and protected machines.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::Pct;
+use lifecycle_driver::pools::RepairOptions;
+use testbed::{Fault, FaultKind};
+
+use super::fixture::{RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
+use crate::support::fault_injection::inject_fault;
+use crate::support::pools_fixture::HOUR;
+
+#[tokio::test]
+async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
+    let (lab, file, _) =
+        RepairFixture::start_with_pool(restart_then_power_cycle(), Some(10_000)).await;
+    lab.hostnames()[..3]
+        .iter()
+        .for_each(|name| lab.make_unreachable(name, 1));
+    lab.testbed.history().clear();
+    let log = lab.run_for(lab.driver.keep(file.clone()), 6 * HOUR).await;
+    assert!(log.contains("none is repaired"), "{log}");
+    let error = lab
+        .driver
+        .repair(&file, &RepairOptions::new())
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), "E_STUCK", "{error}");
+    assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
+}
+
+/// Its virtual machines would go down with it.
+#[tokio::test]
+async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(restart_then_power_cycle(), Some(10_000)).await;
+    let host = serde_json::json!([{"id": 1, "name": name, "host": {"system_id": lab.machine(&name).system_id}}]);
+    let hosts = FaultKind::Status {
+        status: 200,
+        retry_after: None,
+        body: Some(host.to_string()),
+    };
+    let _fault = inject_fault(
+        &lab.testbed,
+        Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", hosts),
+    );
+    lab.make_unreachable(&name, 1);
+    lab.testbed.history().clear();
+    let log = lab.run_for(lab.driver.keep(file), 4 * HOUR).await;
+    assert!(log.contains("it is a VM host"), "{log}");
+    assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
+}
+
+#[tokio::test]
+async fn powered_off_machines_count_as_unhealthy() {
+    let lab = RepairFixture::start().await;
+    let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
+    lab.driver.apply(&file).await.unwrap();
+    let names = lab.hostnames();
+    names[..3].iter().for_each(|name| lab.power_off(name));
+    lab.testbed.history().clear();
+    let preview = lab
+        .driver
+        .preview_repair(&file, &RepairOptions::new())
+        .await;
+    let preview = preview.unwrap().to_string();
+    assert!(
+        preview.contains("3 of 4 machines") && preview.contains("none is repaired"),
+        "{preview}"
+    );
+    let log = lab.run_for(lab.driver.keep(file.clone()), 4 * HOUR).await;
+    assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
+
+    for name in &names[1..3] {
+        let machine = lab.testbed.region().machine_named(name).unwrap();
+        lab.testbed
+            .region()
+            .set_power(&machine.system_id, true)
+            .unwrap();
+    }
+    let repaired = lab
+        .driver
+        .repair(&file, &RepairOptions::new())
+        .await
+        .unwrap();
+    assert_eq!(repaired.machines, names[..1]);
+    assert_eq!(lab.hostnames(), names);
+}
+
+/// Two machines are unreachable, and only one may be out of service at a time.
+#[tokio::test]
+async fn concurrent_repairs_stay_within_the_unavailability_limit() {
+    let lab = RepairFixture::start().await;
+    let file = pool_with_repair_policy(
+        4,
+        restart_then_power_cycle().max_unhealthy(Pct::Percent(100)),
+        None,
+    );
+    lab.driver.apply(&file).await.unwrap();
+    let names = lab.hostnames();
+    for name in &names[..2] {
+        lab.make_unreachable(name, 1);
+    }
+    let mut repair = lab.driver.repair(&file, &RepairOptions::new());
+    let (mut away, mut deadline) = (BTreeSet::new(), 0);
+    while let Some(event) = repair.next().await {
+        let event = event.to_string();
+        for name in &names {
+            if event.contains(&format!("taking {name} out of service")) {
+                away.insert(name);
+            } else if event.contains(&format!("{name} is in service again")) {
+                away.remove(name);
+            }
+        }
+        deadline = deadline.max(away.len());
+    }
+    assert_eq!(repair.finish().await.unwrap().machines, names[..2]);
+    assert_eq!(deadline, 1);
+}
