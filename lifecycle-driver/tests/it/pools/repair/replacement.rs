@@ -109,11 +109,11 @@ async fn replaced_machine_is_erased_if_the_region_erases_on_release() {
     let (lab, file, name) = RepairFixture::start_with_pool(Repair::new(), Some(60)).await;
     let configuration = lab.client.configuration();
     configuration
-        .set(ERASE_ON_RELEASE, &true.into())
+        .set(ERASE_ON_RELEASE, true.into())
         .await
         .unwrap();
     configuration
-        .set("disk_erase_with_quick_erase", &true.into())
+        .set("disk_erase_with_quick_erase", true.into())
         .await
         .unwrap();
     lab.make_unreachable(&name, 100);
@@ -164,7 +164,7 @@ async fn machine_with_preserved_disks_is_not_released_once_the_region_erases_dis
     lab.run_for::<()>(&mut watch, HOUR).await;
     lab.client
         .configuration()
-        .set(ERASE_ON_RELEASE, &true.into())
+        .set(ERASE_ON_RELEASE, true.into())
         .await
         .unwrap();
     lab.make_unreachable(&machines[0].hostname, 100);
