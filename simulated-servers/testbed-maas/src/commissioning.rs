@@ -1,4 +1,4 @@
-//! Admin actions on machines: commissioning, testing, rescue mode and repair.
+//! Admin actions on machines: commissioning, testing and rescue mode.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use super::event::Level;
 use super::fields::Fields;
 use super::network::Mode;
 use super::node::Quirk;
+use super::power_failure::BMC_FAILED_EVENT;
 use super::power_type;
 use super::reply::Reply;
 use super::script_run::{
@@ -244,8 +245,7 @@ impl State {
             from.label().to_uppercase(),
             previous.label().to_uppercase()
         );
-        let kind = "Failed to query node's BMC";
-        self.event(at, Level::Warning, kind, &description, None);
+        self.event(at, Level::Warning, BMC_FAILED_EVENT, &description, None);
         self.set_status(at, previous);
         self.nodes[at].set("owner", owner);
         for kind in [COMMISSIONING, TESTING, INSTALLATION] {
@@ -264,7 +264,9 @@ impl State {
         if self.nodes[at].owner().is_none() {
             self.nodes[at].set("owner", user);
         }
-        self.wipe_tested_disks(at);
+        if self.nodes[at].power_action_error().is_none() {
+            self.wipe_tested_disks(at);
+        }
         let lasts = self.spread(self.timings.testing);
         self.schedule(at, Duration::ZERO, Act::PowerOn);
         self.schedule(at, lasts, Act::TestingEnds);
@@ -352,39 +354,6 @@ impl State {
             self.settle_scripts(at, *kind, ABORTED);
         }
         self.set_status(at, next);
-    }
-
-    /// Sets a machine aside. Its user loses it, unless it has to be switched off first.
-    pub(crate) fn mark_broken(&mut self, at: usize, user: &str, comment: &str) {
-        self.user_event(at, "User marking node broken", user, comment);
-        let (was_on, previous) = (self.nodes[at].is_on(), self.nodes[at].status());
-        if previous.is_releasable() {
-            self.start_release(at);
-        }
-        self.set_status(at, Status::Broken);
-        if was_on {
-            self.schedule(at, Duration::ZERO, Act::PowerOff);
-        }
-        let machine = &mut self.nodes[at];
-        machine.previous = previous;
-        machine.set("error_description", comment);
-    }
-
-    /// A machine that was deployed is so again, though nothing is known any more of its system.
-    pub(crate) fn mark_fixed(&mut self, at: usize, user: &str, comment: &str) {
-        self.user_event(at, "User marking node fixed", user, comment);
-        let next = match self.nodes[at].previous {
-            Status::Deployed => Status::Deployed,
-            _ => Status::Ready,
-        };
-        self.set_status(at, next);
-        let machine = &mut self.nodes[at];
-        for field in ["error_description", "osystem", "distro_series"] {
-            machine.set(field, "");
-        }
-        for field in ["hwe_kernel", "current_installation_result_id"] {
-            machine.set(field, Value::Null);
-        }
     }
 
     pub(crate) fn enter_rescue_mode(&mut self, at: usize, user: &str) {

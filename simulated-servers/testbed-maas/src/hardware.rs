@@ -137,6 +137,9 @@ impl State {
                 self.wipe(at, &by, |node, id| node.storage.device(id).is_some());
             }
             Status::DiskErasing => self.wipe(at, "disk erasing", |_, _| true),
+            Status::Releasing if node.has_pending_wipe() => {
+                self.wipe(at, "disk erasing", |_, _| true);
+            }
             _ => {}
         }
     }

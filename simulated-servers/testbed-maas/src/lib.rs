@@ -35,8 +35,10 @@ mod node_view;
 mod oauth;
 mod object;
 mod power;
+mod power_failure;
 mod power_type;
 mod recorded;
+mod release;
 mod reply;
 mod resources;
 mod route;
@@ -70,6 +72,7 @@ pub use self::leftover::Leftover;
 use self::lifecycle::Deployment;
 use self::object::{virtual_machine, vm_host};
 pub use self::power::PowerCut;
+use self::release::Erasure;
 use self::reply::Reply;
 pub use self::saved_region::{SavedObject, SavedRegion};
 use self::state::{FailingTest, State};
@@ -479,26 +482,29 @@ impl Region {
 
     /// Starts releasing a machine.
     ///
-    /// With `erase`, the disks get a quick erase first, or a full erase if the region's settings require it.
+    /// With `erase`, the disks get a quick erase first, unless the region's settings require another method.
     ///
     /// # Errors
-    /// [`RegionError`] if the machine's status does not allow it.
+    /// [`RegionError`] if the machine's status does not allow it, or if its BMC fails.
     pub fn release(&self, system_id: &str, erase: bool) -> Result<MachineSummary, RegionError> {
-        self.release_after(system_id, erase.then_some(lifecycle::Erasure::Quick))
+        self.release_after(
+            system_id,
+            if erase { Erasure::Quick } else { Erasure::None },
+        )
     }
 
     /// Starts releasing a machine, and fully erases all of its disks first.
     ///
     /// # Errors
-    /// [`RegionError`] if the machine's status does not allow it.
+    /// [`RegionError`] if the machine's status does not allow it, or if its BMC fails.
     pub fn release_erased(&self, system_id: &str) -> Result<MachineSummary, RegionError> {
-        self.release_after(system_id, Some(lifecycle::Erasure::Full))
+        self.release_after(system_id, Erasure::Full)
     }
 
     fn release_after(
         &self,
         system_id: &str,
-        erasure: Option<lifecycle::Erasure>,
+        erasure: Erasure,
     ) -> Result<MachineSummary, RegionError> {
         self.on_machine(system_id, |state, at| {
             let node = &mut state.nodes[at];
@@ -507,11 +513,11 @@ impl Region {
                 node.quirk = node::Quirk::None;
             }
             let owner = node.owner().unwrap_or("admin").to_owned();
-            let by_region = match state.setting("enable_disk_erasing_on_release") == true {
-                true => lifecycle::Erasure::Full,
-                false => lifecycle::Erasure::None,
-            };
-            state.release(at, &owner, erasure.unwrap_or(by_region), &[], "")?;
+            // A failed release wakes the simulated Palette, which retries at once. The retry must not wake it again.
+            if let Some(error) = state.repeated_release_error(at, erasure) {
+                return Err(error);
+            }
+            state.release(at, &owner, erasure, &[], "")?;
             Ok(state.summary(&state.nodes[at]))
         })
     }
@@ -571,19 +577,6 @@ impl Region {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
         state.failing_tests.remove(&hostname);
-    }
-
-    /// Makes the machine's BMC unreachable from MAAS, or reachable again if `is_lost` is false.
-    pub fn lose_power_controller(&self, hostname: &str, is_lost: bool) {
-        let mut state = self.state();
-        let mut nodes = state.nodes.iter_mut();
-        if let Some(node) = nodes.find(|node| node.hostname() == hostname) {
-            node.quirk = if is_lost {
-                node::Quirk::NoRack
-            } else {
-                node::Quirk::None
-            };
-        }
     }
 
     /// Sets the duration of the machine's future deployments, in simulated time.

@@ -1,4 +1,4 @@
-//! The machine lifecycle in simulated time: allocation, deployment, release and the intermediate states.
+//! The machine lifecycle in simulated time: status changes, allocation, deployment and timers.
 
 use std::time::Duration;
 
@@ -8,14 +8,12 @@ use super::MachineChange;
 use super::event::Level;
 use super::image::Image;
 use super::network::Mode;
-use super::node::{Kind, Quirk};
+use super::node::Quirk;
 use super::object::address::iso;
 use super::object::ranges::free_address;
 use super::object::vm_host;
 use super::reply::Reply;
-use super::script_run::{
-    COMMISSIONING, FAILED, INSTALLATION, PASSED, RELEASE, Script, TESTING, overall,
-};
+use super::script_run::{COMMISSIONING, FAILED, INSTALLATION, PASSED, TESTING};
 use super::state::{Act, State};
 use super::status::Status;
 use super::storage::issues::Installation;
@@ -36,17 +34,6 @@ pub(crate) struct Deployment {
     pub(crate) vm_hosts: Vec<&'static str>,
 }
 
-/// The script that erases the disks.
-pub(crate) const WIPE: &str = "wipe-disks";
-
-/// How disks are erased before a release.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Erasure {
-    None,
-    Quick,
-    Full,
-}
-
 /// What keys are made of.
 const KEY_LETTERS: &[u8] = b"abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
@@ -59,12 +46,22 @@ const SYNC_INTERVAL: u64 = 900;
 impl State {
     /// Moves a node to another status, and notifies all listeners if it is a machine.
     pub(crate) fn set_status(&mut self, at: usize, to: Status) {
+        let node = &self.nodes[at];
+        let from = node.status();
+        // An aborted operation restores the previous status, even if the transition is not allowed.
+        let is_allowed = from.may_become(to) || to == from || to == node.previous;
+        debug_assert!(is_allowed, "{from:?} cannot become {to:?}");
+        self.force_status(at, to);
+    }
+
+    /// The same, even if MAAS does not allow the transition (`_set_status`).
+    pub(crate) fn force_status(&mut self, at: usize, to: Status) {
         let node = &mut self.nodes[at];
         let from = node.status();
-        // What is broken off is as it was before, allowed or not.
-        let is_allowed = from.may_become(to) || to == node.previous;
-        debug_assert!(is_allowed, "{from:?} cannot become {to:?}");
         node.stay += 1;
+        if to == from {
+            return;
+        }
         node.set("status", to.code());
         if !from.is_interlude() {
             node.previous = from;
@@ -96,7 +93,8 @@ impl State {
         median.mul_f64(1.0 + deviation)
     }
 
-    fn after(&mut self, at: usize, median: Duration, act: Act) {
+    /// Schedules `act` after a duration that varies around `median`.
+    pub(crate) fn after(&mut self, at: usize, median: Duration, act: Act) {
         let duration = self.spread(median);
         self.schedule(at, duration, act);
     }
@@ -226,7 +224,7 @@ impl State {
     }
 
     /// Somebody must be able to switch it on; of a machine without a power type nobody knows who.
-    fn check_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
+    pub(crate) fn check_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
         let node = &self.nodes[at];
         if node.quirk != Quirk::NoRack && !node.text("power_type").is_empty() {
             return Ok(());
@@ -368,142 +366,6 @@ impl State {
         self.nodes[at].set("error_description", reason);
     }
 
-    /// Begins to release. Nothing happens to a machine that is free or being freed.
-    pub(crate) fn release(
-        &mut self,
-        at: usize,
-        user: &str,
-        erasure: Erasure,
-        scripts: &[&str],
-        comment: &str,
-    ) -> Result<(), Reply> {
-        let status = self.nodes[at].status();
-        if matches!(status, Status::Ready | Status::Releasing) {
-            return Ok(());
-        }
-        if !status.is_releasable() {
-            return Err(Reply::error(
-                409,
-                &format!(
-                    "Machine cannot be released in its current state ('{}').",
-                    status.label()
-                ),
-            ));
-        }
-        // Only what ran has something to erase or to say goodbye to.
-        let has_run = status != Status::Allocated;
-        let erases = erasure != Erasure::None && has_run;
-        let is_wanted = |script: &Script| match &*script.name {
-            WIPE => erases,
-            _ => has_run && scripts.iter().any(|name| script.is_called(name)),
-        };
-        let runs_others = self
-            .scripts()
-            .iter()
-            .any(|script| script.kind == RELEASE && script.name != WIPE && is_wanted(script));
-        let runs_scripts = erases || runs_others;
-        if runs_scripts {
-            self.start_scripts(at, RELEASE, is_wanted, None);
-        }
-        // Where nothing but the disks is erased, MAAS keeps the status from before it had scripts for this.
-        let only_erases = erases && !runs_others;
-        let kind = if only_erases {
-            "User erasing disk"
-        } else {
-            "User releasing node"
-        };
-        self.user_event(at, kind, user, comment);
-        if runs_scripts {
-            self.set_status(
-                at,
-                if only_erases {
-                    Status::DiskErasing
-                } else {
-                    Status::Releasing
-                },
-            );
-            self.after(at, self.timings.power, Act::PowerOn);
-            let lasts = match erasure {
-                Erasure::None => self.timings.release,
-                Erasure::Quick => self.timings.quick_erase,
-                Erasure::Full => self.timings.erase,
-            };
-            self.after(at, lasts, Act::ReleaseScriptsEnd);
-            return Ok(());
-        }
-        self.start_release(at);
-        Ok(())
-    }
-
-    fn release_scripts_end(&mut self, at: usize) {
-        let mut sets = self.nodes[at].results.iter().rev();
-        let ran = sets.find(|set| set.kind == RELEASE);
-        if ran.is_some_and(|set| set.results.iter().any(|result| result.script.name == WIPE)) {
-            self.wipe_disks(at);
-        }
-        self.end_scripts(at, RELEASE, PASSED);
-        if self.nodes[at].status() == Status::DiskErasing {
-            self.event(at, Level::Info, "Disks erased", "", None);
-            self.event(at, Level::Debug, "User releasing node", "", None);
-        } else {
-            let text = "Release scripts executed successfully.";
-            self.event(at, Level::Info, text, "", None);
-        }
-        self.start_release(at);
-    }
-
-    /// What a machine failed of stays written on it, and that it was deployed to memory.
-    pub(crate) fn start_release(&mut self, at: usize) {
-        self.nodes[at].storage.release();
-        self.set_status(at, Status::Releasing);
-        self.event(at, Level::Info, "Releasing", "", None);
-        // Containers that ran on it go with its system.
-        let system_id = self.nodes[at].system_id();
-        let devices = self.nodes.iter().enumerate().filter(|(_, node)| {
-            node.kind == Kind::Device && node.own.get("parent").is_some_and(|own| own == system_id)
-        });
-        let devices: Vec<usize> = devices.map(|(at, _)| at).collect();
-        for device in devices {
-            self.schedule(device, Duration::ZERO, Act::Removed);
-        }
-        let machine = &mut self.nodes[at];
-        machine.agent_name.clear();
-        machine.vm_hosts.clear();
-        machine.token = None;
-        machine.set("netboot", true);
-        machine.set("osystem", "");
-        machine.set("distro_series", "");
-        machine.set("hwe_kernel", Value::Null);
-        machine.set("enable_hw_sync", false);
-        for field in ["sync_interval", "last_sync", "next_sync"] {
-            machine.set(field, Value::Null);
-        }
-        if self.nodes[at].is_on() {
-            self.schedule(at, Duration::ZERO, Act::PowerOff);
-            self.after(at, self.timings.release, Act::ReleaseEnds);
-        } else {
-            // A machine that is off has nothing to wait for.
-            self.release_ends(at);
-        }
-    }
-
-    /// The end of a release: nothing of the last owner is left.
-    pub(crate) fn release_ends(&mut self, at: usize) {
-        if self.nodes[at].is_dynamic {
-            self.schedule(at, Duration::ZERO, Act::Removed);
-            return;
-        }
-        let node = &mut self.nodes[at];
-        node.network.release();
-        let commissioned = node.current_set(COMMISSIONING);
-        let is_known = commissioned.is_none_or(|set| overall(&set.results) == PASSED);
-        // A machine whose hardware is not known has to be commissioned.
-        let next = if is_known { Status::Ready } else { Status::New };
-        self.set_status(at, next);
-        self.event(at, Level::Info, "Released", "", None);
-        self.nodes[at].annotations.clear();
-    }
-
     /// A timer of a machine has fired.
     pub(crate) fn fire(&mut self, at: usize, act: Act) {
         let works = self.nodes[at].quirk != Quirk::PowerFails;
@@ -514,10 +376,7 @@ impl State {
                 self.wipe_disks(at);
             }
             Act::PowerOff => self.set_power(at, false),
-            Act::PowerQueried if self.nodes[at].quirk == Quirk::NoRack => {
-                self.schedule(at, self.timings.power_query, act);
-            }
-            Act::PowerQueried => self.query_power(at),
+            Act::PowerQueried => self.query_power_periodically(at),
             Act::TestSystemOff => self.test_system_off(at),
             Act::BootsFromDisk => self.nodes[at].set("netboot", false),
             Act::HardwareSynced => {

@@ -5,14 +5,15 @@ use serde_json::{Map, Value, json};
 use super::call::{Call, form_bool};
 use super::commissioning::{Skip, Tests, unknown_commissioning_script};
 use super::fields::Fields;
-use super::lifecycle::{Deployment, Erasure, WIPE};
+use super::lifecycle::Deployment;
 use super::machine_filter::{Constraints, Purpose};
-use super::node::{Node, Quirk};
+use super::node::Node;
 use super::node_form::UNCONFIGURED;
-use super::node_ops::{shown, unreachable};
+use super::node_ops::shown;
 use super::node_view::Shown;
 use super::object::virtual_machine::compose_for_allocation;
 use super::object::vm_host;
+use super::release::{Erasure, WIPE};
 use super::reply::{Answer, Reply};
 use super::script_run::RELEASE;
 use super::state::State;
@@ -169,22 +170,14 @@ fn is_set(call: &Call, name: &str) -> bool {
     text.is_some_and(|text| form_bool(&text))
 }
 
-/// How the disks are to be erased. A way alone asks for it too. Where the region erases the disks of every machine, its settings replace what the request says
-/// (`start_releasing` in MAAS 3.7.3).
-fn erasure(state: &State, call: &Call) -> Erasure {
-    let is_quick = if state.setting("enable_disk_erasing_on_release") == true {
-        state.setting("disk_erase_with_quick_erase") == true
-    } else {
-        let is_quick = is_set(call, "quick_erase") || is_set(call, "secure_erase");
-        if !is_quick && !is_set(call, "erase") {
-            return Erasure::None;
-        }
-        is_quick
-    };
-    if is_quick {
+/// Returns how the request asks for the disks to be erased. Either method implies `erase` (`ReleaseForm.clean`).
+fn requested_erasure(call: &Call, scripts: &[&str]) -> Erasure {
+    if is_set(call, "quick_erase") || is_set(call, "secure_erase") {
         Erasure::Quick
-    } else {
+    } else if is_set(call, "erase") || scripts.contains(&WIPE) {
         Erasure::Full
+    } else {
+        Erasure::None
     }
 }
 
@@ -212,10 +205,7 @@ fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Re
 pub(crate) fn release(state: &mut State, call: &Call, at: usize) -> Answer {
     let user = call.user()?.name.clone();
     let scripts = release_scripts(state, call)?;
-    let erasure = match erasure(state, call) {
-        Erasure::None if scripts.contains(&WIPE) => Erasure::Full,
-        erasure => erasure,
-    };
+    let erasure = requested_erasure(call, &scripts);
     if state.nodes[at].status().is_releasable() {
         vm_host::give_up(state, at, is_set(call, "force"))?;
     }
@@ -281,13 +271,15 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> Answer {
         return Err(Reply::error(409, &message));
     }
     let mut released = Vec::new();
+    let mut outcome = Ok(());
     for at in chosen {
         if state.nodes[at].status() != Status::Ready {
-            state.release(at, &user.name, Erasure::None, &[], comment(call))?;
+            // MAAS commits all releases before the first power action can fail.
+            outcome = outcome.and(state.release(at, &user.name, Erasure::None, &[], comment(call)));
             released.push(state.nodes[at].system_id().to_owned());
         }
     }
-    Ok(Reply::json(&released))
+    outcome.map(|()| Reply::json(&released))
 }
 
 /// Locking is allowed to whoever may see the machine, locked or not.
@@ -326,7 +318,7 @@ pub(crate) fn mark_broken(state: &mut State, call: &Call, at: usize) -> Answer {
     // The reason has an older name.
     let said = ["comment", "error_description"].map(|field| call.form.get(field));
     let reason = said.into_iter().flatten().find(|text| !text.is_empty());
-    state.mark_broken(at, &user, reason.unwrap_or_default());
+    state.mark_broken(at, &user, reason.unwrap_or_default())?;
     shown(state, at)
 }
 
@@ -407,13 +399,11 @@ pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> Answer {
 
 /// What was begun is committed before the power is tried, and then taken back, but for the owner.
 fn started(state: &mut State, at: usize, user: &str) -> Answer {
-    let refusal = match state.nodes[at].quirk {
-        Quirk::NoRack => Reply::late_error(503, &unreachable(state, at)),
-        Quirk::PowerFails => Reply::late_error(500, "simulated power failure"),
-        _ => return shown(state, at),
-    };
-    state.take_start_back(at, user);
-    Err(refusal)
+    if let Err(error) = state.contact_bmc(at) {
+        state.take_start_back(at, user);
+        return Err(error);
+    }
+    shown(state, at)
 }
 
 pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
@@ -423,7 +413,14 @@ pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
     let tests = Tests::read(state, Some(at), &mut fields, false);
     fields.finish()?;
     let node = &state.nodes[at];
-    if tests.are_destructive() && [node.status(), node.previous].contains(&Status::Deployed) {
+    if node.is_machine() && node.text("power_type").is_empty() {
+        return Err(Reply::error(500, UNCONFIGURED));
+    }
+    if tests.are_destructive() && node.is_deployed() {
+        let message = "Destructive tests may only be run on undeployed machines.";
+        return Err(Reply::field_error("testing_scripts", message));
+    }
+    if tests.are_destructive() && node.previous == Status::Deployed {
         let message = "Unable to run destructive test while deployed!";
         return Err(Reply::field_error("__all__", message));
     }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::event::Level;
 use super::fields::Fields;
-use super::node::{Kind, Quirk};
+use super::node::Kind;
 use super::object::vm_host;
 use super::reply::{Answer, Reply};
 use super::script_run::{COMMISSIONING, PASSED};
@@ -59,21 +59,15 @@ pub(crate) fn power_parameters(state: &mut State, _call: &Call, at: usize) -> An
     Ok(Reply::json(&state.nodes[at].power_parameters))
 }
 
-pub(crate) fn unreachable(state: &State, at: usize) -> String {
-    format!(
-        "No rack controllers can access the BMC of node {}",
-        state.nodes[at].hostname()
-    )
-}
-
 /// Whether somebody must press the button.
 fn is_manual(state: &State, at: usize) -> bool {
     !power_type::is_queryable(state.nodes[at].text("power_type"))
 }
 
 pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> Answer {
-    if state.nodes[at].quirk == Quirk::NoRack {
-        return Err(Reply::error(503, &unreachable(state, at)));
+    if let Some((status, message)) = state.nodes[at].bmc_error() {
+        state.record_bmc_error(at, &message);
+        return Err(Reply::error(status, &message));
     }
     state.query_power(at);
     if is_manual(state, at) {
@@ -93,20 +87,24 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> Answer {
             "Can't start node: it hasn't been allocated.",
         ));
     }
-    if node.quirk == Quirk::NoRack && node.status() != Status::Allocated {
-        return Err(Reply::late_error(503, &unreachable(state, at)));
-    }
     let comment = call.form.get("comment").unwrap_or_default();
     if node.status() == Status::Allocated {
         // Starting an allocated machine installs it.
         let is_ephemeral = node.flag("ephemeral_deploy");
         state.start_deployment(at, &user, is_ephemeral, comment)?;
     } else {
-        state.user_event(at, "User powering up node", &user, comment);
-        state.cut_power_by_start(at);
-        if runs_from_memory(state, at) {
-            state.event(at, Level::Info, "Deploying", "", None);
+        // A machine that runs from memory is powered on by the deployment workflow, after the response.
+        let redeploys = runs_from_memory(state, at);
+        if redeploys {
+            state.check_reachable(at, true)?;
         }
+        state.user_event(at, "User powering up node", &user, comment);
+        if redeploys {
+            state.event(at, Level::Info, "Deploying", "", None);
+        } else {
+            state.contact_bmc(at)?;
+        }
+        state.cut_power_by_start(at);
         state.schedule(at, std::time::Duration::ZERO, Act::PowerOn);
     }
     shown(state, at)
@@ -120,11 +118,9 @@ fn runs_from_memory(state: &State, at: usize) -> bool {
 
 pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> Answer {
     let user = call.user()?.name.clone();
-    if state.nodes[at].quirk == Quirk::NoRack {
-        return Err(Reply::late_error(503, &unreachable(state, at)));
-    }
     let comment = call.form.get("comment").unwrap_or_default();
     state.user_event(at, "User powering down node", &user, comment);
+    state.contact_bmc(at)?;
     if is_manual(state, at) {
         // Nobody can be asked to switch it off.
         return Ok(Reply::json(&Value::Null));

@@ -4,7 +4,6 @@
 
 use std::time::Duration;
 
-use super::node::Quirk;
 use super::power_type;
 use super::state::{Act, State};
 use crate::{Region, RegionError};
@@ -36,7 +35,7 @@ impl State {
     /// A request has a machine switched off, or off and on again: if its system runs, that loses its power.
     pub(crate) fn cut_power(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let is_switched = !matches!(node.quirk, Quirk::NoRack | Quirk::PowerFails);
+        let is_switched = node.bmc_error().is_none();
         if is_switched && node.is_deployed() && node.has_power() {
             self.power_cut = Some(PowerCut(node.hostname().to_owned()));
         }
@@ -64,12 +63,16 @@ impl State {
 
     /// Powers a machine on or off without MAAS, which learns of it at its next periodic query.
     pub(crate) fn set_power_out_of_band(&mut self, at: usize, is_on: bool) {
-        let bmc = &mut self.nodes[at].bmc;
-        bmc.unreported = Some(is_on);
-        let since_query = self.now.saturating_sub(bmc.queried);
+        self.nodes[at].bmc.unreported = Some(is_on);
         self.switched(at, is_on);
+        self.schedule_power_query(at);
+    }
+
+    /// Schedules the next periodic query of the BMC.
+    pub(crate) fn schedule_power_query(&mut self, at: usize) {
+        let since_query = self.now.saturating_sub(self.nodes[at].bmc.queried);
         match i64::try_from(self.timings.power_query.as_micros()) {
-            Ok(0) => self.query_power(at),
+            Ok(0) => self.query_power_periodically(at),
             Ok(interval) => {
                 let wait = interval - since_query.rem_euclid(interval);
                 let wait = Duration::from_micros(wait.unsigned_abs());
@@ -94,7 +97,7 @@ impl State {
     /// (`release_auto_ips` in `models/signals/nodes.py`).
     fn store_power(&mut self, at: usize, is_on: bool) {
         let node = &mut self.nodes[at];
-        let was_on = node.is_on();
+        let was_off = node.text("power_state") == "off";
         let state = match is_on {
             _ if !power_type::is_queryable(node.text("power_type")) => "unknown",
             true => "on",
@@ -102,7 +105,7 @@ impl State {
         };
         node.set("power_state", state);
         (node.bmc.unreported, node.bmc.queried) = (None, self.now);
-        if was_on && !node.is_on() && !node.status().needs_addresses() {
+        if !was_off && state == "off" && !node.status().needs_addresses() {
             node.network.release();
         }
     }

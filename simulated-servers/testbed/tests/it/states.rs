@@ -587,7 +587,7 @@ async fn a_deployed_machine_is_lost_by_a_second_test_unless_the_failure_was_over
     assert_eq!(test().await, ("Ready".into(), Value::Null));
 }
 
-/// `Node.start_testing`: nothing else protects the disks.
+/// `TestForm.is_valid` in `src/maasserver/forms/ephemeral.py`.
 #[tokio::test]
 async fn tests_that_write_on_disks_are_refused_for_deployed_machines() {
     let testbed = start().await;
@@ -604,7 +604,10 @@ async fn tests_that_write_on_disks_are_refused_for_deployed_machines() {
     let (status, text) = maas
         .post_text(&format!("machines/{id}/?op=test"), &form)
         .await;
-    assert!(status == 400 && text.contains("destructive"), "{text}");
+    assert!(
+        status == 400 && text.contains("only be run on undeployed machines"),
+        "{text}"
+    );
     assert_eq!(state(&maas, &id).await.0, "Deployed");
 }
 
