@@ -10,12 +10,12 @@ use crate::commands::apply::ApplyArguments;
 use crate::commands::completion::CompletionArguments;
 use crate::commands::delete::DeleteArguments;
 use crate::commands::plan::{CheckArguments, PlanArguments};
+use crate::commands::region_snapshot::TwinCommand;
 use crate::commands::repair::RepairArguments;
 use crate::commands::scale::ScaleArguments;
-use crate::commands::service::ServiceArguments;
+use crate::commands::service_machines::ServiceArguments;
 use crate::commands::simulate::SimulateArguments;
 use crate::commands::status::StatusArguments;
-use crate::commands::twin_snapshot::TwinCommand;
 use crate::context::driver_selection::BackendArgs;
 use crate::output::format::OutputArgs;
 use crate::output::progress::LogArgs;
@@ -223,7 +223,7 @@ pub(crate) enum Command {
 
 impl Command {
     /// Returns the logging options, or their defaults if the command has none.
-    pub(crate) fn log_args(&self) -> LogArgs {
+    pub(crate) fn logging_options(&self) -> LogArgs {
         match self {
             Self::Apply(arguments) => arguments.log_args,
             Self::Delete(arguments) => arguments.log_args,

@@ -17,9 +17,9 @@ mod args;
 mod commands;
 mod context;
 mod input;
+mod invocation;
 mod metrics;
 mod output;
-mod session;
 
 use std::ffi::OsString;
 
@@ -31,14 +31,14 @@ use crate::api::{ApiCall, aliases};
 use crate::args::{Arguments, Command};
 use crate::commands::{
     ansible_inventory, apply, completion, delete, describe, doctor, gateway, init, login,
-    manifests, plan, pools, repair, scale, service, simulate, status, twin_snapshot,
+    manifests, plan, pools, region_snapshot, repair, scale, service_machines, simulate, status,
 };
 use crate::input::secret_arguments;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
 use crate::output::format::{Format, OutputArgs};
 use crate::output::progress::LogFormat;
-use crate::output::shell::Shell;
-use crate::session::{ExitReason, Session};
+use crate::output::shell_exports_and_hooks::Shell;
 
 /// Runs the CLI and returns its exit code. `arguments` excludes the program name.
 ///
@@ -52,11 +52,11 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     let mut arguments = match Arguments::try_parse_from(&words) {
         Ok(arguments) => arguments,
         Err(error) => {
-            if simulate::invalid_args_look_like_simulator_start(&words, &error) {
+            if simulate::is_mistyped_simulator_start_command(&words, &error) {
                 // Standard output may be closed.
-                let _ = simulate::print_unset_endpoint_variables(
+                let _ = simulate::print_command_to_unset_endpoint_variables(
                     &Output::new(OutputArgs::default()),
-                    Shell::from_raw_args(&words),
+                    Shell::from_unparsed_command_line(&words),
                 );
             }
             return print_usage_error(&error);
@@ -82,11 +82,11 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             return 1;
         }
     };
-    let log_args = arguments.command.log_args();
+    let log_args = arguments.command.logging_options();
     if log_args.log_format == LogFormat::Json {
         output::enable_json_logs();
     }
-    let session = Session::new(program, arguments.global_args, log_args.verbose);
+    let invocation = Invocation::new(program, arguments.global_args, log_args.verbose);
     let call_options = call
         .as_ref()
         .map(|call| call.options.clone())
@@ -94,7 +94,13 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     // The command runs on this thread, so the renderer applies to everything that it formats.
     let code = suggestion::sync_scope(
         move |suggestion| output::hints::render_suggestion(suggestion, &call_options),
-        || runtime.block_on(session.run(dispatch_subcommand(arguments.command, call, &session))),
+        || {
+            runtime.block_on(invocation.run(dispatch_subcommand(
+                arguments.command,
+                call,
+                &invocation,
+            )))
+        },
     );
     // Do not wait for blocking tasks.
     runtime.shutdown_background();
@@ -149,50 +155,52 @@ fn join_clap_error_lines(error: &str) -> String {
 async fn dispatch_subcommand(
     command: Command,
     call: Option<ApiCall>,
-    session: &Session,
+    invocation: &Invocation,
 ) -> Result<(), ExitReason> {
     if let Some(call) = call {
-        return call.run(session).await;
+        return call.run(invocation).await;
     }
     if let Command::Simulate(arguments) = &command
         && !arguments.stop
     {
-        simulate::print_unset_endpoint_variables(&session.output, arguments.shell)?;
+        simulate::print_command_to_unset_endpoint_variables(&invocation.output, arguments.shell)?;
     }
-    if session.output.format == Some(Format::Html) && !matches!(command, Command::Plan(_)) {
+    if invocation.output.format == Some(Format::Html) && !matches!(command, Command::Plan(_)) {
         let error = Error::invalid_input("only `palette-maas plan` writes HTML");
         return Err(error
             .with_hint("`apply --report FILE` writes a page of what happened")
             .into());
     }
     match command {
-        Command::Init(arguments) => init::run(session, arguments).await,
-        Command::Check(arguments) => plan::run_preflight_checks(session, arguments).await,
-        Command::Plan(arguments) => plan::run(session, arguments).await,
-        Command::Apply(arguments) => apply::run(session, arguments).await,
-        Command::Status(arguments) => status::run(session, arguments).await,
-        Command::Describe { name, backend } => describe::describe(session, &name, &backend).await,
-        Command::Manifests(arguments) => manifests::run(session, arguments).await,
+        Command::Init(arguments) => init::run(invocation, arguments).await,
+        Command::Check(arguments) => plan::run_preflight_checks(invocation, arguments).await,
+        Command::Plan(arguments) => plan::run(invocation, arguments).await,
+        Command::Apply(arguments) => apply::run(invocation, arguments).await,
+        Command::Status(arguments) => status::run(invocation, arguments).await,
+        Command::Describe { name, backend } => {
+            describe::run_describe_command(invocation, &name, &backend).await
+        }
+        Command::Manifests(arguments) => manifests::run(invocation, arguments).await,
         Command::Kubeconfig {
             name,
             write,
             backend,
-        } => describe::kubeconfig(session, &name, write.as_deref(), &backend).await,
-        Command::Scale(arguments) => scale::run(session, arguments).await,
-        Command::Delete(arguments) => delete::run(session, arguments).await,
-        Command::Gateway(command) => gateway::run(session, command).await,
-        Command::Repair(arguments) => repair::run(session, arguments).await,
-        Command::Service(arguments) => service::run(session, arguments).await,
-        Command::Pools(command) => pools::run(session, command).await,
+        } => describe::run_kubeconfig_command(invocation, &name, write.as_deref(), &backend).await,
+        Command::Scale(arguments) => scale::run(invocation, arguments).await,
+        Command::Delete(arguments) => delete::run(invocation, arguments).await,
+        Command::Gateway(command) => gateway::run(invocation, command).await,
+        Command::Repair(arguments) => repair::run(invocation, arguments).await,
+        Command::Service(arguments) => service_machines::run(invocation, arguments).await,
+        Command::Pools(command) => pools::run(invocation, command).await,
         // API commands were handled above.
         Command::Maas { .. } | Command::Palette { .. } => Ok(()),
-        Command::Inventory(arguments) => ansible_inventory::run(session, arguments).await,
-        Command::Simulate(arguments) => simulate::run(session, arguments).await,
-        Command::Twin(command) => twin_snapshot::run(session, command).await,
-        Command::Profiles { .. } => login::list_profiles(session),
-        Command::Doctor => doctor::run(session).await,
-        Command::Login => login::login(session).await,
-        Command::Logout => login::logout(session),
-        Command::Completion(arguments) => completion::run(session, arguments),
+        Command::Inventory(arguments) => ansible_inventory::run(invocation, arguments).await,
+        Command::Simulate(arguments) => simulate::run(invocation, arguments).await,
+        Command::Twin(command) => region_snapshot::run(invocation, command).await,
+        Command::Profiles { .. } => login::list_profiles(invocation),
+        Command::Doctor => doctor::run(invocation).await,
+        Command::Login => login::login(invocation).await,
+        Command::Logout => login::logout(invocation),
+        Command::Completion(arguments) => completion::run(invocation, arguments),
     }
 }

@@ -7,7 +7,7 @@ use std::ffi::OsString;
 use clap::{CommandFactory, ValueEnum};
 
 use crate::api::normalize_args::{
-    canonicalize_subcommand_names, find_resources_by_spelling, singularize_resource_name,
+    canonicalize_subcommand_names, find_resources_matching_user_spelling, singularize_resource_name,
 };
 use crate::api::{self, ApiCommands};
 use crate::args::Arguments;
@@ -92,7 +92,7 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
     if first == "help" || command.find_subcommand(&first).is_some() {
         return words;
     }
-    let maas = api::index_api_commands::<maas_client::Client>();
+    let maas = api::group_api_calls_by_resource::<maas_client::Client>();
     let is_call = |call: &str| {
         let named = vec![OsString::from("nodes"), OsString::from(call)];
         canonicalize_subcommand_names(named, &maas).1.is_some()
@@ -114,9 +114,11 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
     }
     let is_verb = KUBECTL_VERBS.contains(&&*first) && !second.is_empty();
     let resource = if is_verb { &second } else { &first };
-    if let Some(api) = find_api_with_resource(resource, &maas) {
+    if let Some(api) = find_api_offering_resource(resource, &maas) {
         if is_verb {
-            let has_value = words.get(index + 2).is_some_and(|word| !is_option(word));
+            let has_value = words
+                .get(index + 2)
+                .is_some_and(|word| !starts_with_dash(word));
             words[index] = second.into();
             words[index + 1] = if has_value { "get" } else { "list" }.into();
         }
@@ -154,26 +156,27 @@ fn first_positional_index(words: &[OsString]) -> Option<usize> {
     None
 }
 
-fn find_api_with_resource(resource: &str, maas: &ApiCommands) -> Option<&'static str> {
+fn find_api_offering_resource(resource: &str, maas: &ApiCommands) -> Option<&'static str> {
     let resource = resource.replace('-', "_");
-    if is_known_resource(&resource, maas) {
+    if is_known_api_resource(&resource, maas) {
         return Some("maas");
     }
-    is_known_resource(
+    is_known_api_resource(
         &resource,
-        &api::index_api_commands::<palette_client::Client>(),
+        &api::group_api_calls_by_resource::<palette_client::Client>(),
     )
     .then_some("palette")
 }
 
-fn is_known_resource(resource: &str, known: &ApiCommands) -> bool {
+fn is_known_api_resource(resource: &str, known: &ApiCommands) -> bool {
     let of_client = known
         .get("")
         .is_some_and(|calls| calls.contains_key(resource));
-    !resource.is_empty() && (of_client || !find_resources_by_spelling(known, resource).is_empty())
+    !resource.is_empty()
+        && (of_client || !find_resources_matching_user_spelling(known, resource).is_empty())
 }
 
-fn is_option(word: &OsString) -> bool {
+fn starts_with_dash(word: &OsString) -> bool {
     word.as_encoded_bytes().starts_with(b"-")
 }
 
@@ -194,7 +197,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
             .unwrap_or_default()
     };
     let (resource, call) = (text(0).to_owned(), text(1).to_owned());
-    let found = find_resources_by_spelling(known, &resource.replace('-', "_"));
+    let found = find_resources_matching_user_spelling(known, &resource.replace('-', "_"));
     let Some(first) = found.first().filter(|_| !resource.is_empty()) else {
         return words;
     };
@@ -266,7 +269,8 @@ const BATCH_CALLS: [&str; 5] = ["commission", "delete", "deploy", "release", "te
 fn rewrite_shorthand_arguments(resource: &str, words: &[OsString]) -> Option<Vec<OsString>> {
     let (call, rest) = words.split_first()?;
     let call = call.to_str()?.replace('-', "_");
-    let is_value = |word: &&OsString| !is_option(word) && !word.as_encoded_bytes().contains(&b'=');
+    let is_value =
+        |word: &&OsString| !starts_with_dash(word) && !word.as_encoded_bytes().contains(&b'=');
     let count = rest.iter().take_while(is_value).count();
     let (values, options) = rest.split_at(count);
     let values: Vec<&str> = values.iter().filter_map(|word| word.to_str()).collect();

@@ -14,7 +14,7 @@ use sdk_transport::{Error, input};
 use serde_json::{Map, Value, json};
 
 use crate::api::file_arguments;
-use crate::input::secret_arguments::mask_rejected_argument;
+use crate::input::secret_arguments::mask_value_of_invalid_argument;
 
 /// Maximum size of a file whose bytes are sent unchanged. Images are streamed and have no limit.
 const MAX_CONTENT_BYTES: usize = 256 << 20;
@@ -28,7 +28,7 @@ pub(crate) fn is_repeatable_argument(kind: &Type) -> bool {
 }
 
 /// Returns the value name for `--help`.
-pub(crate) fn help_value_name(field: &Field) -> String {
+pub(crate) fn value_placeholder_for_help(field: &Field) -> String {
     match field.kind.required().0 {
         Type::Boolean => "true|false".to_owned(),
         _ if !field.of.is_empty() => field.name.to_uppercase(),
@@ -39,7 +39,9 @@ pub(crate) fn help_value_name(field: &Field) -> String {
         Type::Map(_) | Type::Secrets => "NAME=VALUE".to_owned(),
         Type::Json if field.written.is_some() => "TEXT|@FILE".to_owned(),
         Type::Json | Type::Record(_) | Type::OneOf(_) => "JSON|@FILE".to_owned(),
-        Type::Text if file_arguments::is_usually_read_from_file(field) => "TEXT|@FILE".to_owned(),
+        Type::Text if file_arguments::argument_usually_comes_from_file(field) => {
+            "TEXT|@FILE".to_owned()
+        }
         _ => field.name.to_uppercase(),
     }
 }
@@ -55,7 +57,7 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
             None => with_option_name,
         }
     };
-    let accepts_file = file_arguments::is_usually_read_from_file(field);
+    let accepts_file = file_arguments::argument_usually_comes_from_file(field);
     if accepts_file {
         texts
             .iter()
@@ -71,59 +73,63 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
     match kind {
         // Names and choices cannot contain commas.
         Type::List(element)
-            if is_text_key_or_choice_type(element)
-                && texts.iter().any(|text| is_comma_separated(field, text)) =>
+            if is_string_like_type(element)
+                && texts
+                    .iter()
+                    .any(|text| is_comma_separated_list(field, text)) =>
         {
             let names = texts.iter().flat_map(|text| text.split(',')).map(str::trim);
             names
                 .filter(|name| !name.is_empty())
-                .map(|name| parse_single_value(element, name))
+                .map(|name| parse_value_as_type(element, name))
                 .collect()
         }
-        Type::List(element) if is_text_key_or_choice_type(element) => {
-            let names = texts.iter().map(|text| read_name_or_names_file(text));
+        Type::List(element) if is_string_like_type(element) => {
+            let names = texts
+                .iter()
+                .map(|text| read_names_from_argument_or_file(text));
             let names = names
                 .collect::<Result<Vec<_>, _>>()
                 .map(|names| names.concat());
             names.and_then(|names| {
                 names
                     .iter()
-                    .map(|name| parse_single_value(element, name))
+                    .map(|name| parse_value_as_type(element, name))
                     .collect()
             })
         }
-        Type::List(element) => parse_object_list(element, texts),
+        Type::List(element) => parse_json_object_list(element, texts),
         Type::CommaList => Ok(json!(texts)),
         Type::Map(element) => parse_key_value_pairs(element, texts),
         Type::Secrets => parse_key_value_pairs(&Type::Secrets, texts),
         // The API parses this text itself, so `007` must not become 7.
         Type::Json if field.written.is_some() => texts
             .last()
-            .map_or(Ok(Value::Null), |text| parse_text_or_list(text)),
+            .map_or(Ok(Value::Null), |text| parse_text_or_bracketed_list(text)),
         // MAAS event levels are uppercase.
         Type::Text if field.name == "level" => Ok(json!(
             texts.last().copied().unwrap_or_default().to_uppercase()
         )),
         Type::Text if accepts_file => {
-            read_literal_or_file(texts.last().copied().unwrap_or_default())
+            read_text_from_argument_or_file(texts.last().copied().unwrap_or_default())
         }
         Type::Integer | Type::Count if field.name.ends_with("size") => {
             let text = texts.last().copied().unwrap_or_default();
             parse_byte_size(text)
-                .map_or_else(|| parse_single_value(kind, text), |size| Ok(json!(size)))
+                .map_or_else(|| parse_value_as_type(kind, text), |size| Ok(json!(size)))
         }
         Type::Integer | Type::Count if field.name.ends_with("_mib") => {
             let text = texts.last().copied().unwrap_or_default();
             parse_mebibytes(text)
-                .map_or_else(|| parse_single_value(kind, text), |size| Ok(json!(size)))
+                .map_or_else(|| parse_value_as_type(kind, text), |size| Ok(json!(size)))
         }
-        kind => parse_single_value(kind, texts.last().copied().unwrap_or_default()),
+        kind => parse_value_as_type(kind, texts.last().copied().unwrap_or_default()),
     }
     .map_err(with_option_name)
 }
 
 /// Whether a value such as `ready,deployed` is a list of several values.
-fn is_comma_separated(field: &Field, text: &str) -> bool {
+fn is_comma_separated_list(field: &Field, text: &str) -> bool {
     let is_choice = matches!(field.kind.required().0, Type::List(Type::Choice(_)));
     (is_choice || !field.of.is_empty()) && text.contains(',') && !text.starts_with('@')
 }
@@ -145,12 +151,12 @@ fn parse_byte_size(text: &str) -> Option<u64> {
     number.checked_mul(1000_u64.checked_pow(u32::try_from(power).ok()?)?)
 }
 
-fn is_text_key_or_choice_type(kind: &Type) -> bool {
+fn is_string_like_type(kind: &Type) -> bool {
     matches!(kind.required().0, Type::Text | Type::Key | Type::Choice(_))
 }
 
 /// Returns one name, or the names on the lines of `@FILE`. `@-` reads standard input.
-fn read_name_or_names_file(text: &str) -> Result<Vec<String>, Error> {
+fn read_names_from_argument_or_file(text: &str) -> Result<Vec<String>, Error> {
     let Some(file) = text.strip_prefix('@') else {
         return Ok(vec![text.to_owned()]);
     };
@@ -161,10 +167,10 @@ fn read_name_or_names_file(text: &str) -> Result<Vec<String>, Error> {
 }
 
 /// Parses a list of objects. Each value is one object or an array, as `describe -o json` prints it.
-fn parse_object_list(element: &Type, texts: &[&str]) -> Result<Value, Error> {
+fn parse_json_object_list(element: &Type, texts: &[&str]) -> Result<Value, Error> {
     let mut values = Vec::new();
     for text in texts {
-        match parse_single_value(element, text)? {
+        match parse_value_as_type(element, text)? {
             Value::Array(several) => values.extend(several),
             value => values.push(value),
         }
@@ -186,7 +192,7 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
             .split_once('=')
             .filter(|(name, _)| !holds_secrets || !name.contains([':', ' ']));
         let (name, value) = pair.ok_or_else(|| {
-            let shown = match mask_rejected_argument(text) {
+            let shown = match mask_value_of_invalid_argument(text) {
                 shown if holds_secrets && shown == *text => MASK.to_owned(),
                 shown => shown,
             };
@@ -197,14 +203,14 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
                 read_secret_from_env_or_file(value)?
             }
             Type::Secrets => json!(value),
-            element => parse_single_value(element, value)?,
+            element => parse_value_as_type(element, value)?,
         };
         Ok((name.to_owned(), value))
     });
     pairs.collect::<Result<Map<_, _>, _>>().map(Value::Object)
 }
 
-fn parse_single_value(kind: &Type, text: &str) -> Result<Value, Error> {
+fn parse_value_as_type(kind: &Type, text: &str) -> Result<Value, Error> {
     let number = || {
         serde_json::from_str::<Value>(text)
             .ok()
@@ -245,7 +251,7 @@ fn parse_single_value(kind: &Type, text: &str) -> Result<Value, Error> {
 }
 
 /// Returns the literal text, or the content of `@FILE`.
-fn read_literal_or_file(text: &str) -> Result<Value, Error> {
+fn read_text_from_argument_or_file(text: &str) -> Result<Value, Error> {
     Ok(match text.strip_prefix('@') {
         Some(file) => {
             json!(
@@ -257,13 +263,13 @@ fn read_literal_or_file(text: &str) -> Result<Value, Error> {
     })
 }
 
-/// Like [`read_literal_or_file`], but `[a, b]` is a list.
-fn parse_text_or_list(text: &str) -> Result<Value, Error> {
+/// Like [`read_text_from_argument_or_file`], but `[a, b]` is a list.
+fn parse_text_or_bracketed_list(text: &str) -> Result<Value, Error> {
     let list = Some(text).filter(|text| text.starts_with('[') && text.ends_with(']'));
     let list = list.and_then(|text| read_tree(text).ok()?.to_json().as_array().cloned());
     Ok(match list {
         Some(values) if values.len() > 1 => json!(values),
-        _ => read_literal_or_file(text)?,
+        _ => read_text_from_argument_or_file(text)?,
     })
 }
 
@@ -309,9 +315,12 @@ fn read_file_with_size_limit(file: &str, limit: usize) -> Result<Vec<u8>, Error>
 }
 
 /// Converts `name@=FILE` to an option value: the file's content for a text argument, and `@FILE` otherwise.
-pub(crate) fn file_to_option_value(field: &Field, file: &str) -> Result<OsString, Error> {
+pub(crate) fn convert_file_argument_to_option_value(
+    field: &Field,
+    file: &str,
+) -> Result<OsString, Error> {
     let kind = field.kind.required().0;
-    let is_text = is_text_key_or_choice_type(kind) && !is_repeatable_argument(kind);
+    let is_text = is_string_like_type(kind) && !is_repeatable_argument(kind);
     Ok(if is_text {
         let text = decode(&read_file_with_size_limit(file, MAX_FILE_BYTES)?, file)?;
         text.trim_end_matches('\n').into()

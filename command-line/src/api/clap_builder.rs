@@ -28,7 +28,7 @@ pub(crate) struct ApiCommand {
 pub(crate) type ApiCommands = BTreeMap<&'static str, BTreeMap<&'static str, ApiCommand>>;
 
 /// Returns all public calls by resource and name. Calls of the client itself have an empty resource name.
-pub(crate) fn index_api_commands<A: Api>() -> ApiCommands {
+pub(crate) fn group_api_calls_by_resource<A: Api>() -> ApiCommands {
     let mut resources = ApiCommands::new();
     for block in A::BLOCKS {
         let of_class = || A::BLOCKS.iter().filter(|other| other.class == block.class);
@@ -54,11 +54,11 @@ pub(crate) fn index_api_commands<A: Api>() -> ApiCommands {
 
 /// Builds the `maas` or `palette` command with all its subcommands.
 pub(crate) fn build_api_command_tree<A: Api>(name: &'static str) -> Command {
-    build_tree_for_selected_resources::<A>(name, &|_| true)
+    build_command_tree_for_resources::<A>(name, &|_| true)
 }
 
 /// Builds subcommands for the selected resources only. Rendering the help of all takes longer than most calls.
-pub(super) fn build_tree_for_selected_resources<A: Api>(
+pub(super) fn build_command_tree_for_resources<A: Api>(
     name: &'static str,
     is_selected: &dyn Fn(&str) -> bool,
 ) -> Command {
@@ -70,7 +70,7 @@ pub(super) fn build_tree_for_selected_resources<A: Api>(
         .subcommand_required(true)
         .arg_required_else_help(true)
         .disable_help_subcommand(true);
-    let all = index_api_commands::<A>();
+    let all = group_api_calls_by_resource::<A>();
     for (resource, calls) in &all {
         // `subnet get` is an alias of `subnets get`, unless both resources exist.
         let mut nouns = calls.values().map(|known| known.noun.replace(' ', "_"));
@@ -103,14 +103,14 @@ pub(super) fn build_tree_for_selected_resources<A: Api>(
 
 /// Builds a command that only has subcommands.
 fn build_resource_command(name: String, about: String) -> Command {
-    with_short_help_flag(Command::new(name).about(about))
+    use_short_help_for_both_help_flags(Command::new(name).about(about))
         .subcommand_required(true)
         .arg_required_else_help(true)
         .disable_help_subcommand(true)
 }
 
 /// Makes both `-h` and `--help` print the short help.
-fn with_short_help_flag(command: Command) -> Command {
+fn use_short_help_for_both_help_flags(command: Command) -> Command {
     let help = Arg::new("@help")
         .short('h')
         .long("help")
@@ -128,11 +128,12 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
     };
     let command = Command::new(known.call.function.replace('_', "-"));
     let sentence = help(&first_sentence(known.call.doc), "");
-    let mut command =
-        with_short_help_flag(command.about(summarize_api_call(known, resource, &sentence)));
-    let takes_file = accepts_filename_option(known);
+    let mut command = use_short_help_for_both_help_flags(
+        command.about(summarize_api_call(known, resource, &sentence)),
+    );
+    let takes_file = can_read_options_from_file(known);
     for (place, (field, is_positional)) in arguments.into_iter().enumerate() {
-        let mut argument = build_arg_from_field(field, is_positional);
+        let mut argument = build_clap_arg_from_api_field(field, is_positional);
         // Without a fabric, the VLANs of all fabrics are listed.
         if known.class == "Vlans" && known.call.function == "list" {
             argument = argument.required(false);
@@ -170,7 +171,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
 }
 
 /// Whether the call accepts `--filename`: it has an options record that is not a filter, and the name is free.
-pub(crate) fn accepts_filename_option(known: &ApiCommand) -> bool {
+pub(crate) fn can_read_options_from_file(known: &ApiCommand) -> bool {
     let is_options = |argument: &Field| match argument.kind {
         Type::Record(record) => record().input.as_ref().is_some_and(|input| !input.filter),
         _ => false,
@@ -247,7 +248,7 @@ pub(super) fn non_positional_argument_names(
     options.map(|(field, _)| field.name).collect()
 }
 
-fn build_arg_from_field(field: &'static Field, is_positional: bool) -> Arg {
+fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> Arg {
     let (kind, _) = field.kind.required();
     let help = match field.doc {
         "" if field.name == "system_id" => "Its id or host name".to_owned(),
@@ -261,7 +262,7 @@ fn build_arg_from_field(field: &'static Field, is_positional: bool) -> Arg {
     };
     let mut argument = Arg::new(field.name)
         .help(help.trim_end_matches('.').to_owned())
-        .value_name(argument_values::help_value_name(field));
+        .value_name(argument_values::value_placeholder_for_help(field));
     if argument_values::is_repeatable_argument(kind) {
         argument = argument.action(ArgAction::Append);
         if is_positional {

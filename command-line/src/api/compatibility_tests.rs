@@ -21,7 +21,7 @@ const COMMANDS_LEGEND: &str = "\
 # `!` is required, and `{a,b}` lists the accepted values.
 ";
 
-fn tests_folder() -> PathBuf {
+fn workspace_tests_folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests")
 }
 
@@ -35,7 +35,7 @@ fn read_non_comment_lines(file: &Path) -> Vec<String> {
 
 /// Returns the lines of the file with this name in each record.
 fn read_baseline_files(name: &str) -> Vec<Vec<String>> {
-    let fixtures = fs::read_dir(tests_folder().join("fixtures")).unwrap();
+    let fixtures = fs::read_dir(workspace_tests_folder().join("fixtures")).unwrap();
     let records: Vec<_> = fixtures
         .map(Result::unwrap)
         .filter(|entry| entry.file_name().to_string_lossy().starts_with("api-"))
@@ -195,7 +195,7 @@ impl Parsers {
     /// Parses a command line as `run` does.
     fn parse_command_line(&mut self, line: &str) -> Result<ParsedLine, String> {
         let mut words =
-            aliases::expand_top_level_aliases(split_words(&format!("{PROGRAM} {line}")));
+            aliases::expand_top_level_aliases(split_command_line(&format!("{PROGRAM} {line}")));
         let mut result = self.top_level.try_get_matches_from_mut(&words);
         let mut meaning = String::new();
         if let Ok(matches) = &result
@@ -204,11 +204,11 @@ impl Parsers {
             let (parser, calls) = match name {
                 "maas" => (
                     &mut self.maas,
-                    clap_builder::index_api_commands::<maas_client::Client>(),
+                    clap_builder::group_api_calls_by_resource::<maas_client::Client>(),
                 ),
                 _ => (
                     &mut self.palette,
-                    clap_builder::index_api_commands::<palette_client::Client>(),
+                    clap_builder::group_api_calls_by_resource::<palette_client::Client>(),
                 ),
             };
             meaning = format!("{} {name}", format_parsed_arguments(matches));
@@ -227,7 +227,7 @@ impl Parsers {
             },
         };
         Ok(ParsedLine {
-            expansion: join_words(&words[1..]),
+            expansion: join_command_line(&words[1..]),
             meaning,
         })
     }
@@ -263,7 +263,7 @@ fn format_parsed_command(matches: &ArgMatches) -> String {
 }
 
 /// Splits a line into words. A word that contains spaces is in double quotes.
-fn split_words(line: &str) -> Vec<OsString> {
+fn split_command_line(line: &str) -> Vec<OsString> {
     let parts = line.split('"').enumerate();
     let words = parts.flat_map(|(index, part)| match index % 2 {
         0 => part.split_whitespace().collect(),
@@ -272,7 +272,7 @@ fn split_words(line: &str) -> Vec<OsString> {
     words.map(OsString::from).collect()
 }
 
-fn join_words(words: &[OsString]) -> String {
+fn join_command_line(words: &[OsString]) -> String {
     let words = words.iter().map(|word| match word.to_str().unwrap() {
         word if word.contains(' ') => format!("\"{word}\""),
         word => word.to_owned(),
@@ -380,7 +380,9 @@ fn format_commands_baseline(parsers: &Parsers) -> String {
 
 fn format_aliases_baseline(parsers: &mut Parsers) -> String {
     let (mut text, mut problems) = (String::new(), Vec::new());
-    for alias in read_non_comment_lines(&tests_folder().join("public-api/cli-aliases.txt")) {
+    for alias in
+        read_non_comment_lines(&workspace_tests_folder().join("public-api/cli-aliases.txt"))
+    {
         match parsers.parse_command_line(&alias) {
             Ok(parsed) => text += &format!("{alias} => {}\n", parsed.expansion),
             Err(error) => problems.push(format!("{alias}: {error}")),

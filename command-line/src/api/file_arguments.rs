@@ -30,7 +30,7 @@ const FILE_EXTENSIONS: [&str; 20] = [
 ];
 
 /// Whether the value of this argument usually comes from a file.
-pub(crate) fn is_usually_read_from_file(field: &Field) -> bool {
+pub(crate) fn argument_usually_comes_from_file(field: &Field) -> bool {
     match field.kind.required().0 {
         Type::Bytes => true,
         Type::Text => field.of.is_empty() && TEXT_FIELDS.contains(&field.name),
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn file_name_without_at_sign_is_rejected() {
+    fn file_argument_without_at_sign_prefix_is_rejected() {
         for name in [
             "ci.yaml",
             "../Burn-In.SH",

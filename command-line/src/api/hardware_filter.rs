@@ -76,7 +76,7 @@ pub(super) fn build_client_side_filter_args(class: &str, call: &Definition) -> V
 
 impl HardwareFilter {
     /// Returns the extra column to show with `--older-than`.
-    pub(super) fn extra_column_for_older_than(&self, call: &str) -> Option<&'static str> {
+    pub(super) fn age_column_if_filtering_by_age(&self, call: &str) -> Option<&'static str> {
         self.older_than?;
         Some(match call {
             LIST_IMAGES => "VERSION:['version']",
@@ -85,7 +85,7 @@ impl HardwareFilter {
     }
 
     /// Reads the filter options. Other calls are skipped, because they have unrelated options with the same names.
-    pub(super) fn from_matches(call: &str, matches: &ArgMatches) -> Self {
+    pub(super) fn from_clap_matches(call: &str, matches: &ArgMatches) -> Self {
         if ![LIST_MACHINES, LIST_IMAGES].contains(&call) {
             return Self::default();
         }
@@ -110,7 +110,7 @@ impl HardwareFilter {
             let Some(age) = self.older_than else {
                 return Ok(None);
             };
-            return find_images_older_than(maas, age).await.map(Some);
+            return find_images_older_than_age(maas, age).await.map(Some);
         }
         let mut found: Option<BTreeMap<String, Value>> = None;
         let mut intersect = |matches: BTreeMap<String, Value>| {
@@ -324,7 +324,10 @@ async fn find_machines_deployed_before(
 }
 
 /// Selects the images whose newest complete version is older than `age`.
-async fn find_images_older_than(maas: &Client, age: SignedDuration) -> Result<RowFilter, Error> {
+async fn find_images_older_than_age(
+    maas: &Client,
+    age: SignedDuration,
+) -> Result<RowFilter, Error> {
     let before = cutoff_time_for_age(maas, age)?.to_string();
     let images = maas
         .boot_resources()

@@ -37,7 +37,7 @@ fn to_imperative_sentence(sentence: &str) -> String {
         _ => to_imperative_verb(first),
     };
     match verb {
-        Some(verb) => format!("{verb} {}", make_later_verbs_imperative(rest))
+        Some(verb) => format!("{verb} {}", make_verbs_after_conjunctions_imperative(rest))
             .trim_end()
             .to_owned(),
         None => {
@@ -60,7 +60,7 @@ const COORDINATED_VERBS: [&str; 6] = [
 ];
 
 /// Makes the verbs after `and` or a comma imperative.
-fn make_later_verbs_imperative(rest: &str) -> String {
+fn make_verbs_after_conjunctions_imperative(rest: &str) -> String {
     let mut is_next = false;
     let words = rest.split(' ').map(|word| {
         let is_verb = std::mem::replace(&mut is_next, word == "and" || word.ends_with(','));

@@ -8,7 +8,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use sdk_transport::definition::{Field, Type};
 
 use crate::api::normalize_args::option_consumes_next_argument;
-use crate::api::{ApiCommand, accepts_filename_option, argument_values};
+use crate::api::{ApiCommand, argument_values, can_read_options_from_file};
 
 /// Option aliases, each with the canonical names to try.
 const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
@@ -58,7 +58,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
         Some(end) => (words[..end].to_vec(), words[end..].to_vec()),
         None => (words, Vec::new()),
     };
-    let first = first_key_value_index(&words, call, arguments)?;
+    let first = find_first_key_value_argument(&words, call, arguments)?;
     let mut converted = Vec::with_capacity(words.len() + values.len());
     let mut rest = words.into_iter().enumerate().peekable();
     while let Some((index, word)) = rest.next() {
@@ -132,7 +132,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
             option.push("=");
             option.push(part.map(|part| format!("{part}=")).unwrap_or_default());
             option.push(match value.to_str().filter(|_| is_file) {
-                Some(file) => argument_values::file_to_option_value(field, file)
+                Some(file) => argument_values::convert_file_argument_to_option_value(field, file)
                     .map_err(|error| error.to_string())?,
                 None => value,
             });
@@ -145,7 +145,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
 
 /// Returns the index at which `key=value` options start. Only pairs may follow, and only identifying arguments may
 /// precede them.
-fn first_key_value_index(
+fn find_first_key_value_argument(
     words: &[OsString],
     call: &ApiCommand,
     arguments: &[(&'static Field, bool)],
@@ -236,7 +236,7 @@ pub(crate) fn convert_extra_positional_to_option(
         .iter()
         .find(|(name, is_match)| *is_match && has(name));
     let option = match name {
-        _ if text.starts_with('@') => accepts_filename_option(call).then_some("filename"),
+        _ if text.starts_with('@') => can_read_options_from_file(call).then_some("filename"),
         Some((name, _)) => Some(*name),
         None => None,
     };
@@ -359,8 +359,8 @@ mod tests {
     use crate::api;
     use crate::api::normalize_args;
 
-    fn normalize_test_arguments(typed: &[&str]) -> Vec<OsString> {
-        let known = api::index_api_commands::<maas_client::Client>();
+    fn normalize_arguments_for_test(typed: &[&str]) -> Vec<OsString> {
+        let known = api::group_api_calls_by_resource::<maas_client::Client>();
         let typed = typed.iter().map(OsString::from).collect();
         normalize_args::normalize_api_arguments(typed, &known)
             .ok()
@@ -368,7 +368,7 @@ mod tests {
     }
 
     #[test]
-    fn only_unambiguous_arguments_are_converted_to_options() {
+    fn maas_cli_key_value_arguments_become_options_only_if_unambiguous() {
         for (typed, expected) in [
             (
                 &["machine", "deploy", "a", "distro_series=jammy"][..],
@@ -423,7 +423,7 @@ mod tests {
                 &["machine", "set-workload-annotations", "a", "system_id=x"],
             ),
         ] {
-            assert_eq!(normalize_test_arguments(typed), expected, "{typed:?}");
+            assert_eq!(normalize_arguments_for_test(typed), expected, "{typed:?}");
         }
     }
 }

@@ -32,7 +32,7 @@ impl MachineNames {
 }
 
 /// Whether an argument refers to MAAS nodes: machines, devices or controllers.
-pub(crate) fn is_node_reference_field(field: &Field) -> bool {
+pub(crate) fn argument_refers_to_maas_node(field: &Field) -> bool {
     let mut records = field.of.iter().map(|record| record());
     records.any(|record| record.key == Some("system_id"))
 }

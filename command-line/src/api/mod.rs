@@ -7,10 +7,10 @@ pub(crate) mod argument_values;
 mod clap_builder;
 #[cfg(test)]
 mod compatibility_tests;
+mod completion_parser;
 pub(crate) mod file_arguments;
 mod hardware_filter;
 mod help_summary;
-mod incomplete_command;
 mod maas_cli_syntax;
 pub(crate) mod machine_display_names;
 mod normalize_args;
@@ -25,25 +25,25 @@ use serde_json::{Map, Value};
 
 use crate::args::{self, GlobalArgs};
 use crate::context::api_clients::is_object_not_found_error;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::api_response;
 use crate::output::format::OutputArgs;
 use crate::output::watch::run_until_stdout_closes;
-use crate::session::{ExitReason, Session};
 use machine_display_names::MachineNames;
 use partial_failure::{CallRequest, is_delete_call};
 
-pub(crate) use clap_builder::index_api_commands;
+pub(crate) use clap_builder::group_api_calls_by_resource;
 pub(crate) use clap_builder::{
-    ApiCommand, ApiCommands, accepts_filename_option, build_api_command_tree,
+    ApiCommand, ApiCommands, build_api_command_tree, can_read_options_from_file,
     list_api_call_arguments,
 };
 use clap_builder::{
-    IGNORE_NOT_FOUND, OPTIONS_FILE, SHOW_SECRETS, build_tree_for_selected_resources,
+    IGNORE_NOT_FOUND, OPTIONS_FILE, SHOW_SECRETS, build_command_tree_for_resources,
     non_positional_argument_names,
 };
+pub(crate) use completion_parser::PartialCommand;
 use hardware_filter::HardwareFilter;
 pub(crate) use hardware_filter::RowFilter;
-pub(crate) use incomplete_command::PartialCommand;
 
 /// A parsed API command.
 pub(crate) struct ApiCall {
@@ -73,18 +73,18 @@ impl ApiCall {
         }
     }
 
-    pub(crate) async fn run(mut self, session: &Session) -> Result<(), ExitReason> {
+    pub(crate) async fn run(mut self, invocation: &Invocation) -> Result<(), ExitReason> {
         let changes = ChangeLog::default();
-        let servers = session.resolve_api_config()?;
+        let servers = invocation.resolve_api_config()?;
         let is_streaming = self.is_streaming;
         let work = async {
             if self.is_maas {
                 let client = servers.maas_client()?.with_change_log(changes.clone());
                 let row_filter = self.resolve_hardware_filters(&client).await?;
-                execute_api_call(session, client, changes, self, row_filter).await
+                execute_api_call(invocation, client, changes, self, row_filter).await
             } else {
                 let client = servers.palette_client()?.with_change_log(changes.clone());
-                execute_api_call(session, client, changes, self, None).await
+                execute_api_call(invocation, client, changes, self, None).await
             }
         };
         match is_streaming {
@@ -98,7 +98,10 @@ impl ApiCall {
 const VLANS_OF_ALL_FABRICS: Option<(&str, &str)> = Some(("Fabrics.list", "vlans"));
 
 /// Concatenates the arrays in `field` of all `items`.
-fn concatenate_array_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<str>>, Error> {
+fn concatenate_json_arrays_in_field(
+    items: &[Box<str>],
+    field: &str,
+) -> Result<Vec<Box<str>>, Error> {
     let mut parts = Vec::new();
     for item in items {
         let whole: Value =
@@ -113,20 +116,20 @@ fn concatenate_array_field(items: &[Box<str>], field: &str) -> Result<Vec<Box<st
 const HARDWARE_LOOKUP_CALLS: [&str; 5] = ["get", "find", "diagnose", "describe", "events"];
 
 async fn execute_api_call<A: Api>(
-    session: &Session,
+    invocation: &Invocation,
     client: A,
     changes: ChangeLog,
     call: ApiCall,
     row_filter: Option<RowFilter>,
 ) -> Result<(), ExitReason> {
     let name = call.name.clone();
-    session.set_interrupt_message_callback(move || {
+    invocation.set_interrupt_message_callback(move || {
         Some(interrupted::<A>(&name, &changes)?.to_string())
     });
     let (keys, entry) = find::<A>(&call.name)?;
-    let column = call.hardware.extra_column_for_older_than(&call.name);
+    let column = call.hardware.age_column_if_filtering_by_age(&call.name);
     let mut printer =
-        api_response::ResponsePrinter::new(&session.output, &entry.definition, column)?;
+        api_response::ResponsePrinter::new(&invocation.output, &entry.definition, column)?;
     if row_filter
         .as_ref()
         .is_some_and(|row_filter| row_filter.rows.is_empty())
@@ -186,7 +189,7 @@ async fn execute_api_call<A: Api>(
                 next,
             }) => {
                 printer.add_page(match parts {
-                    Some((_, parts)) => concatenate_array_field(&items, parts)?,
+                    Some((_, parts)) => concatenate_json_arrays_in_field(&items, parts)?,
                     None => items,
                 })?;
                 let unreadable = unreadable.iter().map(ToString::to_string);
@@ -199,7 +202,8 @@ async fn execute_api_call<A: Api>(
                     given.page = Some(next);
                     continue;
                 }
-                failed.extend(request.find_failures_in_list(printer.buffered_rows()));
+                failed
+                    .extend(request.find_failed_machines_in_list_response(printer.buffered_rows()));
                 return report_partial_failures(printer.finish(), &failed);
             }
             Err(error)
@@ -226,7 +230,10 @@ async fn execute_api_call<A: Api>(
 impl CallRequest<'_> {
     /// Fails with `error`. If a not-found error does not name the missing resource, the name is added.
     fn report_error(&self, error: Error) -> Result<(), ExitReason> {
-        let (name, text) = (self.missing_resource_name(&error), error.to_string());
+        let (name, text) = (
+            self.resource_name_for_not_found_error(&error),
+            error.to_string(),
+        );
         match error.kind() == ErrorKind::NotFound && !text.contains(&name) {
             true => report_partial_failures(Ok(()), &[format!("{name}: {text}")]),
             false => Err(error.into()),
@@ -302,7 +309,7 @@ impl ApiCall {
 
     fn parse<A: Api>(name: &'static str, words: Vec<OsString>) -> Result<Self, clap::Error> {
         let program = format!("palette-maas {name}");
-        let known = index_api_commands::<A>();
+        let known = group_api_calls_by_resource::<A>();
         let words = normalize_args::normalize_api_arguments(words, &known);
         let named = words
             .as_ref()
@@ -312,7 +319,7 @@ impl ApiCall {
             .map(|word| word.to_string_lossy().replace('-', "_"));
         let is_selected = |resource: &str| first.as_deref() == Some(resource);
         let mut command =
-            build_tree_for_selected_resources::<A>(name, &is_selected).bin_name(&program);
+            build_command_tree_for_resources::<A>(name, &is_selected).bin_name(&program);
         let words = words.map_err(|usage_error| {
             command.build();
             let mut named = command.clone();
@@ -334,7 +341,7 @@ impl ApiCall {
         let name = format!("{}.{}", known.class, known.call.function);
         Ok(Self {
             is_maas,
-            hardware: HardwareFilter::from_matches(&name, matches),
+            hardware: HardwareFilter::from_clap_matches(&name, matches),
             name,
             options: non_positional_argument_names(&list_api_call_arguments(known)),
             given: parse_api_call_arguments(known, matches),
@@ -364,7 +371,7 @@ fn parse_api_call_arguments(
     matches: &ArgMatches,
 ) -> Result<Map<String, Value>, Error> {
     let mut given = Map::new();
-    if accepts_filename_option(known)
+    if can_read_options_from_file(known)
         && let Some(file) = matches.get_one::<String>(OPTIONS_FILE)
     {
         let own = &list_api_call_arguments(known)[known.keys.len()..];

@@ -129,7 +129,7 @@ pub(crate) fn canonicalize_subcommand_names(
     let mut texts = words.iter().map_while(|word| word.to_str());
     let mut next = || texts.next().unwrap_or_default().replace('-', "_");
     let (first, second) = (next(), next());
-    let named = CallName::resolve_typed_name(known, &first, &second);
+    let named = CallName::from_user_spelling(known, &first, &second);
     let (resource, call) = (named.resource, named.call);
     let found = known.get(&*resource).and_then(|calls| calls.get(&*call));
     let Some(found) = found else {
@@ -156,7 +156,7 @@ struct CallName {
 }
 
 impl CallName {
-    fn resolve_typed_name(known: &ApiCommands, resource: &str, call: &str) -> Self {
+    fn from_user_spelling(known: &ApiCommands, resource: &str, call: &str) -> Self {
         let named = |resource: &str, call: &str, words| Self {
             resource: resource.to_owned(),
             call: call.to_owned(),
@@ -172,7 +172,7 @@ impl CallName {
             return named("", resource, 1);
         }
         let is_singular = !resource.ends_with('s');
-        let similar = find_resources_by_spelling(known, resource);
+        let similar = find_resources_matching_user_spelling(known, resource);
         let typed = match call {
             "read" if is_singular => "get",
             "read" => "list",
@@ -216,7 +216,10 @@ impl CallName {
 }
 
 /// Returns the resources that a spelling such as `sshkeys`, `node-scripts` or `pod` can refer to.
-pub(crate) fn find_resources_by_spelling<'a>(known: &'a ApiCommands, typed: &str) -> Vec<&'a str> {
+pub(crate) fn find_resources_matching_user_spelling<'a>(
+    known: &'a ApiCommands,
+    typed: &str,
+) -> Vec<&'a str> {
     let typed = singularize_resource_name(typed);
     let mut others = RESOURCE_ALIASES.iter();
     let other = others.find(|(alias, _)| *alias == typed);
@@ -361,7 +364,7 @@ mod tests {
     use super::*;
     use crate::api;
 
-    fn load_recorded_json(name: &str) -> Value {
+    fn load_json_test_fixture(name: &str) -> Value {
         let file = Path::new(env!("CARGO_MANIFEST_DIR"))
             .join("../tests/recordings")
             .join(name);
@@ -409,11 +412,11 @@ mod tests {
             "subnet statistics: include_ranges",
             "subnet statistics: include_suggestions",
         ];
-        let known = api::index_api_commands::<maas_client::Client>();
-        let parameters = load_recorded_json("parameters-3.7.3.json");
+        let known = api::group_api_calls_by_resource::<maas_client::Client>();
+        let parameters = load_json_test_fixture("parameters-3.7.3.json");
         let parameters = parameters["calls"].as_array().unwrap();
         let mut mismatches = Vec::new();
-        for described in load_recorded_json("endpoints-3.7.3.json")
+        for described in load_json_test_fixture("endpoints-3.7.3.json")
             .as_array()
             .unwrap()
         {

@@ -8,7 +8,7 @@ use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Field, Record, Type};
 use serde_json::{Map, Value};
 
-use crate::api::machine_display_names::{MachineNames, is_node_reference_field};
+use crate::api::machine_display_names::{MachineNames, argument_refers_to_maas_node};
 
 /// An API call and its arguments.
 pub(crate) struct CallRequest<'a> {
@@ -23,7 +23,7 @@ impl CallRequest<'_> {
     /// Returns a message for each failure in the response.
     pub(crate) fn find_partial_failures(&self, response: &Value) -> Vec<String> {
         match (&self.call.answer, response) {
-            (_, Value::Array(rows)) => self.find_failures_in_list(rows),
+            (_, Value::Array(rows)) => self.find_failed_machines_in_list_response(rows),
             (_, Value::Bool(false)) if is_delete_call(self.call) && !self.ignores_not_found => {
                 vec![format!("{}: not found", self.target_display_name())]
             }
@@ -33,21 +33,23 @@ impl CallRequest<'_> {
             (_, Value::Object(fields)) => {
                 let missing =
                     self.find_machines_missing_from_response(|id| fields.contains_key(id));
-                batch_delete_failures(fields).chain(missing).collect()
+                extract_batch_delete_failures(fields)
+                    .chain(missing)
+                    .collect()
             }
             _ => Vec::new(),
         }
     }
 
     /// Returns a message for each failed or missing machine in a list response.
-    pub(crate) fn find_failures_in_list(&self, rows: &[Value]) -> Vec<String> {
+    pub(crate) fn find_failed_machines_in_list_response(&self, rows: &[Value]) -> Vec<String> {
         let ids = rows.iter().filter_map(|row| match row {
             Value::Object(row) => row.get("system_id")?.as_str(),
             id => id.as_str(),
         });
         let ids: BTreeSet<&str> = ids.collect();
         let missing = self.find_machines_missing_from_response(|id| ids.contains(id));
-        if !has_per_machine_outcomes(&self.call.answer) {
+        if !response_has_per_machine_outcomes(&self.call.answer) {
             return missing.collect();
         }
         let failed = rows.iter().filter_map(|row| {
@@ -72,7 +74,8 @@ impl CallRequest<'_> {
     ) -> impl Iterator<Item = String> + 'a {
         let arguments = self.call.arguments.iter();
         let lists = arguments.filter(|argument| {
-            is_node_reference_field(argument) && matches!(argument.kind.required().0, Type::List(_))
+            argument_refers_to_maas_node(argument)
+                && matches!(argument.kind.required().0, Type::List(_))
         });
         let ids = lists.filter_map(|argument| self.given.get(argument.name)?.as_array());
         let ids = ids.flatten().filter_map(Value::as_str);
@@ -87,25 +90,29 @@ impl CallRequest<'_> {
     /// Returns the name of the call's target as the user typed it. This is the last identifying argument, so it is
     /// never a secret.
     pub(crate) fn target_display_name(&self) -> String {
-        self.format_argument_value(self.identifying_fields().next_back())
+        self.format_argument_value(self.arguments_that_identify_the_target().next_back())
     }
 
     /// Returns the name of the resource that an error such as `No Fabric matches the given query` refers to.
-    pub(crate) fn missing_resource_name(&self, error: &Error) -> String {
+    pub(crate) fn resource_name_for_not_found_error(&self, error: &Error) -> String {
         let kind = error.message().strip_prefix("No ").unwrap_or_default();
         let kind = kind.split_whitespace().next().unwrap_or_default();
         let is_match = |field: &&Field| {
             let mut records = field.of.iter().map(|record| record());
-            let is_node = kind == "Node" && is_node_reference_field(field);
+            let is_node = kind == "Node" && argument_refers_to_maas_node(field);
             is_node || records.any(|record| record.name == kind)
         };
-        let matching = self.identifying_fields().find(is_match);
-        self.format_argument_value(matching.or_else(|| self.identifying_fields().next_back()))
+        let matching = self.arguments_that_identify_the_target().find(is_match);
+        self.format_argument_value(
+            matching.or_else(|| self.arguments_that_identify_the_target().next_back()),
+        )
     }
 
     /// Returns the arguments that identify existing objects: path parameters, or else keys and references, or else all
     /// text and integer arguments.
-    fn identifying_fields(&self) -> impl DoubleEndedIterator<Item = &'static Field> {
+    fn arguments_that_identify_the_target(
+        &self,
+    ) -> impl DoubleEndedIterator<Item = &'static Field> {
         let path = self.call.operation.as_ref().map_or("", |call| call.path);
         let fields = self.keys.iter().chain(self.call.arguments);
         let fields = fields.filter(|field| {
@@ -151,21 +158,23 @@ fn is_mutating_call(call: &Definition) -> bool {
 }
 
 /// Whether each element of the response is the outcome for one machine.
-fn has_per_machine_outcomes(response: &Type) -> bool {
+fn response_has_per_machine_outcomes(response: &Type) -> bool {
     let Type::List(Type::Record(record)) = response.required().0 else {
         return false;
     };
-    let has = |name| has_optional_field(record(), name);
+    let has = |name| schema_has_optional_field(record(), name);
     has("code") && has("message")
 }
 
-fn has_optional_field(record: &Record, name: &str) -> bool {
+fn schema_has_optional_field(record: &Record, name: &str) -> bool {
     let mut fields = record.fields.iter();
     fields.any(|field| field.name == name && field.kind.required().1)
 }
 
 /// Returns the failures that Palette reports for a batch deletion.
-fn batch_delete_failures(response: &Map<String, Value>) -> impl Iterator<Item = String> + '_ {
+fn extract_batch_delete_failures(
+    response: &Map<String, Value>,
+) -> impl Iterator<Item = String> + '_ {
     let failures = response.get("failures").and_then(Value::as_array);
     failures.into_iter().flatten().map(|failure| {
         let text = |name: &str| failure[name].as_str().unwrap_or_default();
@@ -179,7 +188,7 @@ mod tests {
 
     use super::*;
 
-    fn list_matching_api_calls<A: Api>(is_match: fn(&Definition) -> bool) -> Vec<String> {
+    fn list_api_calls_matching_predicate<A: Api>(is_match: fn(&Definition) -> bool) -> Vec<String> {
         let blocks = A::BLOCKS.iter();
         let calls = blocks.flat_map(|block| block.calls.iter().map(move |call| (block, call)));
         let calls = calls.filter(|(_, call)| call.definition.public && is_match(&call.definition));
@@ -190,9 +199,9 @@ mod tests {
     }
 
     #[test]
-    fn only_batch_calls_report_per_machine_outcomes() {
-        let reporting = list_matching_api_calls::<maas_client::Client>(|call| {
-            has_per_machine_outcomes(&call.answer)
+    fn only_batch_api_calls_return_a_result_for_each_machine() {
+        let reporting = list_api_calls_matching_predicate::<maas_client::Client>(|call| {
+            response_has_per_machine_outcomes(&call.answer)
         });
         assert_eq!(
             reporting,
@@ -206,20 +215,20 @@ mod tests {
                 "Machines.delete_each",
             ]
         );
-        let reporting = list_matching_api_calls::<palette_client::Client>(|call| {
-            has_per_machine_outcomes(&call.answer)
+        let reporting = list_api_calls_matching_predicate::<palette_client::Client>(|call| {
+            response_has_per_machine_outcomes(&call.answer)
         });
         assert!(reporting.is_empty(), "{reporting:?}");
     }
 
     #[test]
-    fn power_off_is_the_only_mutating_call_that_can_return_null() {
+    fn power_off_is_the_only_mutating_api_call_with_a_nullable_response() {
         let is_match =
             |call: &Definition| matches!(call.answer, Type::Optional(_)) && is_mutating_call(call);
         assert_eq!(
-            list_matching_api_calls::<maas_client::Client>(is_match),
+            list_api_calls_matching_predicate::<maas_client::Client>(is_match),
             ["MachineHandle.power_off", "RackControllers.power_off"]
         );
-        assert!(list_matching_api_calls::<palette_client::Client>(is_match).is_empty());
+        assert!(list_api_calls_matching_predicate::<palette_client::Client>(is_match).is_empty());
     }
 }

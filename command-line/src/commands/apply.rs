@@ -19,13 +19,13 @@ use crate::input::documents::DocumentArgs;
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
+use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::apply_report::RunReport;
-use crate::output::document_results::{self, DocumentResult, document_heading};
+use crate::output::document_results::{self, DocumentResult, format_document_heading};
 use crate::output::format::Format;
-use crate::output::progress::{LogArgs, run_with_progress_and_callback};
+use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
 use crate::output::prompt_for_plan_approval;
-use crate::session::{ExitReason, Session};
 
 const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
 
@@ -76,57 +76,60 @@ struct ApplyJob {
     driver: AnyDriver,
 }
 
-pub(crate) async fn run(session: &Session, arguments: ApplyArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: ApplyArguments,
+) -> Result<(), ExitReason> {
     if arguments.dry_run {
         let ApplyArguments { files, backend, .. } = arguments;
-        return plan::run(session, PlanArguments::new(files, backend)).await;
+        return plan::run(invocation, PlanArguments::new(files, backend)).await;
     }
     let documents = arguments.files.read_documents()?;
-    arguments.reject_ineffective_options(&documents)?;
-    apply_documents(session, arguments, documents).await
+    arguments.reject_options_without_effect(&documents)?;
+    apply_documents(invocation, arguments, documents).await
 }
 
 pub(crate) async fn apply_documents(
-    session: &Session,
+    invocation: &Invocation,
     arguments: ApplyArguments,
     documents: Vec<AnyDocument>,
 ) -> Result<(), ExitReason> {
     if let Some(address) = arguments.listen {
-        session.serve_metrics(address).await?;
+        invocation.serve_metrics(address).await?;
     }
     let gateways = GatewaysInRun::new(&documents);
     let mut jobs = Vec::new();
     for document in documents {
-        let driver = session
+        let driver = invocation
             .create_driver_for_apply(&arguments.backend, &document)
             .await?;
-        let driver = pools::attach_shell_hooks(driver, &arguments.hooks);
+        let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks);
         let driver = driver.with_limits(None, arguments.max_lost);
         jobs.push(ApplyJob { document, driver });
     }
     let mut approval_state =
-        show_plans_and_get_approval(session, &jobs, &gateways, &arguments, false).await?;
+        show_plans_and_get_approval(invocation, &jobs, &gateways, &arguments, false).await?;
     let mut report = RunReport::create(arguments.report.clone())?;
     if let (true, [job]) = (arguments.watch, &*jobs) {
         report.record_document_start(job.document.name(), None);
-        return pools::reconcile_continuously(session, &job.driver, &job.document, report).await;
+        return pools::reconcile_continuously(invocation, &job.driver, &job.document, report).await;
     }
     loop {
         let applied =
-            run_apply_jobs(session, &jobs, &approval_state, &arguments, &mut report).await;
+            run_apply_jobs(invocation, &jobs, &approval_state, &arguments, &mut report).await;
         if !approval_state.was_prompted
             || !document_results::log_plans_changed_since_approval(&applied)
         {
             drop(report);
-            return document_results::print_results(session, applied, 0);
+            return document_results::print_results(invocation, applied, 0);
         }
         approval_state =
-            show_plans_and_get_approval(session, &jobs, &gateways, &arguments, true).await?;
+            show_plans_and_get_approval(invocation, &jobs, &gateways, &arguments, true).await?;
     }
 }
 
 async fn run_apply_jobs(
-    session: &Session,
+    invocation: &Invocation,
     jobs: &[ApplyJob],
     approval_state: &Approval,
     arguments: &ApplyArguments,
@@ -140,10 +143,12 @@ async fn run_apply_jobs(
     let mut applied = Vec::new();
     for (index, job) in jobs.iter().enumerate() {
         if jobs.len() > 1 {
-            log_lines!("\n{}", document_heading(&job.document));
+            log_lines!("\n{}", format_document_heading(&job.document));
         }
         let plan = approval_state.plans.get(index).and_then(Option::as_ref);
-        let outcome = job.apply(session, plan, &options, manifest, report).await;
+        let outcome = job
+            .apply(invocation, plan, &options, manifest, report)
+            .await;
         if let (Err(error), true) = (&outcome, jobs.len() > 1) {
             log_lines!("palette-maas: {error}");
         }
@@ -155,7 +160,7 @@ async fn run_apply_jobs(
 impl ApplyJob {
     async fn apply(
         &self,
-        session: &Session,
+        invocation: &Invocation,
         plan: Option<&Agreement>,
         options: &ApplyOptions,
         manifest: &Path,
@@ -169,9 +174,10 @@ impl ApplyJob {
         report.record_document_start(document.name(), before);
         let driver = driver.clone().with_limits(plan, None);
         let applying = driver.apply(document, options, manifest)?;
-        let applied =
-            run_with_progress_and_callback(session, applying, |event| report.record_event(event))
-                .await;
+        let applied = run_with_progress_and_event_callback(invocation, applying, |event| {
+            report.record_event(event);
+        })
+        .await;
         report.record_document_result(match &applied {
             Ok(applied) => applied.to_string(),
             Err(error) => error.to_string(),
@@ -191,7 +197,7 @@ impl ApplyArguments {
     }
 
     /// Rejects options that would have no effect.
-    fn reject_ineffective_options(&self, documents: &[AnyDocument]) -> Result<(), Error> {
+    fn reject_options_without_effect(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [
             ("--watch", self.watch, OptionScope::Pools),
             (
@@ -210,10 +216,10 @@ impl ApplyArguments {
                 OptionScope::ClustersAndGateways,
             ),
             ("--manifest", self.manifest.is_some(), OptionScope::Gateways),
-            self.backend.given_backend_flag(),
+            self.backend.first_given_backend_flag(),
         ];
         inapplicable_options::reject_inapplicable_options(&given, documents.iter().map(Some))?;
-        if self.watch && self.plan.is_given() {
+        if self.watch && self.plan.has_plan_file() {
             let error = Error::invalid_input("`--watch` goes on after a plan is carried out");
             return Err(error.with_hint(
                 "leave `--plan` out; `--max-lost` limits what each change of the document costs",
@@ -239,7 +245,7 @@ struct Approval {
 
 /// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
 async fn show_plans_and_get_approval(
-    session: &Session,
+    invocation: &Invocation,
     jobs: &[ApplyJob],
     gateways: &GatewaysInRun,
     arguments: &ApplyArguments,
@@ -249,7 +255,7 @@ async fn show_plans_and_get_approval(
     let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
     if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
         for ApplyJob { document, driver } in jobs {
-            targets.add_driver_endpoints(session, &arguments.backend, driver, Some(document))?;
+            targets.add_driver_endpoints(invocation, &arguments.backend, driver, Some(document))?;
         }
         log!("{}", targets.format_heading());
         return Ok(Approval {
@@ -259,28 +265,28 @@ async fn show_plans_and_get_approval(
     }
     let mut previews = Vec::new();
     for ApplyJob { document, driver } in jobs {
-        targets.add_driver_endpoints(session, &arguments.backend, driver, Some(document))?;
+        targets.add_driver_endpoints(invocation, &arguments.backend, driver, Some(document))?;
         let preview = match preview_document(driver, document, gateways).await {
             Err(error) if jobs.len() == 1 => return Err(error.into()),
             preview => preview,
         };
         preview
             .iter()
-            .for_each(|preview| targets.add_preview_project(preview));
+            .for_each(|preview| targets.add_palette_project_from_preview(preview));
         previews.push(preview);
     }
     log!("{}", targets.format_heading());
     for (job, preview) in jobs.iter().zip(&mut previews) {
         if jobs.len() > 1 {
-            log!("{}", document_heading(&job.document));
+            log!("{}", format_document_heading(&job.document));
         }
         match preview {
             Ok(preview) => {
-                targets.omit_project_named_in_heading(preview);
-                let show_all = session.output.format == Some(Format::Wide);
+                targets.remove_redundant_project_from_preview(preview);
+                let show_all = invocation.output.format == Some(Format::Wide);
                 log_lines!("{}", format_preview(preview, show_all));
                 if let AnyPreview::PoolsPreview(preview) = preview {
-                    session.mark_warnings_as_printed(&preview.warnings);
+                    invocation.remember_printed_plan_warnings(&preview.warnings);
                 }
             }
             Err(error) => log_lines!("palette-maas: {error}"),

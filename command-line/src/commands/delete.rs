@@ -13,15 +13,15 @@ use crate::commands::status::fetch_status;
 use crate::context::api_clients;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::input::documents::{FilenameArgs, is_resource_name, read_documents};
+use crate::input::documents::{FilenameArgs, is_resource_name_not_file_path, read_documents};
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
-use crate::output::document_results::{self, DocumentResult, document_heading};
+use crate::invocation::{ExitReason, Invocation};
+use crate::output::document_results::{self, DocumentResult, format_document_heading};
 use crate::output::format::OutputArgs;
 use crate::output::node_table::NodeTable;
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
-use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct DeleteArguments {
@@ -60,15 +60,20 @@ struct DeletionTarget {
     driver: AnyDriver,
 }
 
-pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: DeleteArguments,
+) -> Result<(), ExitReason> {
     if arguments.dry_run {
-        return print_dry_run(session, &arguments).await;
+        return print_dry_run(invocation, &arguments).await;
     }
     let mut is_repeat = false;
-    while let Some((deleted, is_complete)) = delete_targets(session, &arguments, is_repeat).await? {
-        let was_prompted = !arguments.yes && !arguments.plan.is_given();
+    while let Some((deleted, is_complete)) =
+        delete_targets(invocation, &arguments, is_repeat).await?
+    {
+        let was_prompted = !arguments.yes && !arguments.plan.has_plan_file();
         if !was_prompted || !document_results::log_plans_changed_since_approval(&deleted) {
-            return document_results::print_results(session, deleted, u8::from(!is_complete));
+            return document_results::print_results(invocation, deleted, u8::from(!is_complete));
         }
         is_repeat = true;
     }
@@ -76,15 +81,18 @@ pub(crate) async fn run(session: &Session, arguments: DeleteArguments) -> Result
 }
 
 /// Implements `--dry-run`.
-async fn print_dry_run(session: &Session, arguments: &DeleteArguments) -> Result<(), ExitReason> {
+async fn print_dry_run(
+    invocation: &Invocation,
+    arguments: &DeleteArguments,
+) -> Result<(), ExitReason> {
     let (mut previews, mut targets) = (Vec::new(), TargetEndpoints::default());
     for (name, document) in arguments.resources_in_deletion_order()? {
         let (resource, _) = arguments
-            .resolve_deletion_target(session, name, document)
+            .resolve_deletion_target(invocation, name, document)
             .await?;
         let document = resource.document.as_ref();
-        targets.add_driver_endpoints(session, &arguments.backend, &resource.driver, document)?;
-        targets.add_project(resource.palette_project().await);
+        targets.add_driver_endpoints(invocation, &arguments.backend, &resource.driver, document)?;
+        targets.add_palette_project(resource.palette_project().await);
         let preview = resource.preview().await;
         previews.push(resource.to_document_result(preview));
     }
@@ -92,10 +100,10 @@ async fn print_dry_run(session: &Session, arguments: &DeleteArguments) -> Result
         entry.result.as_ref().is_ok_and(DeletionPreview::feasible)
     };
     let all_feasible = previews.iter().all(is_feasible);
-    if document_results::is_human_readable_format(session) {
-        session.output.print_text(&targets.format_heading())?;
+    if document_results::is_human_readable_format(invocation) {
+        invocation.output.print_text(&targets.format_heading())?;
     }
-    document_results::print_results(session, previews, u8::from(!all_feasible))
+    document_results::print_results(invocation, previews, u8::from(!all_feasible))
 }
 
 type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
@@ -103,7 +111,7 @@ type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
 /// Deletes the targets, and returns the results and whether everything is gone. Returns `None` if `--ignore-not-found`
 /// leaves nothing to report.
 async fn delete_targets(
-    session: &Session,
+    invocation: &Invocation,
     arguments: &DeleteArguments,
     is_repeat: bool,
 ) -> Result<Option<DeletionResults>, ExitReason> {
@@ -113,15 +121,15 @@ async fn delete_targets(
     let mut found = Vec::new();
     for (name, document) in named {
         let (resource, snapshot) = arguments
-            .resolve_deletion_target(session, name, document)
+            .resolve_deletion_target(invocation, name, document)
             .await?;
         let document = resource.document.as_ref();
-        targets.add_driver_endpoints(session, &arguments.backend, &resource.driver, document)?;
+        targets.add_driver_endpoints(invocation, &arguments.backend, &resource.driver, document)?;
         let project = match &snapshot {
             Ok(_) => resource.palette_project().await,
             Err(_) => None,
         };
-        targets.add_project(project.clone());
+        targets.add_palette_project(project.clone());
         found.push((resource, snapshot, project));
     }
     log!("{}", targets.format_heading());
@@ -129,7 +137,7 @@ async fn delete_targets(
     let mut existing = Vec::new();
     for (resource, snapshot, project) in found {
         if !is_single {
-            log!("{}", resource.heading());
+            log!("{}", resource.format_heading());
         }
         let is_missing =
             matches!(&snapshot, Err(error) if api_clients::is_object_not_found_error(error, false));
@@ -145,7 +153,9 @@ async fn delete_targets(
                 log!("{} is gone; something was left of it", resource.name);
             }
             Ok(snapshot) => {
-                if let Some(project) = project.filter(|_| targets.sole_project().is_none()) {
+                if let Some(project) =
+                    project.filter(|_| targets.palette_project_if_only_one().is_none())
+                {
                     log!("{} is {project}", resource.name);
                 }
                 let nodes = NodeTable::new(&resource.driver, &resource.name, &snapshot);
@@ -195,8 +205,10 @@ async fn delete_targets(
     }
     let mut is_complete = true;
     for resource in &existing {
-        let outcome = resource.delete(session, arguments.force.as_deref()).await;
-        if arguments.ignore_not_found && is_not_found(&outcome) {
+        let outcome = resource
+            .delete(invocation, arguments.force.as_deref())
+            .await;
+        if arguments.ignore_not_found && is_not_found_error(&outcome) {
             continue;
         }
         is_complete &= outcome.as_ref().is_ok_and(AnyOutcome::is_complete);
@@ -208,15 +220,17 @@ async fn delete_targets(
     Ok(Some((deleted, is_complete)))
 }
 
-fn is_not_found(outcome: &Result<AnyOutcome, Error>) -> bool {
+fn is_not_found_error(outcome: &Result<AnyOutcome, Error>) -> bool {
     matches!(outcome, Err(error) if api_clients::is_object_not_found_error(error, false))
 }
 
 impl DeleteArguments {
     /// Returns the names and documents in deletion order: clusters before the gateways that they need.
     fn resources_in_deletion_order(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
-        let (names, files): (Vec<&String>, Vec<&String>) =
-            self.name.iter().partition(|name| is_resource_name(name));
+        let (names, files): (Vec<&String>, Vec<&String>) = self
+            .name
+            .iter()
+            .partition(|name| is_resource_name_not_file_path(name));
         let files = files.into_iter().map(Into::into);
         let files: Vec<_> = files
             .chain(self.filename_args.filename.iter().cloned())
@@ -231,7 +245,7 @@ impl DeleteArguments {
                 OptionScope::Pools,
             ),
             ("--force", self.force.is_some(), OptionScope::Clusters),
-            self.backend.given_backend_flag(),
+            self.backend.first_given_backend_flag(),
         ];
         inapplicable_options::reject_inapplicable_options(
             &given,
@@ -258,7 +272,7 @@ impl DeleteArguments {
     /// Selects the driver of a resource and fetches its status.
     async fn resolve_deletion_target(
         &self,
-        session: &Session,
+        invocation: &Invocation,
         name: String,
         document: Option<AnyDocument>,
     ) -> Result<(DeletionTarget, Result<Look, Error>), Error> {
@@ -268,9 +282,9 @@ impl DeleteArguments {
         // With `--yes`, a name must not fall back to machine pools of the same name. Without it, the user sees the
         // machines before confirming.
         let assumes_cluster =
-            document.is_none() && self.yes && session.resolve_api_config()?.has_palette();
+            document.is_none() && self.yes && invocation.resolve_api_config()?.has_palette_url();
         let (driver, snapshot) = if self.force.is_some() || assumes_cluster {
-            let driver = session.create_driver(backend, document.as_ref())?;
+            let driver = invocation.create_driver(backend, document.as_ref())?;
             if self.force.is_some() {
                 driver.palette("`--force`")?;
             }
@@ -278,16 +292,19 @@ impl DeleteArguments {
             (driver, snapshot)
         } else {
             let named = (&*name, document.as_ref());
-            match session.resolve_driver_and_run(backend, named, status).await {
+            match invocation
+                .run_with_matching_driver(backend, named, status)
+                .await
+            {
                 Ok((driver, snapshot)) => (driver, Ok(snapshot)),
                 Err(error) => {
-                    let driver = match session
+                    let driver = match invocation
                         .create_driver_for_existing_resource(backend, document.as_ref())
                     {
                         // Without Palette, a name can only refer to machine pools.
                         Err(_) if api_clients::is_object_not_found_error(&error, false) => {
                             let driver =
-                                PoolDriver::new(session.resolve_api_config()?.maas_client()?);
+                                PoolDriver::new(invocation.resolve_api_config()?.maas_client()?);
                             AnyDriver::Pools(Box::new(driver))
                         }
                         Err(_) if document.is_none() => return Err(error),
@@ -304,7 +321,7 @@ impl DeleteArguments {
         let resource = DeletionTarget {
             name,
             document,
-            driver: pools::attach_shell_hooks(driver, &hooks),
+            driver: pools::add_shell_hooks_to_pool_driver(driver, &hooks),
         };
         Ok((resource, snapshot))
     }
@@ -348,9 +365,9 @@ impl DeletionTarget {
         }
     }
 
-    fn heading(&self) -> String {
+    fn format_heading(&self) -> String {
         match &self.document {
-            Some(document) => document_heading(document),
+            Some(document) => format_document_heading(document),
             None if self.is_machine_pools() => format!("machine pools {}", self.name),
             None => format!("cluster {}", self.name),
         }
@@ -364,12 +381,16 @@ impl DeletionTarget {
     fn to_document_result<T>(&self, result: Result<T, Error>) -> DocumentResult<T> {
         DocumentResult {
             name: self.name.clone(),
-            heading: self.heading(),
+            heading: self.format_heading(),
             result,
         }
     }
 
-    async fn delete(&self, session: &Session, force: Option<&str>) -> Result<AnyOutcome, Error> {
+    async fn delete(
+        &self,
+        invocation: &Invocation,
+        force: Option<&str>,
+    ) -> Result<AnyOutcome, Error> {
         let Self {
             name,
             document,
@@ -377,13 +398,13 @@ impl DeletionTarget {
         } = self;
         if let Some(reason) = force {
             let driver = driver.palette("`--force`")?;
-            let forced = run_with_progress(session, driver.force_delete(name, reason));
+            let forced = run_with_progress(invocation, driver.force_delete(name, reason));
             return Ok(forced.await?.into());
         }
-        match run_with_progress(session, driver.delete(name, document.as_ref())?).await {
+        match run_with_progress(invocation, driver.delete(name, document.as_ref())?).await {
             // A cluster that is still being created must be aborted.
             Err(error) if error.code() == Code::DeleteNotProvisioned.as_str() => {
-                let aborted = run_with_progress(session, driver.palette("abort")?.abort(name));
+                let aborted = run_with_progress(invocation, driver.palette("abort")?.abort(name));
                 Ok(aborted.await?.into())
             }
             deleted => deleted,

@@ -7,16 +7,16 @@ use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 
 use crate::context::driver_selection::BackendArgs;
-use crate::input::documents::resolve_name_or_file;
+use crate::input::documents::parse_name_or_document_file_argument;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::format::Format;
-use crate::session::{ExitReason, Session};
 
-pub(crate) async fn describe(
-    session: &Session,
+pub(crate) async fn run_describe_command(
+    invocation: &Invocation,
     name: &str,
     backend: &BackendArgs,
 ) -> Result<(), ExitReason> {
-    let (name, document) = resolve_name_or_file(name)?;
+    let (name, document) = parse_name_or_document_file_argument(name)?;
     let name = &*name;
     let describe = async |driver: &AnyDriver| {
         Ok(match driver {
@@ -24,27 +24,27 @@ pub(crate) async fn describe(
             driver => Described::Cluster(Box::new(driver.describe(name).await?)),
         })
     };
-    let (_, described) = session
-        .resolve_driver_and_run(backend, (name, document.as_ref()), describe)
+    let (_, described) = invocation
+        .run_with_matching_driver(backend, (name, document.as_ref()), describe)
         .await?;
-    match session.output.format {
-        None | Some(Format::Table) => session.output.print_serialized(Format::Yaml, &described),
-        Some(Format::Name) => session.output.print_text(name),
-        Some(format) => session.output.print_serialized(format, &described),
+    match invocation.output.format {
+        None | Some(Format::Table) => invocation.output.print_serialized(Format::Yaml, &described),
+        Some(Format::Name) => invocation.output.print_text(name),
+        Some(format) => invocation.output.print_serialized(format, &described),
     }
 }
 
-pub(crate) async fn kubeconfig(
-    session: &Session,
+pub(crate) async fn run_kubeconfig_command(
+    invocation: &Invocation,
     name: &str,
     file: Option<&Path>,
     backend: &BackendArgs,
 ) -> Result<(), ExitReason> {
-    let (name, document) = resolve_name_or_file(name)?;
-    let driver = session.create_driver(backend, document.as_ref())?;
+    let (name, document) = parse_name_or_document_file_argument(name)?;
+    let driver = invocation.create_driver(backend, document.as_ref())?;
     let kubeconfig = driver.kubeconfig(&name).await?;
     let Some(file) = file else {
-        return session.output.print_text(kubeconfig.expose());
+        return invocation.output.print_text(kubeconfig.expose());
     };
     let written = stored_file::replace(file, kubeconfig.expose().as_bytes(), Readers::Owner);
     written.map_err(|error| {

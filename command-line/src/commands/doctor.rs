@@ -5,14 +5,14 @@ use sdk_transport::Error;
 use serde_json::{Value, json};
 
 use crate::context::target_endpoints::format_url_without_credentials;
-use crate::session::{ExitReason, Session};
+use crate::invocation::{ExitReason, Invocation};
 
 const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,ANSWER:.answer,MESSAGE:.message,+CODE:.code,+NEW-FIELDS:.new_fields";
 
-pub(crate) async fn run(session: &Session) -> Result<(), ExitReason> {
-    let servers = session.resolve_api_config()?;
+pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
+    let servers = invocation.resolve_api_config()?;
     let (mut rows, mut failed) = (Vec::new(), 0);
-    if servers.has_maas() {
+    if servers.has_maas_url() {
         let maas = servers.maas_client()?;
         log!(
             "Asking MAAS {} …",
@@ -33,7 +33,7 @@ pub(crate) async fn run(session: &Session) -> Result<(), ExitReason> {
                 .map(|made| api_check_to_table_row("MAAS", made)),
         );
     }
-    if servers.has_palette() {
+    if servers.has_palette_url() {
         let palette = servers.palette_client()?;
         log!(
             "Asking Palette {} …",
@@ -56,7 +56,7 @@ pub(crate) async fn run(session: &Session) -> Result<(), ExitReason> {
             "`palette-maas login` stores servers, the variables MAAS_URL and PALETTE_URL name them";
         return Err(error.with_hint(hint).into());
     }
-    let written = session.output.print_table(COLUMNS, rows);
+    let written = invocation.output.print_table(COLUMNS, rows);
     if failed == 0 {
         log!("All {count} calls were answered as expected.");
         return written;

@@ -6,10 +6,10 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
-use crate::context::profiles::{DEFAULT, Profiles, Variables};
+use crate::context::login_profiles::{DEFAULT, Profiles, Variables};
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
-use crate::output::{can_prompt, prompt_line, prompt_secret};
-use crate::session::{ExitReason, Session};
+use crate::output::{can_prompt, prompt_for_line, prompt_for_secret};
 
 const MAX_PROMPT_ATTEMPTS: usize = 5;
 
@@ -28,13 +28,17 @@ const PROMPTS: [&str; 5] = [
 const COLUMNS: &str = "NAME:.name,MAAS:.maas,PALETTE:.palette,PROJECT:.project,IN-USE:.in_use";
 
 /// Lists the stored profiles, without their API keys.
-pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
+pub(crate) fn list_profiles(invocation: &Invocation) -> Result<(), ExitReason> {
     let profiles = Profiles::read()?;
     let is_named = VARIABLES
         .iter()
         .any(|name| non_empty_env_var(name).is_some());
     let default_profile = (!is_named).then_some(DEFAULT);
-    let in_use = session.global_args.profile.as_deref().or(default_profile);
+    let in_use = invocation
+        .global_args
+        .profile
+        .as_deref()
+        .or(default_profile);
     let rows = profiles.names().into_iter().map(|name| {
         let stored = profiles.get(name)?.unwrap_or_default();
         Ok(json!({
@@ -46,16 +50,16 @@ pub(crate) fn list_profiles(session: &Session) -> Result<(), ExitReason> {
         }))
     });
     let rows = rows.collect::<Result<Vec<_>, Error>>()?;
-    if rows.is_empty() && is_human_readable_format(session) {
+    if rows.is_empty() && is_human_readable_format(invocation) {
         log!("No servers are stored: `palette-maas login` does that.");
         return Ok(());
     }
-    session.output.print_table(COLUMNS, rows)
+    invocation.output.print_table(COLUMNS, rows)
 }
 
 /// Prompts for the values that are not in the environment, verifies each value, and stores the profile.
-pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
-    let name = session.global_args.profile.as_deref().unwrap_or(DEFAULT);
+pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
+    let name = invocation.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let can_prompt = can_prompt();
     // Fail before prompting if the profile file is unreadable.
     let profiles_before = Profiles::read()?;
@@ -81,7 +85,7 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
                 if can_prompt {
                     log!(
                         "{}",
-                        verify_login_value_with_timeout(variable, &stored).await?
+                        verify_url_or_api_key_with_timeout(variable, &stored).await?
                     );
                 }
             }
@@ -103,11 +107,14 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
     ] {
         let is_configured = stored.keys().any(|variable| variable.starts_with(server));
         if !can_prompt && is_configured {
-            log!("{}", verify_login_value_with_timeout(last, &stored).await?);
+            log!(
+                "{}",
+                verify_url_or_api_key_with_timeout(last, &stored).await?
+            );
         }
     }
-    let servers = describe_stored_urls(&stored, &exported);
-    let profiles = Profiles::save_or_delete(name, Some(stored))?;
+    let servers = format_saved_profile_urls(&stored, &exported);
+    let profiles = Profiles::save_or_delete_profile(name, Some(stored))?;
     let file = profiles.file_path().display();
     log!("Stored as {name} in {file}: {servers}");
     if can_prompt && !exported.is_empty() {
@@ -118,7 +125,7 @@ pub(crate) async fn login(session: &Session) -> Result<(), ExitReason> {
 }
 
 /// Lists the stored URLs, and says which of them came from the environment.
-fn describe_stored_urls(stored: &Variables, exported: &[&str]) -> String {
+fn format_saved_profile_urls(stored: &Variables, exported: &[&str]) -> String {
     let urls = [("MAAS", "MAAS_URL"), ("Palette", "PALETTE_URL")];
     let urls = urls.iter().filter_map(|(server, variable)| {
         let url = stored.get(*variable)?;
@@ -139,9 +146,9 @@ async fn prompt_until_valid(
     let is_secret = variable.ends_with("KEY");
     for _ in 0..MAX_PROMPT_ATTEMPTS {
         let answer = if is_secret {
-            prompt_secret(question).await?
+            prompt_for_secret(question).await?
         } else {
-            prompt_line(question).await?
+            prompt_for_line(question).await?
         };
         // Input that ends with Ctrl-D has no line break.
         if !is_secret && !answer.ends_with('\n') {
@@ -152,7 +159,7 @@ async fn prompt_until_valid(
             "" => return Ok(()),
             answer => stored.insert(variable.to_owned(), answer.to_owned()),
         };
-        match verify_login_value_with_timeout(variable, stored).await {
+        match verify_url_or_api_key_with_timeout(variable, stored).await {
             Ok(confirmation) => {
                 log!("  {confirmation}");
                 return Ok(());
@@ -166,11 +173,11 @@ async fn prompt_until_valid(
 }
 
 /// Verifies a variable together with the preceding ones, and returns a confirmation message.
-async fn verify_login_value_with_timeout(
+async fn verify_url_or_api_key_with_timeout(
     variable: &str,
     stored: &Variables,
 ) -> Result<String, Error> {
-    match tokio::time::timeout(VERIFY_TIMEOUT, verify_login_value(variable, stored)).await {
+    match tokio::time::timeout(VERIFY_TIMEOUT, verify_url_or_api_key(variable, stored)).await {
         Ok(result) => result,
         Err(_) => {
             let message = format!("no answer within {} seconds", VERIFY_TIMEOUT.as_secs());
@@ -180,8 +187,8 @@ async fn verify_login_value_with_timeout(
     }
 }
 
-async fn verify_login_value(variable: &str, stored: &Variables) -> Result<String, Error> {
-    let servers = ApiConfig::from_variables(stored.clone());
+async fn verify_url_or_api_key(variable: &str, stored: &Variables) -> Result<String, Error> {
+    let servers = ApiConfig::from_profile_variables(stored.clone());
     let url = |variable: &str| stored.get(variable).map_or("", String::as_str);
     let value = url(variable);
     Ok(match variable {
@@ -228,8 +235,8 @@ async fn verify_login_value(variable: &str, stored: &Variables) -> Result<String
 }
 
 /// Deletes a stored profile.
-pub(crate) fn logout(session: &Session) -> Result<(), ExitReason> {
-    let name = session.global_args.profile.as_deref().unwrap_or(DEFAULT);
+pub(crate) fn logout(invocation: &Invocation) -> Result<(), ExitReason> {
+    let name = invocation.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let profiles = Profiles::read()?;
     if profiles.names().is_empty() {
         return Err(Error::invalid_input("no servers are stored").into());
@@ -237,7 +244,7 @@ pub(crate) fn logout(session: &Session) -> Result<(), ExitReason> {
     if !profiles.names().contains(&name) {
         return Err(profiles.unknown_profile_error(name).into());
     }
-    let remaining = Profiles::save_or_delete(name, None)?;
+    let remaining = Profiles::save_or_delete_profile(name, None)?;
     match remaining.names().join(", ") {
         names if names.is_empty() => log!("Forgot {name}"),
         names => log!("Forgot {name}. There are still: {names}"),

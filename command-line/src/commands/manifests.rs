@@ -8,25 +8,27 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::args::ManifestsArguments;
-use crate::input::documents::{log_validation_problems, read_file_or_stdin, resolve_name_or_file};
+use crate::input::documents::{
+    log_validation_problems, parse_name_or_document_file_argument, read_file_or_stdin,
+};
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::format::Format;
-use crate::session::{ExitReason, Session};
 
 pub(crate) async fn run(
-    session: &Session,
+    invocation: &Invocation,
     arguments: ManifestsArguments,
 ) -> Result<(), ExitReason> {
     if arguments.read {
-        return convert_manifests_to_document(session, &arguments);
+        return convert_manifests_to_document(invocation, &arguments);
     }
     let file = arguments.file.display().to_string();
-    let (name, document) = resolve_name_or_file(&file)?;
+    let (name, document) = parse_name_or_document_file_argument(&file)?;
     let cluster = match &document {
         Some(document) => document
             .cluster()
             .map_err(|error| error.with_hint("only clusters become manifests for Cluster API"))?,
         None => {
-            let driver = session.resolve_api_config()?.palette_driver()?;
+            let driver = invocation.resolve_api_config()?.palette_driver()?;
             ClusterFile {
                 document: driver.describe_for_cluster_api(&name).await?,
                 positions: Positions::default(),
@@ -41,30 +43,30 @@ pub(crate) async fn run(
         options = options.earlier(objects_of(&text, &file)?);
     }
     let manifests = Manifests::of(&cluster, &cluster.positions, &file, &options);
-    let manifests =
-        manifests.map_err(|error| missing_fields_error(&cluster, &file).unwrap_or(error))?;
+    let manifests = manifests
+        .map_err(|error| missing_cluster_api_fields_error(&cluster, &file).unwrap_or(error))?;
     log_validation_problems(&file, manifests.warnings.iter().cloned());
     if arguments.check {
-        let maas = session.resolve_api_config()?.maas_client()?;
+        let maas = invocation.resolve_api_config()?.maas_client()?;
         let found = check(&maas, &cluster, &cluster.positions).await;
         log_lines!("{}", found.to_string().trim_end());
         if !found.is_ok() {
             return Err(ExitReason::Exit(1));
         }
     }
-    match session.output.format {
-        None | Some(Format::Table | Format::Yaml) => session.output.print_text(&manifests.yaml),
-        Some(Format::Name) => session.output.print_text(&cluster.name),
+    match invocation.output.format {
+        None | Some(Format::Table | Format::Yaml) => invocation.output.print_text(&manifests.yaml),
+        Some(Format::Name) => invocation.output.print_text(&cluster.name),
         // kubectl expects several JSON objects in a `List`.
         Some(format) => {
             let list = json!({"apiVersion": "v1", "kind": "List", "items": manifests.objects});
-            session.output.print_serialized(format, &list)
+            invocation.output.print_serialized(format, &list)
         }
     }
 }
 
 /// Returns one error for all fields that Cluster API needs and that Palette would take from the cluster profile.
-fn missing_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> {
+fn missing_cluster_api_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> {
     let has_image = cluster
         .image
         .as_ref()
@@ -94,17 +96,17 @@ fn missing_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> 
 }
 
 fn convert_manifests_to_document(
-    session: &Session,
+    invocation: &Invocation,
     arguments: &ManifestsArguments,
 ) -> Result<(), ExitReason> {
     let (text, file) = read_file_or_stdin(&arguments.file)?;
     let (document, warnings) = document_of(&text, &file)?;
     log_validation_problems(&file, warnings.into_iter());
-    let format = session
+    let format = invocation
         .output
         .format
         .filter(|format| *format != Format::Table);
-    session
+    invocation
         .output
         .print_serialized(format.unwrap_or(Format::Yaml), &document)
 }

@@ -17,12 +17,12 @@ use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::DocumentArgs;
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::{inapplicable_options, saved_plan};
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
 use crate::output::hints::SHOW_STEPS;
-use crate::output::html::{Section, Timeline, render_page};
-use crate::session::{ExitReason, Session};
+use crate::output::html_report::{Section, Timeline, render_page};
 
 #[derive(Args, Debug)]
 pub(crate) struct CheckArguments {
@@ -58,28 +58,31 @@ impl PlanArguments {
 }
 
 pub(crate) async fn run_preflight_checks(
-    session: &Session,
+    invocation: &Invocation,
     arguments: CheckArguments,
 ) -> Result<(), ExitReason> {
     let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
     inapplicable_options::reject_inapplicable_options(
-        &[backend.given_backend_flag()],
+        &[backend.first_given_backend_flag()],
         documents.iter().map(Some),
     )?;
     let gateways = GatewaysInRun::new(&documents);
     let (mut is_ok, mut found) = (true, Vec::new());
     for document in &documents {
-        let checked = session.run_document_preflight(backend, document).await;
+        let checked = invocation.run_document_preflight(backend, document).await;
         let checked = checked
             .map(|preflight| gateways.downgrade_preflight_gateway_errors(document, preflight));
         is_ok &= checked.as_ref().is_ok_and(Preflight::is_ok);
         found.push(DocumentResult::new(document, checked));
     }
-    document_results::print_results(session, found, u8::from(!is_ok))
+    document_results::print_results(invocation, found, u8::from(!is_ok))
 }
 
-pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: PlanArguments,
+) -> Result<(), ExitReason> {
     let out = arguments
         .out
         .as_deref()
@@ -88,7 +91,7 @@ pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(
     let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
     inapplicable_options::reject_inapplicable_options(
-        &[backend.given_backend_flag()],
+        &[backend.first_given_backend_flag()],
         documents.iter().map(Some),
     )?;
     let gateways = GatewaysInRun::new(&documents);
@@ -96,17 +99,19 @@ pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(
     let mut sections = Vec::new();
     let mut targets = TargetEndpoints::default();
     for document in &documents {
-        let driver = session.create_driver_for_apply(backend, document).await?;
+        let driver = invocation
+            .create_driver_for_apply(backend, document)
+            .await?;
         let preview = preview_document(&driver, document, &gateways).await;
-        targets.add_driver_endpoints(session, backend, &driver, Some(document))?;
+        targets.add_driver_endpoints(invocation, backend, &driver, Some(document))?;
         preview
             .iter()
-            .for_each(|preview| targets.add_preview_project(preview));
-        if let (Some(Format::Html), Ok(preview)) = (session.output.format, &preview) {
+            .for_each(|preview| targets.add_palette_project_from_preview(preview));
+        if let (Some(Format::Html), Ok(preview)) = (invocation.output.format, &preview) {
             sections.push(build_plan_html_section(&driver, document, preview).await?);
         }
         let steps = match &preview {
-            Ok(preview) if is_human_readable_format(session) => {
+            Ok(preview) if is_human_readable_format(invocation) => {
                 driver.describe_plan(preview.plan()).await?
             }
             _ => Plan::default(),
@@ -125,21 +130,23 @@ pub(crate) async fn run(session: &Session, arguments: PlanArguments) -> Result<(
     if let Some(out) = out.filter(|_| is_feasible) {
         out.save(&planned)?;
     }
-    match session.output.format {
+    match invocation.output.format {
         Some(Format::Html) if previews().all(|result| result.is_ok()) => {
-            document_results::apply_exit_code_after_printing(
-                session.output.print_text(&render_page(&sections)),
+            document_results::combine_print_result_with_exit_code(
+                invocation.output.print_text(&render_page(&sections)),
                 code,
             )
         }
-        _ if is_human_readable_format(session) => print_plans(session, &targets, planned, code),
-        _ => document_results::print_results(session, planned, code),
+        _ if is_human_readable_format(invocation) => {
+            print_plans(invocation, &targets, planned, code)
+        }
+        _ => document_results::print_results(invocation, planned, code),
     }
 }
 
 /// Prints the plans as text, below a heading that names the endpoints.
 fn print_plans(
-    session: &Session,
+    invocation: &Invocation,
     targets: &TargetEndpoints,
     mut planned: Vec<DocumentResult<PreviewWithSteps>>,
     code: u8,
@@ -149,13 +156,13 @@ fn print_plans(
         .filter_map(|entry| entry.result.as_mut().ok())
         .peekable();
     if plans.peek().is_some() {
-        let written = session.output.print_text(&targets.format_heading());
+        let written = invocation.output.print_text(&targets.format_heading());
         if written.is_err() {
-            return document_results::apply_exit_code_after_printing(written, code);
+            return document_results::combine_print_result_with_exit_code(written, code);
         }
     }
-    plans.for_each(|plan| targets.omit_project_named_in_heading(&mut plan.preview));
-    document_results::print_results(session, planned, code)
+    plans.for_each(|plan| targets.remove_redundant_project_from_preview(&mut plan.preview));
+    document_results::print_results(invocation, planned, code)
 }
 
 /// Previews a document, assuming that the gateways of the same run are installed first.

@@ -15,13 +15,13 @@ use serde_json::json;
 
 use crate::args::{MachineSelector, MaintenanceArguments, PoolsCommand};
 use crate::commands::scale::parse_pool_and_size;
-use crate::input::documents::resolve_name_or_file;
+use crate::input::documents::parse_name_or_document_file_argument;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::apply_report::RunReport;
 use crate::output::document_results::is_human_readable_format;
-use crate::output::progress::run_with_progress_and_callback;
-use crate::output::shell;
+use crate::output::progress::run_with_progress_and_event_callback;
+use crate::output::shell_exports_and_hooks;
 use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
-use crate::session::{ExitReason, Session};
 
 /// Shell commands that run for individual machines of a pool.
 #[derive(Args, Clone, Debug, Default)]
@@ -35,7 +35,7 @@ pub(crate) struct HookArgs {
 }
 
 /// Adds the hooks to a machine pool driver. Other drivers are returned unchanged.
-pub(crate) fn attach_shell_hooks(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
+pub(crate) fn add_shell_hooks_to_pool_driver(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
     let AnyDriver::Pools(mut pools) = driver else {
         return driver;
     };
@@ -49,7 +49,7 @@ pub(crate) fn attach_shell_hooks(driver: AnyDriver, hooks: &HookArgs) -> AnyDriv
 }
 
 /// The program of a hook command, for errors. Its arguments and variable assignments may contain secrets.
-fn redact_hook_command(command: &str) -> String {
+fn redact_hook_command_arguments(command: &str) -> String {
     let is_plain = |character: char| character.is_alphanumeric() || "/\\.:_-~".contains(character);
     let command = command.trim();
     let program = command.split_whitespace().next().unwrap_or_default();
@@ -62,16 +62,20 @@ fn redact_hook_command(command: &str) -> String {
 
 /// Runs a hook in a shell, with the machine's details in environment variables.
 pub(crate) async fn run_shell_hook(command: String, machine: NodeSeen) -> Result<(), Error> {
-    let mut process = shell::build_system_shell_command(&command);
+    let mut process = shell_exports_and_hooks::build_system_shell_command(&command);
     process
         .env("MACHINE_NAME", machine.name)
         .env("MACHINE_ADDRESSES", machine.addresses.join(" "))
         .env("MACHINE_POOL", machine.pool)
         .env("MACHINE_ID", machine.uid)
         .stdin(Stdio::null());
-    let command = redact_hook_command(&command);
+    let command = redact_hook_command_arguments(&command);
     let failed = |reason: String| Err(Error::refused("E_HOOK_FAILED", reason));
-    match tokio::task::spawn_blocking(move || shell::run_and_capture_stderr_tail(process)).await {
+    match tokio::task::spawn_blocking(move || {
+        shell_exports_and_hooks::run_and_capture_stderr_tail(process)
+    })
+    .await
+    {
         Ok(Ok((status, _))) if status.success() => Ok(()),
         Ok(Ok((status, errors))) => {
             let stderr = String::from_utf8_lossy(&errors);
@@ -85,7 +89,7 @@ pub(crate) async fn run_shell_hook(command: String, machine: NodeSeen) -> Result
 
 /// Implements `apply --watch`: reconciles machine pools until Ctrl-C, and picks up changes to their file.
 pub(crate) async fn reconcile_continuously(
-    session: &Session,
+    invocation: &Invocation,
     driver: &AnyDriver,
     document: &AnyDocument,
     mut report: RunReport,
@@ -97,26 +101,26 @@ pub(crate) async fn reconcile_continuously(
         document.pools()?.into()
     };
     let name = document.name().to_owned();
-    if let Some(metrics) = session.metrics() {
+    if let Some(metrics) = invocation.metrics() {
         metrics.select_machines_to_count(driver, &name);
     }
     let on_event = move |event| {
         report.record_event(event);
         let hint =
             format!("{name}: its machines stay as they are, and `palette-maas apply` goes on");
-        session.set_interrupt_message_callback(move || Some(hint.clone()));
+        invocation.set_interrupt_message_callback(move || Some(hint.clone()));
     };
     let operation = driver.pools("`--watch`")?.keep(source);
-    Ok(run_with_progress_and_callback(session, operation, on_event).await?)
+    Ok(run_with_progress_and_event_callback(invocation, operation, on_event).await?)
 }
 
-pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), ExitReason> {
-    let maas = session.resolve_api_config()?.maas_client()?;
+pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Result<(), ExitReason> {
+    let maas = invocation.resolve_api_config()?.maas_client()?;
     let clock = maas.server_clock();
     let driver = PoolDriver::new(maas);
     match command {
         PoolsCommand::List { watch } => {
-            list_pools(session, &driver, watch.then_some(&clock)).await?;
+            list_pools(invocation, &driver, watch.then_some(&clock)).await?;
         }
         PoolsCommand::Remove { name, machine } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
@@ -171,7 +175,7 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
 
 /// Returns the name in a machine pool document, or checks that machine pools with this name exist.
 async fn resolve_pools_document_name(driver: &PoolDriver, name: &str) -> Result<String, Error> {
-    match resolve_name_or_file(name)? {
+    match parse_name_or_document_file_argument(name)? {
         (_, Some(document)) => Ok(document.pools()?.document.name),
         (name, None) => {
             driver.check_name(&name).await?;
@@ -182,7 +186,7 @@ async fn resolve_pools_document_name(driver: &PoolDriver, name: &str) -> Result<
 
 /// Lists all pools that have machines. With a clock in `watch`, also prints later changes.
 async fn list_pools(
-    session: &Session,
+    invocation: &Invocation,
     driver: &PoolDriver,
     watch: Option<&Clock>,
 ) -> Result<(), ExitReason> {
@@ -194,16 +198,22 @@ async fn list_pools(
         Ok::<Vec<PoolRow>, Error>(rows.collect())
     };
     if let Some(clock) = watch {
-        let lines = async || Ok(all().await?.iter().map(PoolRow::to_watch_line).collect());
-        return watch_list_until_stdout_closes(session, clock, lines).await;
+        let lines = async || {
+            Ok(all()
+                .await?
+                .iter()
+                .map(PoolRow::format_for_watch_output)
+                .collect())
+        };
+        return watch_list_until_stdout_closes(invocation, clock, lines).await;
     }
     let all = all().await?;
-    if all.is_empty() && is_human_readable_format(session) {
+    if all.is_empty() && is_human_readable_format(invocation) {
         log!("No machine belongs to a pool. `palette-maas init pools` begins with one.");
         return Ok(());
     }
     let columns = "NAME:.name,POOL:.pool,MACHINES:.machines,STATE:.state,+READY:.ready";
-    session
+    invocation
         .output
         .print_table(columns, all.iter().map(|row| json!(row)).collect())
 }
@@ -218,7 +228,7 @@ struct PoolRow {
 }
 
 impl PoolRow {
-    fn to_watch_line(&self) -> WatchLine {
+    fn format_for_watch_output(&self) -> WatchLine {
         let Self {
             name, pool, state, ..
         } = self;
@@ -256,7 +266,7 @@ fn build_pool_table_rows(name: &str, snapshot: &Look) -> Vec<PoolRow> {
 
 #[cfg(test)]
 mod tests {
-    use super::redact_hook_command;
+    use super::redact_hook_command_arguments;
 
     #[test]
     fn hook_errors_omit_command_arguments_and_env_variables() {
@@ -265,7 +275,7 @@ mod tests {
             ("curl -u admin:hunter2 localhost", "curl …"),
             ("TOKEN=hunter2 ./drain.sh", "…"),
         ] {
-            assert_eq!(redact_hook_command(command), shown);
+            assert_eq!(redact_hook_command_arguments(command), shown);
         }
     }
 }

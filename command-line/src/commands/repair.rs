@@ -9,13 +9,13 @@ use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{PoolDriver, RepairOptions, Servers};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::commands::service::parse_seconds;
+use crate::commands::service_machines::parse_seconds;
 use crate::context::driver_selection::BackendArgs;
-use crate::input::documents::resolve_name_or_file;
+use crate::input::documents::parse_name_or_document_file_argument;
+use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_confirmation;
-use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct RepairArguments {
@@ -54,11 +54,11 @@ pub(crate) struct RepairArguments {
 
 /// Returns the machines of the machine pool document that owns `hostname`, or `None` if no document owns it.
 async fn find_pools_that_own_hostname(
-    session: &Session,
+    invocation: &Invocation,
     hostname: &str,
 ) -> Result<Option<Servers>, Error> {
     // A user who only has access to a cluster has no MAAS API key.
-    let Ok(maas) = session
+    let Ok(maas) = invocation
         .resolve_api_config()
         .and_then(|servers| servers.maas_client())
     else {
@@ -70,11 +70,14 @@ async fn find_pools_that_own_hostname(
     }
 }
 
-pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: RepairArguments,
+) -> Result<(), ExitReason> {
     if let Some(address) = arguments.listen {
-        session.serve_metrics(address).await?;
+        invocation.serve_metrics(address).await?;
     }
-    let (name, document) = resolve_name_or_file(&arguments.name)?;
+    let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
     let document = document.as_ref();
     let mut options = RepairOptions::new().machines(arguments.machine);
     options.watch = arguments.watch;
@@ -84,7 +87,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
     options.allowed = (allowed != Repair::new() || arguments.on_request).then_some(allowed);
     let found = match document {
         Some(_) => None,
-        None => find_pools_that_own_hostname(session, &name).await?,
+        None => find_pools_that_own_hostname(invocation, &name).await?,
     };
     let (servers, preview) = if let Some(servers) = found {
         options.machines.push(name);
@@ -95,8 +98,11 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
             let servers = driver.servers(&name, document)?;
             servers.preview_repair(&options).await
         };
-        let named =
-            session.resolve_driver_and_run(&arguments.backend, (&name, document), preview_repair);
+        let named = invocation.run_with_matching_driver(
+            &arguments.backend,
+            (&name, document),
+            preview_repair,
+        );
         let (driver, preview) =
             named.await.map_err(|error| {
                 match (error.kind(), document) {
@@ -106,17 +112,17 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
             _ => error,
         }
             })?;
-        if let Some(metrics) = session.metrics() {
+        if let Some(metrics) = invocation.metrics() {
             metrics.select_machines_to_count(&driver, &name);
         }
         (driver.servers(&name, document)?, preview)
     };
     if arguments.dry_run {
-        return session.output.print_value(&preview.name, &preview);
+        return invocation.output.print_value(&preview.name, &preview);
     }
     if !options.watch {
-        log_lines!("{}", session.output.format_as_text(&preview).trim_end());
-        session.mark_warnings_as_printed(&preview.warnings);
+        log_lines!("{}", invocation.output.format_as_text(&preview).trim_end());
+        invocation.remember_printed_plan_warnings(&preview.warnings);
     }
     // Repairs that the policy allows need no confirmation; explicitly named machines do.
     if !options.machines.is_empty() && !arguments.yes {
@@ -126,6 +132,6 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         ))
         .await?;
     }
-    let repaired = run_with_progress(session, servers.repair(&options)).await?;
-    session.output.print_value(&repaired.name, &repaired)
+    let repaired = run_with_progress(invocation, servers.repair(&options)).await?;
+    invocation.output.print_value(&repaired.name, &repaired)
 }

@@ -9,8 +9,8 @@ use sdk_transport::Error;
 
 use crate::commands::apply::{ApplyArguments, apply_documents};
 use crate::context::driver_selection::BackendArgs;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::progress::LogArgs;
-use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct ScaleArguments {
@@ -57,7 +57,10 @@ pub(crate) fn parse_pool_and_size(
     }
 }
 
-pub(crate) async fn run(session: &Session, arguments: ScaleArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: ScaleArguments,
+) -> Result<(), ExitReason> {
     let (pool, size) = arguments.parse_pool_and_size()?;
     let name = arguments.name;
     let describe = async |driver: &AnyDriver| match driver {
@@ -65,13 +68,13 @@ pub(crate) async fn run(session: &Session, arguments: ScaleArguments) -> Result<
             .with_hint("`palette-maas pools scale` is for machine pools")),
         driver => driver.describe(&name).await,
     };
-    let named = session.resolve_driver_and_run(&arguments.backend, (&name, None), describe);
+    let named = invocation.run_with_matching_driver(&arguments.backend, (&name, None), describe);
     let (_, mut cluster) = named.await?;
     let pool = resize_pool(&mut cluster, pool.as_deref(), size)?;
     let documents = AnyDocument::parse_all(&write(&cluster)?, &name).into_iter();
     let documents = documents.collect::<Result<Vec<_>, Error>>()?;
     let apply = ApplyArguments::for_generated_document(arguments.yes, arguments.backend);
-    apply_documents(session, apply, documents).await?;
+    apply_documents(invocation, apply, documents).await?;
     log!(
         "Write `size: {size}` for {pool} into your document of {name}, too: applied again, it would undo this."
     );

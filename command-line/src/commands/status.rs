@@ -14,14 +14,14 @@ use serde_json::json;
 use crate::args::PoolsCommand;
 use crate::commands::{gateway, pools};
 use crate::context::driver_selection::BackendArgs;
-use crate::input::documents::resolve_name_or_file;
+use crate::input::documents::parse_name_or_document_file_argument;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::format::Format;
 use crate::output::node_table::NodeTable;
 use crate::output::watch::{
     WatchLine, print_events_until_stdout_closes, watch_list_until_stdout_closes,
 };
-use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 pub(crate) struct StatusArguments {
@@ -35,38 +35,44 @@ pub(crate) struct StatusArguments {
     backend: BackendArgs,
 }
 
-pub(crate) async fn run(session: &Session, arguments: StatusArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: StatusArguments,
+) -> Result<(), ExitReason> {
     let backend = &arguments.backend;
     let Some(name) = arguments.name else {
-        return list_clusters(session, backend, arguments.watch).await;
+        return list_clusters(invocation, backend, arguments.watch).await;
     };
-    let (name, document) = resolve_name_or_file(&name)?;
+    let (name, document) = parse_name_or_document_file_argument(&name)?;
     if !arguments.watch
         && document
             .as_ref()
             .is_some_and(|document| document.gateway().is_ok())
     {
-        return gateway::print_gateway_status(session, false).await;
+        return gateway::print_gateway_status(invocation, false).await;
     }
     let status = async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
     let named = (&*name, document.as_ref());
-    let (driver, snapshot) = session
-        .resolve_driver_and_run(backend, named, status)
+    let (driver, snapshot) = invocation
+        .run_with_matching_driver(backend, named, status)
         .await?;
     if arguments.watch {
-        return print_events_until_stdout_closes(session, driver.follow(&name, document.as_ref()))
-            .await;
+        return print_events_until_stdout_closes(
+            invocation,
+            driver.follow(&name, document.as_ref()),
+        )
+        .await;
     }
     let nodes = NodeTable::new(&driver, &name, &snapshot);
-    match session.output.format {
+    match invocation.output.format {
         None | Some(Format::Table | Format::Wide) => {
-            let text = nodes.render(&session.output.output_args)?;
-            session.output.print_text(&text)
+            let text = nodes.render(&invocation.output.output_args)?;
+            invocation.output.print_text(&text)
         }
         Some(format) if format.includes_all_fields() => {
-            session.output.print_serialized(format, &snapshot)
+            invocation.output.print_serialized(format, &snapshot)
         }
-        Some(_) => session.output.print_table(nodes.columns, nodes.rows),
+        Some(_) => invocation.output.print_table(nodes.columns, nodes.rows),
     }
 }
 
@@ -102,7 +108,7 @@ struct ClusterRow {
 }
 
 async fn list_clusters(
-    session: &Session,
+    invocation: &Invocation,
     backend: &BackendArgs,
     watch: bool,
 ) -> Result<(), ExitReason> {
@@ -111,38 +117,43 @@ async fn list_clusters(
         let hint = "`kubectl get clusters --all-namespaces` lists all of them";
         return Err(Error::invalid_input(message).with_hint(hint).into());
     }
-    let servers = session.resolve_api_config()?;
-    if !servers.has_palette() && backend.through.is_none() {
-        return pools::run(session, PoolsCommand::List { watch }).await;
+    let servers = invocation.resolve_api_config()?;
+    if !servers.has_palette_url() && backend.through.is_none() {
+        return pools::run(invocation, PoolsCommand::List { watch }).await;
     }
     let palette = servers.palette_client()?;
     let clusters = async || {
         let clusters = palette.clusters().list(&ClusterFilter::default());
         let clusters = clusters.collect_all().await?.complete()?;
-        Ok::<Vec<ClusterRow>, Error>(clusters.iter().map(ClusterRow::from_summary).collect())
+        Ok::<Vec<ClusterRow>, Error>(
+            clusters
+                .iter()
+                .map(ClusterRow::from_palette_cluster_summary)
+                .collect(),
+        )
     };
     if watch {
         let lines = async || {
             Ok(clusters()
                 .await?
                 .iter()
-                .map(ClusterRow::to_watch_line)
+                .map(ClusterRow::format_for_watch_output)
                 .collect())
         };
-        return watch_list_until_stdout_closes(session, palette.clock(), lines).await;
+        return watch_list_until_stdout_closes(invocation, palette.clock(), lines).await;
     }
     let rows: Vec<ClusterRow> = clusters().await?;
-    if rows.is_empty() && is_human_readable_format(session) {
+    if rows.is_empty() && is_human_readable_format(invocation) {
         log!("There are no clusters.");
         return Ok(());
     }
-    session
+    invocation
         .output
         .print_table(COLUMNS, rows.iter().map(|row| json!(row)).collect())
 }
 
 impl ClusterRow {
-    fn from_summary(cluster: &ClusterSummary) -> Self {
+    fn from_palette_cluster_summary(cluster: &ClusterSummary) -> Self {
         let (spec, status) = (&cluster.spec, &cluster.status);
         let pools = spec
             .cloud_config
@@ -163,7 +174,7 @@ impl ClusterRow {
         }
     }
 
-    fn to_watch_line(&self) -> WatchLine {
+    fn format_for_watch_output(&self) -> WatchLine {
         let state = self.state.as_deref().unwrap_or("unknown");
         let health = self.health.iter().map(|health| format!(", {health}"));
         let health: String = health.collect();

@@ -3,7 +3,7 @@
 use lifecycle_driver::Driver;
 use sdk_transport::{Error, ErrorKind};
 
-use crate::context::profiles::{DEFAULT, Profiles, Variables};
+use crate::context::login_profiles::{DEFAULT, Profiles, Variables};
 
 /// The application name for the `User-Agent` header.
 const APPLICATION: &str = concat!("palette-maas/", env!("CARGO_PKG_VERSION"));
@@ -49,14 +49,14 @@ impl ApiConfig {
         Ok(Self { stored })
     }
 
-    pub(crate) fn from_variables(variables: Variables) -> Self {
+    pub(crate) fn from_profile_variables(variables: Variables) -> Self {
         Self {
             stored: Some(variables),
         }
     }
 
     /// Returns a variable even if it is empty, so that the client rejects it and does not fall back to an alias.
-    fn config_variable(&self, name: &str) -> Option<String> {
+    fn read_variable_from_profile_or_env(&self, name: &str) -> Option<String> {
         let value = match &self.stored {
             Some(stored) if VARIABLES.contains(&name) => stored.get(name).cloned(),
             _ => std::env::var(name).ok(),
@@ -66,41 +66,45 @@ impl ApiConfig {
     }
 
     /// Whether a MAAS URL is configured.
-    pub(crate) fn has_maas(&self) -> bool {
+    pub(crate) fn has_maas_url(&self) -> bool {
         ["MAAS_URL", "MAAS_API_URL"].iter().any(|name| {
-            self.config_variable(name)
+            self.read_variable_from_profile_or_env(name)
                 .is_some_and(|value| is_non_blank(&value))
         })
     }
 
     /// Whether a Palette URL is configured.
-    pub(crate) fn has_palette(&self) -> bool {
+    pub(crate) fn has_palette_url(&self) -> bool {
         ["PALETTE_URL", "SPECTROCLOUD_HOST"].iter().any(|name| {
-            self.config_variable(name)
+            self.read_variable_from_profile_or_env(name)
                 .is_some_and(|value| is_non_blank(&value))
         })
     }
 
     pub(crate) fn maas_client(&self) -> Result<maas_client::Client, Error> {
-        let client = maas_client::ClientBuilder::from_vars(|name| self.config_variable(name))?
-            .application(APPLICATION)
-            .ca_variables(CA_VARIABLES)
-            .build()?;
+        let client = maas_client::ClientBuilder::from_vars(|name| {
+            self.read_variable_from_profile_or_env(name)
+        })?
+        .application(APPLICATION)
+        .ca_variables(CA_VARIABLES)
+        .build()?;
         Ok(client.for_people())
     }
 
     pub(crate) fn palette_client(&self) -> Result<palette_client::Client, Error> {
-        palette_client::ClientBuilder::from_vars(|name| self.config_variable(name))?
-            .application(APPLICATION)
-            .ca_variables(CA_VARIABLES)
-            .build()
+        palette_client::ClientBuilder::from_vars(|name| {
+            self.read_variable_from_profile_or_env(name)
+        })?
+        .application(APPLICATION)
+        .ca_variables(CA_VARIABLES)
+        .build()
     }
 
     /// Creates a Palette driver, which uses the configured MAAS API key for new cloud accounts.
     pub(crate) fn palette_driver(&self) -> Result<Driver, Error> {
         let driver = Driver::new(self.maas_client()?, self.palette_client()?);
         let key = self
-            .config_variable("MAAS_API_KEY")
+            .read_variable_from_profile_or_env("MAAS_API_KEY")
             .filter(|key| is_non_blank(key));
         Ok(match key {
             Some(key) => driver.account_api_key(key.trim().to_owned()),

@@ -15,8 +15,8 @@ use url::Url;
 use crate::context::kubeconfig;
 use crate::context::target_endpoints::format_url_without_credentials;
 use crate::input::inapplicable_options::{self, OptionScope};
-use crate::output::{can_prompt, prompt_secret};
-use crate::session::Session;
+use crate::invocation::Invocation;
+use crate::output::{can_prompt, prompt_for_secret};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum BackendKind {
@@ -53,13 +53,13 @@ impl BackendArgs {
             _ if !is_cluster => described,
             Some(BackendKind::Palette) => ManagedBy::Palette,
             Some(BackendKind::ClusterApi) => ManagedBy::ClusterApi,
-            None if self.first_cluster_api_flag().is_some() => ManagedBy::ClusterApi,
+            None if self.first_given_cluster_api_flag().is_some() => ManagedBy::ClusterApi,
             None => described,
         }
     }
 
     /// Returns the first Cluster API option that was given.
-    fn first_cluster_api_flag(&self) -> Option<&'static str> {
+    fn first_given_cluster_api_flag(&self) -> Option<&'static str> {
         let management = self.management.as_ref().map(|_| "--management");
         let context = self.context.as_ref().map(|_| "--context");
         let namespace = self.namespace.as_ref().map(|_| "--namespace");
@@ -85,9 +85,9 @@ impl BackendArgs {
     }
 
     /// Returns the first option that was given, in the form that `reject_inapplicable_options` takes.
-    pub(crate) fn given_backend_flag(&self) -> (&'static str, bool, OptionScope) {
+    pub(crate) fn first_given_backend_flag(&self) -> (&'static str, bool, OptionScope) {
         let through = self.through.map(|_| "--through");
-        let option = through.or_else(|| self.first_cluster_api_flag());
+        let option = through.or_else(|| self.first_given_cluster_api_flag());
         (
             option.unwrap_or_default(),
             option.is_some(),
@@ -97,7 +97,7 @@ impl BackendArgs {
 
     /// Rejects Cluster API options together with `--through palette`.
     pub(crate) fn reject_conflicting_flags(&self) -> Result<(), Error> {
-        match (self.through, self.first_cluster_api_flag()) {
+        match (self.through, self.first_given_cluster_api_flag()) {
             (Some(BackendKind::Palette), Some(option)) => {
                 let message = format!("`{option}` is for Cluster API, not for Palette");
                 Err(Error::invalid_input(message).with_hint("leave one of the two out"))
@@ -107,7 +107,7 @@ impl BackendArgs {
     }
 }
 
-impl Session {
+impl Invocation {
     /// Creates the driver that the options or the document select.
     pub(crate) fn create_driver(
         &self,
@@ -165,7 +165,7 @@ impl Session {
         let driver = match can_prompt() {
             true => {
                 let question = format!("API key of MAAS for the gateway {}: ", document.name());
-                let key = prompt_secret(&question).await;
+                let key = prompt_for_secret(&question).await;
                 let key = key.map_err(|_| Error::invalid_input("the key was not typed"))?;
                 driver.account_api_key(key.trim())
             }
@@ -177,14 +177,14 @@ impl Session {
 
     /// Runs `call` with the driver of a document or a name, and returns the driver and the result. A name is tried as a
     /// cluster first, and then as machine pools.
-    pub(crate) async fn resolve_driver_and_run<T>(
+    pub(crate) async fn run_with_matching_driver<T>(
         &self,
         backend: &BackendArgs,
         (name, document): (&str, Option<&AnyDocument>),
         call: impl AsyncFn(&AnyDriver) -> Result<T, Error>,
     ) -> Result<(AnyDriver, T), Error> {
         inapplicable_options::reject_inapplicable_options(
-            &[backend.given_backend_flag()],
+            &[backend.first_given_backend_flag()],
             [document],
         )?;
         if document.is_some() {
@@ -192,9 +192,9 @@ impl Session {
             let result = call(&driver).await?;
             return Ok((driver, result));
         }
-        let (_, is_explicit, _) = backend.given_backend_flag();
+        let (_, is_explicit, _) = backend.first_given_backend_flag();
         let servers = self.resolve_api_config()?;
-        let error = if is_explicit || servers.has_palette() {
+        let error = if is_explicit || servers.has_palette_url() {
             let driver = self.create_driver(backend, None)?;
             match call(&driver).await {
                 Err(error) if error.kind() == ErrorKind::NotFound && !is_explicit => Some(error),

@@ -29,12 +29,16 @@ pub(crate) fn api_server_url(files: &[Value], context: Option<&str>) -> Option<S
             .iter()
             .find_map(|file| file["current-context"].as_str())
     };
-    let context = find_named_entry(files, "context", context.or_else(current)?)?;
-    let cluster = find_named_entry(files, "cluster", context["cluster"].as_str()?)?;
+    let context = find_kubeconfig_entry_by_name(files, "context", context.or_else(current)?)?;
+    let cluster = find_kubeconfig_entry_by_name(files, "cluster", context["cluster"].as_str()?)?;
     Some(cluster["server"].as_str()?.to_owned())
 }
 
-fn find_named_entry<'a>(files: &'a [Value], kind: &str, name: &str) -> Option<&'a Value> {
+fn find_kubeconfig_entry_by_name<'a>(
+    files: &'a [Value],
+    kind: &str,
+    name: &str,
+) -> Option<&'a Value> {
     let lists = files
         .iter()
         .filter_map(|file| file[format!("{kind}s")].as_array());

@@ -3,5 +3,5 @@
 pub(crate) mod api_clients;
 pub(crate) mod driver_selection;
 pub(crate) mod kubeconfig;
-pub(crate) mod profiles;
+pub(crate) mod login_profiles;
 pub(crate) mod target_endpoints;

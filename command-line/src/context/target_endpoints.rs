@@ -9,7 +9,7 @@ use sdk_transport::text::into_one_line;
 use url::Url;
 
 use crate::context::driver_selection::BackendArgs;
-use crate::session::Session;
+use crate::invocation::Invocation;
 
 /// The display names of endpoints and projects, without credentials.
 #[derive(Default)]
@@ -28,12 +28,12 @@ impl TargetEndpoints {
     /// Adds the endpoints that a driver uses.
     pub(crate) fn add_driver_endpoints(
         &mut self,
-        session: &Session,
+        invocation: &Invocation,
         backend: &BackendArgs,
         driver: &AnyDriver,
         document: Option<&AnyDocument>,
     ) -> Result<(), Error> {
-        let servers = session.resolve_api_config()?;
+        let servers = invocation.resolve_api_config()?;
         let maas = servers.maas_client()?;
         self.maas.insert(format!(
             "MAAS {}",
@@ -61,25 +61,27 @@ impl TargetEndpoints {
     }
 
     /// Adds a Palette project, in the form `in the project Default`.
-    pub(crate) fn add_project(&mut self, project: Option<String>) {
+    pub(crate) fn add_palette_project(&mut self, project: Option<String>) {
         self.projects.extend(project);
     }
 
     /// Adds the project of a previewed cluster.
-    pub(crate) fn add_preview_project(&mut self, preview: &AnyPreview) {
+    pub(crate) fn add_palette_project_from_preview(&mut self, preview: &AnyPreview) {
         if let AnyPreview::ClusterPreview(preview) = preview {
-            self.add_project(preview.place());
+            self.add_palette_project(preview.place());
         }
     }
 
     /// Returns the project if exactly one is known.
-    pub(crate) fn sole_project(&self) -> Option<&String> {
+    pub(crate) fn palette_project_if_only_one(&self) -> Option<&String> {
         self.projects.first().filter(|_| self.projects.len() == 1)
     }
 
     /// Removes the project from a preview if [`TargetEndpoints::format_heading`] already names it.
-    pub(crate) fn omit_project_named_in_heading(&self, preview: &mut AnyPreview) {
-        if let (Some(_), AnyPreview::ClusterPreview(preview)) = (self.sole_project(), preview) {
+    pub(crate) fn remove_redundant_project_from_preview(&self, preview: &mut AnyPreview) {
+        if let (Some(_), AnyPreview::ClusterPreview(preview)) =
+            (self.palette_project_if_only_one(), preview)
+        {
             preview.project = None;
         }
     }
@@ -90,7 +92,9 @@ impl TargetEndpoints {
     }
 
     fn describe_endpoints(&self) -> String {
-        let project = self.sole_project().map(|project| format!(" {project}"));
+        let project = self
+            .palette_project_if_only_one()
+            .map(|project| format!(" {project}"));
         let project = project.unwrap_or_default();
         let palette = self
             .palette

@@ -12,7 +12,7 @@ use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use serde_json::json;
 
-use crate::input::saved_plan::is_saved_plan;
+use crate::input::saved_plan::text_is_saved_plan;
 
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
@@ -61,10 +61,10 @@ pub(crate) fn read_documents(
             Err(error) => errors.push(error),
         }
     }
-    if let Some(error) = merge_errors(errors) {
+    if let Some(error) = merge_document_errors(errors) {
         return Err(error);
     }
-    check_unique_names(&documents)?;
+    reject_duplicate_document_names(&documents)?;
     for document in &documents {
         log_validation_problems(&document.file, document.warnings.iter().cloned());
     }
@@ -86,7 +86,7 @@ fn read_documents_at_path(path: &Path, recursive: bool) -> Result<ParsedDocument
             return Err(Error::invalid_input(message)
                 .with_hint("`kubectl apply -f` takes them; `palette-maas manifests --read` makes a document of a cluster of Cluster API"));
         }
-        if is_saved_plan(&text) {
+        if text_is_saved_plan(&text) {
             let hint = format!("name its document, too: `palette-maas apply FILE --plan {file}`");
             return Err(
                 Error::invalid_input(format!("{file} is a plan, no document")).with_hint(hint),
@@ -99,7 +99,7 @@ fn read_documents_at_path(path: &Path, recursive: bool) -> Result<ParsedDocument
         let (text, file) = read_file_or_stdin(&file)?;
         // Add-ons, saved plans and user data are often stored next to the documents.
         if is_kubernetes_manifest(&text)
-            || is_saved_plan(&text)
+            || text_is_saved_plan(&text)
             || text.starts_with("#cloud-config")
         {
             log!("{file} is left out: it is no document");
@@ -157,7 +157,7 @@ fn is_kubernetes_manifest(text: &str) -> bool {
 }
 
 /// Rejects two documents of the same kind and name, which would undo each other.
-fn check_unique_names(documents: &[AnyDocument]) -> Result<(), Error> {
+fn reject_duplicate_document_names(documents: &[AnyDocument]) -> Result<(), Error> {
     let location = |document: &AnyDocument| {
         let position = document.positions.locate("/name");
         let line = position.map_or_else(String::new, |position| format!(":{position}"));
@@ -166,14 +166,15 @@ fn check_unique_names(documents: &[AnyDocument]) -> Result<(), Error> {
     let duplicate = documents.iter().enumerate().find_map(|(index, document)| {
         let mut others = documents[..index].iter();
         let is_same = |other: &&AnyDocument| {
-            (other.name(), kind_name(other)) == (document.name(), kind_name(document))
+            (other.name(), document_kind_name(other))
+                == (document.name(), document_kind_name(document))
         };
         Some((others.find(is_same)?, document))
     });
     let Some((first, second)) = duplicate else {
         return Ok(());
     };
-    let (name, kind) = (second.name(), kind_name(second));
+    let (name, kind) = (second.name(), document_kind_name(second));
     let message = format!(
         "{}: the {kind} {name} is described in {} already",
         location(second),
@@ -182,7 +183,7 @@ fn check_unique_names(documents: &[AnyDocument]) -> Result<(), Error> {
     Err(Error::invalid_input(message).with_hint("give one another name, or leave it out"))
 }
 
-pub(crate) fn kind_name(document: &AnyDocument) -> &'static str {
+pub(crate) fn document_kind_name(document: &AnyDocument) -> &'static str {
     match document.described {
         Described::Gateway(_) => "gateway",
         Described::Pools(_) => "machine pools",
@@ -190,7 +191,7 @@ pub(crate) fn kind_name(document: &AnyDocument) -> &'static str {
     }
 }
 
-fn merge_errors(mut errors: Vec<Error>) -> Option<Error> {
+fn merge_document_errors(mut errors: Vec<Error>) -> Option<Error> {
     if errors.len() < 2 {
         return errors.pop();
     }
@@ -209,8 +210,10 @@ fn merge_errors(mut errors: Vec<Error>) -> Option<Error> {
 }
 
 /// Resolves an argument that is either a resource name or a file with one document. Returns the name and the document.
-pub(crate) fn resolve_name_or_file(name: &str) -> Result<(String, Option<AnyDocument>), Error> {
-    if is_resource_name(name) {
+pub(crate) fn parse_name_or_document_file_argument(
+    name: &str,
+) -> Result<(String, Option<AnyDocument>), Error> {
+    if is_resource_name_not_file_path(name) {
         return Ok((name.to_owned(), None));
     }
     let mut documents = read_documents(&[PathBuf::from(name)], false)?;
@@ -224,7 +227,7 @@ pub(crate) fn resolve_name_or_file(name: &str) -> Result<(String, Option<AnyDocu
 }
 
 /// Whether an argument is a resource name. Arguments with a dot or a path separator, and `-`, are files.
-pub(crate) fn is_resource_name(name: &str) -> bool {
+pub(crate) fn is_resource_name_not_file_path(name: &str) -> bool {
     name != "-"
         && !name.contains(|character| character == '.' || std::path::is_separator(character))
 }

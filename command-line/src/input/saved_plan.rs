@@ -21,7 +21,7 @@ pub(crate) struct PlanFileArgs {
 }
 
 impl PlanFileArgs {
-    pub(crate) const fn is_given(&self) -> bool {
+    pub(crate) const fn has_plan_file(&self) -> bool {
         self.plan.is_some()
     }
 
@@ -37,7 +37,7 @@ impl PlanFileArgs {
     }
 }
 
-pub(crate) fn is_saved_plan(text: &str) -> bool {
+pub(crate) fn text_is_saved_plan(text: &str) -> bool {
     let has_agreement = |plans: Value| {
         let first = plans.get(0).unwrap_or(&plans);
         first["agreement"].is_object()
@@ -68,7 +68,7 @@ impl PlanOutputFile {
             return Ok(output);
         };
         let (text, file) = read_file_or_stdin(path)?;
-        if !is_saved_plan(&text) {
+        if !text_is_saved_plan(&text) {
             let error = Error::invalid_input(format!("{file} exists, and is no plan"));
             return Err(error.with_hint("name another file with --out"));
         }

@@ -20,7 +20,7 @@ pub(crate) fn register_secrets_for_masking(arguments: &[OsString]) {
         .iter()
         .filter_map(|argument| argument.to_str())
         .collect();
-    find_secrets(&arguments)
+    find_secrets_in_arguments(&arguments)
         .into_iter()
         .for_each(|secret| ARGUMENT_SECRETS.learn(secret));
 }
@@ -31,11 +31,13 @@ pub(crate) fn mask_registered_secrets(message: &str) -> String {
 }
 
 /// Returns the part of a rejected argument that an error can repeat: everything up to the first separator.
-pub(crate) fn mask_rejected_argument(argument: &str) -> String {
+pub(crate) fn mask_value_of_invalid_argument(argument: &str) -> String {
     let is_separator =
         |character: char| SEPARATORS.contains(&character) || character.is_whitespace();
     match argument.split_inclusive(is_separator).next() {
-        Some(name) if name.len() < argument.len() && !has_small_integer_value(argument, name) => {
+        Some(name)
+            if name.len() < argument.len() && !is_non_secret_numeric_setting(argument, name) =>
+        {
             format!("{name}{MASK}")
         }
         _ => argument.to_owned(),
@@ -43,7 +45,7 @@ pub(crate) fn mask_rejected_argument(argument: &str) -> String {
 }
 
 /// Returns whether the argument is a setting such as `mtu=9000`. `name` is its start, including the separator.
-fn has_small_integer_value(argument: &str, name: &str) -> bool {
+fn is_non_secret_numeric_setting(argument: &str, name: &str) -> bool {
     argument[name.len()..].parse::<u16>().is_ok() && find_secret_in_key_value(argument).is_none()
 }
 
@@ -57,11 +59,11 @@ pub(crate) fn format_masked_usage_error(error: &clap::Error) -> String {
     let (typed, shown) = match error.kind() {
         ErrorKind::UnknownArgument => {
             let typed = context(ContextKind::InvalidArg);
-            (typed, mask_rejected_argument(typed))
+            (typed, mask_value_of_invalid_argument(typed))
         }
         ErrorKind::InvalidSubcommand => {
             let typed = context(ContextKind::InvalidSubcommand);
-            (typed, mask_rejected_argument(typed))
+            (typed, mask_value_of_invalid_argument(typed))
         }
         ErrorKind::ValueValidation if is_parameter => {
             (context(ContextKind::InvalidValue), MASK.to_owned())
@@ -73,7 +75,7 @@ pub(crate) fn format_masked_usage_error(error: &clap::Error) -> String {
         .replace(&format!("'{typed}'"), &format!("'{shown}'"))
 }
 
-fn find_secrets<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
+fn find_secrets_in_arguments<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     let inline = arguments
         .iter()
         .filter_map(|argument| find_secret_in_key_value(argument));
@@ -131,7 +133,7 @@ mod tests {
             &["--user-data", "hunter2"],
         ] {
             assert!(
-                find_secrets(arguments).contains(&"hunter2"),
+                find_secrets_in_arguments(arguments).contains(&"hunter2"),
                 "{arguments:?}"
             );
         }
@@ -141,7 +143,10 @@ mod tests {
             &["--user-data", "cloud.yaml"],
             &["--hostname", "node01", "zone=attic"],
         ] {
-            assert!(find_secrets(arguments).is_empty(), "{arguments:?}");
+            assert!(
+                find_secrets_in_arguments(arguments).is_empty(),
+                "{arguments:?}"
+            );
         }
     }
 }

@@ -9,11 +9,11 @@ use serde_json::Value;
 
 use crate::api::RowFilter;
 use crate::api::machine_display_names::MachineNames;
+use crate::invocation::ExitReason;
 use crate::output::format::Format;
 use crate::output::secret_masking::mask_secrets;
-use crate::output::table::{TableWriter, format_json_as_cell, object_name};
+use crate::output::table::{TableWriter, extract_object_name, format_json_as_cell};
 use crate::output::{Output, columns};
-use crate::session::ExitReason;
 
 /// Collects the pages of a response and prints them.
 pub(crate) struct ResponsePrinter<'a> {
@@ -77,7 +77,7 @@ impl<'a> ResponsePrinter<'a> {
     }
 
     /// Suggests `machine diagnose` for a failed, broken or missing machine.
-    fn suggest_diagnose_for_failed_machine(&self, value: &Value) {
+    fn suggest_diagnose_command_for_failed_machine(&self, value: &Value) {
         let is_machine = matches!(self.row, Type::Record(record) if record().name == "Machine");
         let is_shown = matches!(
             self.output.format,
@@ -130,12 +130,13 @@ impl<'a> ResponsePrinter<'a> {
             (_, Value::Object(_)) if columns::has_default_columns(&self.row) => {
                 self.output
                     .print_text(&self.table_writer.render_single_object(&value))?;
-                self.suggest_diagnose_for_failed_machine(&value);
+                self.suggest_diagnose_command_for_failed_machine(&value);
                 Ok(())
             }
-            (_, _) => self
-                .output
-                .print_serialized(Format::Yaml, &abbreviate_response(&self.kind, value)),
+            (_, _) => self.output.print_serialized(
+                Format::Yaml,
+                &drop_nulls_and_collapse_nested_objects(&self.kind, value),
+            ),
         }
     }
 
@@ -248,7 +249,7 @@ fn paginated_items_field(kind: &Type) -> Option<(&'static str, &'static Type)> {
 }
 
 /// Removes null fields, and replaces objects that have their own list command with their names.
-fn abbreviate_response(kind: &Type, value: Value) -> Value {
+fn drop_nulls_and_collapse_nested_objects(kind: &Type, value: Value) -> Value {
     match (kind.required().0, value) {
         (Type::Record(_), value) if columns::has_name_column(kind) && value.is_object() => {
             row_display_name(&value).into()
@@ -256,7 +257,7 @@ fn abbreviate_response(kind: &Type, value: Value) -> Value {
         (Type::Record(record), Value::Object(mut fields)) => {
             for field in record().fields {
                 if let Some(value) = fields.get_mut(field.name) {
-                    *value = abbreviate_response(&field.kind, value.take());
+                    *value = drop_nulls_and_collapse_nested_objects(&field.kind, value.take());
                 }
             }
             fields.retain(|_, value| !value.is_null());
@@ -264,14 +265,14 @@ fn abbreviate_response(kind: &Type, value: Value) -> Value {
         }
         (Type::List(kind) | Type::Elements(kind) | Type::Pages(kind), Value::Array(items)) => items
             .into_iter()
-            .map(|item| abbreviate_response(kind, item))
+            .map(|item| drop_nulls_and_collapse_nested_objects(kind, item))
             .collect(),
         (_, value) => value,
     }
 }
 
 fn row_display_name(row: &Value) -> String {
-    object_name(row).unwrap_or_else(|| format_json_as_cell(row))
+    extract_object_name(row).unwrap_or_else(|| format_json_as_cell(row))
 }
 
 fn decode_base64(value: &Value) -> Result<Vec<u8>, Error> {
@@ -292,7 +293,7 @@ mod tests {
 
     /// The machine list of a large region is 100 MiB.
     #[test]
-    fn name_format_buffers_only_the_name_of_each_row() {
+    fn name_output_format_keeps_only_object_names_in_memory() {
         let chosen = FormatChoice {
             format: Format::Name,
             columns: None,

@@ -6,7 +6,7 @@ use lifecycle_driver::stored_file::{self, Readers};
 use lifecycle_driver::{Event, Look};
 use sdk_transport::Error;
 
-use crate::output::html::{Section, Timeline, render_page};
+use crate::output::html_report::{Section, Timeline, render_page};
 
 pub(crate) struct RunReport {
     file: Option<PathBuf>,

@@ -9,10 +9,10 @@ use sdk_transport::text::{OneLine, into_one_line};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use crate::input::documents::kind_name;
+use crate::input::documents::document_kind_name;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
-use crate::session::{ExitReason, Session};
 
 /// The result of a command for one document.
 pub(crate) struct DocumentResult<T> {
@@ -26,7 +26,7 @@ impl<T> DocumentResult<T> {
     pub(crate) fn new(document: &AnyDocument, result: Result<T, Error>) -> Self {
         Self {
             name: document.name().to_owned(),
-            heading: document_heading(document),
+            heading: format_document_heading(document),
             result,
         }
     }
@@ -48,11 +48,11 @@ pub(crate) fn log_plans_changed_since_approval<T: Display>(results: &[DocumentRe
 }
 
 /// Formats the file, kind and name of a document.
-pub(crate) fn document_heading(document: &AnyDocument) -> String {
+pub(crate) fn format_document_heading(document: &AnyDocument) -> String {
     into_one_line(format!(
         "{}: {} {}",
         document.file,
-        kind_name(document),
+        document_kind_name(document),
         document.name()
     ))
 }
@@ -88,21 +88,24 @@ impl<T: Display> Display for DocumentResult<T> {
 /// # Errors
 /// The error of the only result, or [`ExitReason::Exit`] with a nonzero exit code.
 pub(crate) fn print_results<T: Serialize + Display>(
-    session: &Session,
+    invocation: &Invocation,
     mut results: Vec<DocumentResult<T>>,
     code: u8,
 ) -> Result<(), ExitReason> {
     if results.len() == 1 {
         let DocumentResult { name, result, .. } = results.remove(0);
-        return apply_exit_code_after_printing(session.output.print_value(&name, &result?), code);
+        return combine_print_result_with_exit_code(
+            invocation.output.print_value(&name, &result?),
+            code,
+        );
     }
     let has_failed = results.iter().any(|outcome| outcome.result.is_err());
-    let written = print_result_list(session, &results);
-    apply_exit_code_after_printing(written, if has_failed { 1 } else { code })
+    let written = print_result_list(invocation, &results);
+    combine_print_result_with_exit_code(written, if has_failed { 1 } else { code })
 }
 
 /// Applies a nonzero exit code after printing, unless the write failed with an error.
-pub(crate) fn apply_exit_code_after_printing(
+pub(crate) fn combine_print_result_with_exit_code(
     written: Result<(), ExitReason>,
     code: u8,
 ) -> Result<(), ExitReason> {
@@ -113,10 +116,10 @@ pub(crate) fn apply_exit_code_after_printing(
 }
 
 fn print_result_list<T: Serialize + Display>(
-    session: &Session,
+    invocation: &Invocation,
     results: &[DocumentResult<T>],
 ) -> Result<(), ExitReason> {
-    let output = &session.output;
+    let output = &invocation.output;
     match output.format {
         None | Some(Format::Table | Format::Wide) => {
             let texts = results
@@ -141,9 +144,9 @@ fn print_result_list<T: Serialize + Display>(
 }
 
 /// Whether the output format is a table and not data for a script.
-pub(crate) fn is_human_readable_format(session: &Session) -> bool {
+pub(crate) fn is_human_readable_format(invocation: &Invocation) -> bool {
     matches!(
-        session.output.format,
+        invocation.output.format,
         None | Some(Format::Table | Format::Wide)
     )
 }

@@ -206,7 +206,7 @@ mod tests {
         read.is_err_and(|error| error.kind() == ErrorKind::DisplayHelp)
     }
 
-    fn collect_rust_names_and_unknown_commands(
+    fn find_rust_names_and_invalid_commands_in_help(
         place: &str,
         text: &str,
         invalid: &mut BTreeMap<String, String>,
@@ -235,7 +235,7 @@ mod tests {
                 .chain(command.get_after_help())
             {
                 let text = text.to_string();
-                collect_rust_names_and_unknown_commands(command.get_name(), &text, invalid);
+                find_rust_names_and_invalid_commands_in_help(command.get_name(), &text, invalid);
                 if text.ends_with("e.g") || text.contains("](") {
                     invalid.insert(text, command.get_name().to_owned());
                 }
@@ -255,7 +255,7 @@ mod tests {
         assert!(invalid.is_empty(), "{invalid:#?}");
     }
 
-    fn render_test_suggestion(suggestion: &Suggestion) -> Option<String> {
+    fn render_suggestion_for_test(suggestion: &Suggestion) -> Option<String> {
         render_suggestion(suggestion, &["agent_name", "owner"])
     }
 
@@ -329,7 +329,7 @@ mod tests {
                 "maas machine release abc",
             ),
         ] {
-            let text = render_test_suggestion(&suggestion).unwrap_or_default();
+            let text = render_suggestion_for_test(&suggestion).unwrap_or_default();
             let command = text.trim_matches('`');
             assert_eq!(command, format!("palette-maas {expected}"));
             assert!(is_valid_cli_command(command), "{command}");
@@ -350,7 +350,7 @@ mod tests {
             let arguments = root.find_subcommand(command).unwrap().get_arguments();
             let mut flags =
                 arguments.filter_map(|argument| Some(format!("`--{}`", argument.get_long()?)));
-            let rendered = render_test_suggestion(&Suggestion::Option(option)).unwrap();
+            let rendered = render_suggestion_for_test(&Suggestion::Option(option)).unwrap();
             assert!(flags.any(|flag| flag == rendered), "{rendered}");
         }
     }
@@ -358,21 +358,23 @@ mod tests {
     #[test]
     fn hint_names_a_flag_only_if_the_running_command_accepts_it() {
         assert_eq!(
-            render_test_suggestion(&Suggestion::argument("agent_name")).unwrap(),
+            render_suggestion_for_test(&Suggestion::argument("agent_name")).unwrap(),
             "`--agent-name`"
         );
         assert_eq!(
-            render_test_suggestion(&Suggestion::argument("keep_disks")),
+            render_suggestion_for_test(&Suggestion::argument("keep_disks")),
             None
         );
     }
 
     #[test]
-    fn rendering_a_hint_does_not_rewrite_quoted_user_text() {
+    fn rendered_hint_keeps_quoted_user_text_verbatim() {
         let quoted =
             "`power_cycle`, `max_lost`, `None`, `log_in()`, the same call, DELETE /v1/overlords/u1";
         let error = Error::invalid_input(quoted).with_hint(message!["repeat ", Suggestion::Retry]);
-        let (text, hint) = sync_scope(render_test_suggestion, || (error.to_string(), error.hint()));
+        let (text, hint) = sync_scope(render_suggestion_for_test, || {
+            (error.to_string(), error.hint())
+        });
         assert_eq!(
             text,
             format!("INVALID_INPUT: {quoted}; repeat the same command")

@@ -53,7 +53,7 @@ impl FieldPath {
                 continue;
             }
             let after = rest.strip_prefix('.').unwrap_or(rest);
-            let (name, after) = split_field_name(after);
+            let (name, after) = split_off_leading_field_name(after);
             match name.as_str() {
                 // As in `.metadata.labels.*`.
                 "*" => steps.push(Step::Each),
@@ -75,9 +75,9 @@ impl FieldPath {
         for step in &mut self.0 {
             // A field name after a list applies to each element.
             if let Step::Field(name) = step {
-                kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
-                let fields = find_fields_by_name(&kinds, name);
-                if fields.is_empty() && kinds.iter().all(type_has_known_field_names) {
+                kinds = kinds.iter().map(|kind| *list_element_type(kind)).collect();
+                let fields = find_schema_fields_by_name(&kinds, name);
+                if fields.is_empty() && kinds.iter().all(type_has_fixed_field_names) {
                     return Err(unknown_field_error(name, &kinds));
                 }
                 if let Some((known, _)) = fields.first() {
@@ -87,14 +87,16 @@ impl FieldPath {
             } else {
                 if let Step::Filter { path, .. } = step {
                     for kind in &kinds {
-                        *path = path.clone().validate_against_type(element_type(kind))?;
+                        *path = path
+                            .clone()
+                            .validate_against_type(list_element_type(kind))?;
                     }
                 }
                 if let Step::QuotedField(name) = step {
-                    let fields = find_fields_by_name(&kinds, name);
+                    let fields = find_schema_fields_by_name(&kinds, name);
                     kinds = fields.into_iter().map(|(_, kind)| kind).collect();
                 } else {
-                    kinds = kinds.iter().map(|kind| *element_type(kind)).collect();
+                    kinds = kinds.iter().map(|kind| *list_element_type(kind)).collect();
                 }
             }
             if kinds.is_empty() {
@@ -241,7 +243,7 @@ fn strip_quotes(text: &str) -> Option<&str> {
 }
 
 /// Splits `text` into the leading field name and the rest.
-fn split_field_name(text: &str) -> (String, &str) {
+fn split_off_leading_field_name(text: &str) -> (String, &str) {
     let mut name = String::new();
     let mut letters = text.char_indices();
     while let Some((at, character)) = letters.next() {
@@ -255,7 +257,7 @@ fn split_field_name(text: &str) -> (String, &str) {
 }
 
 /// Returns the element type of a list, or else the type itself.
-fn element_type(kind: &Type) -> &Type {
+fn list_element_type(kind: &Type) -> &Type {
     match kind.required().0 {
         Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => inner.required().0,
         other => other,
@@ -270,11 +272,11 @@ fn struct_schemas_of_type(kind: &Type) -> Vec<&'static Record> {
     }
 }
 
-fn type_has_known_field_names(kind: &Type) -> bool {
+fn type_has_fixed_field_names(kind: &Type) -> bool {
     !matches!(kind.required().0, Type::Map(_) | Type::Json | Type::Secrets)
 }
 
-fn find_fields_by_name(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
+fn find_schema_fields_by_name(kinds: &[Type], name: &str) -> Vec<(&'static str, Type)> {
     let records = kinds.iter().flat_map(struct_schemas_of_type);
     let known = records.filter_map(|record| {
         let field = record.fields.get(record.place(name)?)?;
@@ -305,7 +307,7 @@ mod tests {
 
     use super::*;
 
-    fn select_values(path: &str, value: &Value) -> Vec<Value> {
+    fn select_values_by_path(path: &str, value: &Value) -> Vec<Value> {
         let path = FieldPath::parse(path).unwrap();
         path.find(value).into_iter().cloned().collect()
     }
@@ -335,7 +337,7 @@ mod tests {
             (".nics[?(@.up!=true)].mac", vec![json!("y")]),
             (".nothing.here", vec![]),
         ] {
-            assert_eq!(select_values(path, &node), expected, "{path}");
+            assert_eq!(select_values_by_path(path, &node), expected, "{path}");
         }
         for wrong in ["", ".", "{.a", ".a[", ".a[b]", ".a..b", ".a[?(b)]"] {
             assert!(FieldPath::parse(wrong).is_err(), "{wrong}");
@@ -343,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_fields_are_rejected_and_api_field_names_are_accepted() {
+    fn jsonpath_fields_are_validated_against_the_response_schema() {
         let (_, entry) =
             sdk_transport::definition::find::<maas_client::Client>("Machines.list").unwrap();
         let Type::Elements(machine) = entry.definition.answer else {

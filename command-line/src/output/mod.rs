@@ -6,12 +6,12 @@ pub(crate) mod columns;
 pub(crate) mod document_results;
 pub(crate) mod format;
 pub(crate) mod hints;
-pub(crate) mod html;
+pub(crate) mod html_report;
 pub(crate) mod jsonpath;
 pub(crate) mod node_table;
 pub(crate) mod progress;
 pub(crate) mod secret_masking;
-pub(crate) mod shell;
+pub(crate) mod shell_exports_and_hooks;
 pub(crate) mod table;
 pub(crate) mod watch;
 
@@ -30,10 +30,10 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use crate::input::secret_arguments;
-use crate::session::ExitReason;
+use crate::invocation::ExitReason;
 use format::{Format, OutputArgs};
 use secret_masking::mask_url_passwords;
-use table::{TableWriter, object_name};
+use table::{TableWriter, extract_object_name};
 
 pub(crate) struct Output {
     pub(crate) format: Option<Format>,
@@ -65,7 +65,7 @@ impl Output {
     /// Prints text with exactly one trailing line break.
     pub(crate) fn print_text(&self, text: &str) -> Result<(), ExitReason> {
         let text = format!("{}\n", text.trim_end_matches('\n'));
-        self.write(escape_if_terminal(&text).as_bytes())
+        self.write(escape_control_chars_on_terminal(&text).as_bytes())
     }
 
     /// Writes each item as exactly one line, with line breaks and control characters escaped.
@@ -91,7 +91,7 @@ impl Output {
         table_writer.sort(&mut rows);
         match self.format {
             Some(format) if format.includes_all_fields() => self.print_serialized(format, &rows),
-            Some(Format::Name) => self.print_lines(rows.iter().filter_map(object_name)),
+            Some(Format::Name) => self.print_lines(rows.iter().filter_map(extract_object_name)),
             _ => self.print_text(&table_writer.render(&rows)),
         }
     }
@@ -159,7 +159,7 @@ pub(crate) fn enable_json_logs() {
     JSON_LOGS.store(true, Ordering::Relaxed);
 }
 
-pub(crate) fn has_json_logs() -> bool {
+pub(crate) fn are_json_logs_enabled() -> bool {
     JSON_LOGS.load(Ordering::Relaxed)
 }
 
@@ -168,7 +168,7 @@ pub(crate) fn write_log(text: &str) {
     let text = &secret_arguments::mask_registered_secrets(text);
     let shown = mask_url_passwords(text);
     let shown = shown.as_deref().unwrap_or(text);
-    let shown = match has_json_logs() {
+    let shown = match are_json_logs_enabled() {
         true if shown.trim().is_empty() => return,
         true => json!({"time": Timestamp::now(), "message": shown.trim()}).to_string(),
         false => escape_control_chars(shown),
@@ -186,7 +186,7 @@ pub(crate) fn log_event(event: &Event) {
 }
 
 /// Escapes control characters if standard output is a terminal. Pipes get the text unchanged.
-fn escape_if_terminal(text: &str) -> String {
+fn escape_control_chars_on_terminal(text: &str) -> String {
     if std::io::stdout().is_terminal() {
         escape_control_chars(text)
     } else {
@@ -204,7 +204,7 @@ pub(crate) async fn prompt_for_confirmation(question: &str) -> Result<(), ExitRe
         let error = Error::invalid_input("there is no terminal to ask on");
         return Err(error.with_hint("add --yes if this is what you want").into());
     }
-    let answer = prompt_line(&format!("{question} [y/N] ")).await?;
+    let answer = prompt_for_line(&format!("{question} [y/N] ")).await?;
     match answer.trim().to_ascii_lowercase().as_str() {
         "y" | "yes" => Ok(()),
         _ => {
@@ -237,9 +237,9 @@ pub(crate) async fn prompt_for_plan_approval(
 /// Maximum length of the reply to a prompt.
 const MAX_REPLY_BYTES: usize = 1 << 20;
 
-pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
+pub(crate) async fn prompt_for_line(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{}", one_line(question));
-    read_input_on_thread(|| {
+    read_stdin_on_background_thread(|| {
         let mut answer = String::new();
         let mut input = std::io::stdin().lock().take(MAX_REPLY_BYTES as u64);
         match input.read_line(&mut answer)? {
@@ -251,13 +251,13 @@ pub(crate) async fn prompt_line(question: &str) -> Result<String, ExitReason> {
 }
 
 /// Prompts for a secret without echoing it.
-pub(crate) async fn prompt_secret(question: &str) -> Result<String, ExitReason> {
+pub(crate) async fn prompt_for_secret(question: &str) -> Result<String, ExitReason> {
     let _ = write!(std::io::stderr(), "{question}");
-    read_input_on_thread(|| console::Term::stderr().read_secure_line()).await
+    read_stdin_on_background_thread(|| console::Term::stderr().read_secure_line()).await
 }
 
 /// Runs a blocking read on its own thread, so that the process can exit while it waits for input.
-async fn read_input_on_thread(
+async fn read_stdin_on_background_thread(
     answer: impl FnOnce() -> std::io::Result<String> + Send + 'static,
 ) -> Result<String, ExitReason> {
     let (sender, receiver) = tokio::sync::oneshot::channel();

@@ -15,8 +15,8 @@ use sdk_transport::text::into_one_line;
 use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
 
+use crate::invocation::Invocation;
 use crate::output::{self, escape_control_chars};
-use crate::session::Session;
 
 /// Options that control logging.
 #[derive(Args, Clone, Copy, Debug, Default)]
@@ -37,25 +37,25 @@ pub(crate) enum LogFormat {
     Json,
 }
 
-/// Runs an operation and reports its events. After an interruption, the session lists the resources that remain.
+/// Runs an operation and reports its events. After an interruption, the invocation lists the resources that remain.
 pub(crate) async fn run_with_progress<T>(
-    session: &Session,
+    invocation: &Invocation,
     operation: Operation<T>,
 ) -> Result<T, Error> {
-    run_with_progress_and_callback(session, operation, |_| ()).await
+    run_with_progress_and_event_callback(invocation, operation, |_| ()).await
 }
 
 /// Like [`run_with_progress`], but also passes each event to `on_event`.
-pub(crate) async fn run_with_progress_and_callback<T>(
-    session: &Session,
+pub(crate) async fn run_with_progress_and_event_callback<T>(
+    invocation: &Invocation,
     mut operation: Operation<T>,
     mut on_event: impl FnMut(Event),
 ) -> Result<T, Error> {
     let remainder = operation.remainder_handle();
-    session.set_interrupt_message_callback(move || describe_leftover_resources(&remainder()));
-    let is_json = output::has_json_logs();
+    invocation.set_interrupt_message_callback(move || describe_leftover_resources(&remainder()));
+    let is_json = output::are_json_logs_enabled();
     let bar = (supports_progress_bar() && !is_json).then(new_progress_bar);
-    let metrics = session.metrics();
+    let metrics = invocation.metrics();
     let calls = metrics.map(|metrics| {
         let metrics = Arc::clone(metrics);
         record::tell(move |record| metrics.record_api_call(&record))
@@ -72,10 +72,10 @@ pub(crate) async fn run_with_progress_and_callback<T>(
             metrics.record_event(&event);
         }
         match (&bar, &event.kind) {
-            _ if !session.is_verbose && is_verbose_event(&event) => {}
+            _ if !invocation.is_verbose && is_verbose_only_event(&event) => {}
             _ if is_json => output::log_event(&event),
             (_, EventKind::Warning { problem })
-                if session.take_already_printed_warning(problem) => {}
+                if invocation.take_duplicate_of_plan_warning(problem) => {}
             (Some(bar), _) => show_event_on_progress_bar(bar, &event),
             // Log progress only once for every 10 percent.
             (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}
@@ -95,7 +95,7 @@ pub(crate) async fn run_with_progress_and_callback<T>(
 }
 
 /// Whether an event is shown only with `--verbose`, such as an intermediate state of a node.
-fn is_verbose_event(event: &Event) -> bool {
+fn is_verbose_only_event(event: &Event) -> bool {
     match &event.kind {
         EventKind::Machine { reason, .. } => reason.is_none(),
         EventKind::Node { state, ready, .. } => {

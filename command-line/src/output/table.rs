@@ -199,7 +199,7 @@ pub(crate) fn format_json_as_cell(value: &Value) -> String {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
         Value::Array(items) => joined(items.iter().map(format_json_as_cell).collect()),
-        Value::Object(fields) => match object_name(value) {
+        Value::Object(fields) => match extract_object_name(value) {
             Some(name) => name,
             None if fields
                 .values()
@@ -235,7 +235,7 @@ const NAME_POINTERS: [&str; 12] = [
 ];
 
 /// Returns the name of an object, which other commands accept as an argument.
-pub(crate) fn object_name(value: &Value) -> Option<String> {
+pub(crate) fn extract_object_name(value: &Value) -> Option<String> {
     let found = NAME_POINTERS
         .iter()
         .filter_map(|place| value.pointer(place));
@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_are_aligned_and_control_characters_escaped() {
+    fn columns_stay_aligned_when_cells_contain_control_characters() {
         let lines = [
             ["NAME", "STATE"],
             ["node09", "größer"],

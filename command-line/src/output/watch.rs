@@ -10,23 +10,23 @@ use sdk_transport::{Clock, Error};
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
-use crate::session::{ExitReason, Session};
 
 /// The time between two polls of a list, on the API's clock.
 const POLL_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Prints the events of an operation until it ends or standard output is closed.
 pub(crate) async fn print_events_until_stdout_closes(
-    session: &Session,
+    invocation: &Invocation,
     operation: Operation<()>,
 ) -> Result<(), ExitReason> {
-    run_until_stdout_closes(print_operation_events(session, operation)).await
+    run_until_stdout_closes(print_operation_events(invocation, operation)).await
 }
 
 async fn print_operation_events(
-    session: &Session,
+    invocation: &Invocation,
     mut operation: Operation<()>,
 ) -> Result<(), ExitReason> {
     let mut last_failure = None;
@@ -39,7 +39,7 @@ async fn print_operation_events(
         } else {
             last_failure = None;
         }
-        print_change(session, &event.to_string(), &event)?;
+        print_watched_change(invocation, &event.to_string(), &event)?;
     }
     Ok(operation.finish().await?)
 }
@@ -63,15 +63,15 @@ impl WatchLine {
 
 /// Polls a list and prints each item that is new, changed or gone, until standard output is closed.
 pub(crate) async fn watch_list_until_stdout_closes(
-    session: &Session,
+    invocation: &Invocation,
     clock: &Clock,
     lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
 ) -> Result<(), ExitReason> {
-    run_until_stdout_closes(poll_and_print_list_changes(session, clock, lines)).await
+    run_until_stdout_closes(poll_and_print_list_changes(invocation, clock, lines)).await
 }
 
 async fn poll_and_print_list_changes(
-    session: &Session,
+    invocation: &Invocation,
     clock: &Clock,
     lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
 ) -> Result<(), ExitReason> {
@@ -86,8 +86,8 @@ async fn poll_and_print_list_changes(
                 let mut before = std::mem::take(&mut known);
                 for WatchLine { name, text, value } in lines {
                     if before.remove(&name).as_ref() != Some(&value) {
-                        print_change(
-                            session,
+                        print_watched_change(
+                            invocation,
                             &one_line(&format!("{time} {name}: {text}")),
                             &value,
                         )?;
@@ -96,8 +96,8 @@ async fn poll_and_print_list_changes(
                 }
                 for (name, mut value) in before {
                     value["state"] = json!("Gone");
-                    print_change(
-                        session,
+                    print_watched_change(
+                        invocation,
                         &one_line(&format!("{time} {name} is gone")),
                         &value,
                     )?;
@@ -115,19 +115,23 @@ async fn poll_and_print_list_changes(
 }
 
 /// Prints one change as a line of text, a line of JSON or a YAML document.
-fn print_change(session: &Session, text: &str, value: &impl Serialize) -> Result<(), ExitReason> {
-    match session.output.format {
+fn print_watched_change(
+    invocation: &Invocation,
+    text: &str,
+    value: &impl Serialize,
+) -> Result<(), ExitReason> {
+    match invocation.output.format {
         Some(Format::Json) => {
             let line = serde_json::to_string(value);
             let line = line.map_err(|error| Error::decode(error.to_string()))?;
-            session.output.print_text(&line)
+            invocation.output.print_text(&line)
         }
         None | Some(Format::Table | Format::Wide) => {
-            session.output.print_text(&escape_control_chars(text))
+            invocation.output.print_text(&escape_control_chars(text))
         }
         Some(Format::Yaml) => {
-            session.output.print_text("---")?;
-            session.output.print_serialized(Format::Yaml, value)
+            invocation.output.print_text("---")?;
+            invocation.output.print_serialized(Format::Yaml, value)
         }
         Some(_) => {
             let error = Error::invalid_input("changes are written as text, JSON or YAML");

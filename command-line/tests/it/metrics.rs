@@ -147,7 +147,7 @@ async fn watch_mode_serves_metrics_that_contain_no_hostnames() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn idle_clients_are_disconnected_and_do_not_block_health_checks() {
+async fn idle_connections_do_not_block_the_health_endpoint() {
     let (testbed, folder, port) = start_testbed_with_pools_file().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [

@@ -36,7 +36,7 @@ pub(super) struct ClusterMembership {
 impl ClusterMembership {
     /// Queries Palette if it is configured. Clusters that cannot be read are skipped with a warning.
     pub(super) async fn fetch_if_palette_is_configured(servers: &ApiConfig) -> Self {
-        if !servers.has_palette() {
+        if !servers.has_palette_url() {
             return Self::default();
         }
         let timed_out = || {
@@ -163,8 +163,8 @@ async fn fetch_node_pools(
             };
             let machines = machines
                 .into_iter()
-                .filter(is_not_deleted)
-                .map(hostname_and_addresses);
+                .filter(is_undeleted_palette_machine)
+                .map(extract_hostname_and_addresses);
             Ok(Pool {
                 name: pool.name,
                 machines: machines.collect(),
@@ -174,11 +174,11 @@ async fn fetch_node_pools(
     try_join_all(pools).await
 }
 
-fn is_not_deleted(machine: &palette_client::Machine) -> bool {
+fn is_undeleted_palette_machine(machine: &palette_client::Machine) -> bool {
     machine.status.instance_state != Some(MachineState::Deleted)
 }
 
-fn hostname_and_addresses(machine: palette_client::Machine) -> (String, Vec<String>) {
+fn extract_hostname_and_addresses(machine: palette_client::Machine) -> (String, Vec<String>) {
     let name = match machine.spec.hostname {
         name if name.is_empty() => machine.metadata.name,
         name => name,

@@ -78,7 +78,7 @@ impl AnsibleGroup {
 
     /// Whether the short name could collide with a group that is not known here. Machine pool documents cannot be
     /// listed in advance.
-    fn may_collide_with_unlisted_group(&self) -> bool {
+    fn name_may_collide_with_unknown_group(&self) -> bool {
         let looks_exact = self.preferred_name().contains("___");
         let mut words = self.path.split(['/', '-']);
         let is_word = |word: &str| {
@@ -101,7 +101,7 @@ impl GroupNamer {
         // Ambiguous groups never use their short name.
         for group in groups
             .into_iter()
-            .filter(|group| !group.may_collide_with_unlisted_group())
+            .filter(|group| !group.name_may_collide_with_unknown_group())
         {
             owners
                 .entry(group.preferred_name())
@@ -114,7 +114,7 @@ impl GroupNamer {
 
     pub(super) fn group_name(&self, group: &AnsibleGroup) -> String {
         let short = group.preferred_name();
-        if group.may_collide_with_unlisted_group() || self.0.contains(&short) {
+        if group.name_may_collide_with_unknown_group() || self.0.contains(&short) {
             group.collision_free_name()
         } else {
             short

@@ -52,7 +52,7 @@ impl Host<'_> {
     /// Returns the host variables. `user` overrides the default SSH user of the image.
     pub(super) fn variables(&self, user: Option<&str>) -> Value {
         let Self { machine, node } = self;
-        let addresses = addresses_by_reachability(machine);
+        let addresses = sort_addresses_most_reachable_first(machine);
         let mut variables = json!({
             "maas_addresses": addresses,
             "maas_architecture": machine.architecture,
@@ -118,7 +118,7 @@ fn default_ssh_user_for_image(system: &str, series: &str) -> Option<&'static str
 
 /// Returns the addresses of a machine, most likely to be reachable first. The criteria are, in order: IPv4, the default
 /// route, a subnet with a gateway, and the boot interface.
-fn addresses_by_reachability(machine: &Machine) -> Vec<String> {
+fn sort_addresses_most_reachable_first(machine: &Machine) -> Vec<String> {
     let gateways = &machine.default_gateways;
     let boot = machine
         .boot_interface
@@ -168,7 +168,7 @@ mod tests {
         let machine =
             json!({"system_id": "a", "hostname": "node01", "workload_annotations": annotations});
         assert_eq!(
-            addresses_by_reachability(&serde_json::from_value(machine).unwrap()),
+            sort_addresses_most_reachable_first(&serde_json::from_value(machine).unwrap()),
             ["10.0.0.5"]
         );
     }
@@ -194,7 +194,7 @@ mod tests {
             "fd00::1",
             "192.168.9.9",
         ];
-        assert_eq!(addresses_by_reachability(&machine), order);
+        assert_eq!(sort_addresses_most_reachable_first(&machine), order);
     }
 
     #[test]

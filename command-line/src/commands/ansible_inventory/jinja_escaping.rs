@@ -13,13 +13,13 @@ pub(super) fn contains_jinja_syntax(text: &str) -> bool {
 }
 
 /// Wraps every template in `{"__ansible_unsafe": …}`, the mark that Ansible reads from JSON.
-pub(super) fn mark_unsafe_json(mut value: Value) -> Value {
+pub(super) fn mark_jinja_strings_unsafe_in_json(mut value: Value) -> Value {
     replace_jinja_strings(&mut value, &mut |text| json!({ "__ansible_unsafe": text }));
     value
 }
 
 /// Writes YAML with the tag `!unsafe` on every template. Ansible does not recognize the JSON mark in YAML.
-pub(super) fn mark_unsafe_yaml(mut value: Value) -> Result<String, Error> {
+pub(super) fn mark_jinja_strings_unsafe_in_yaml(mut value: Value) -> Result<String, Error> {
     // The YAML writer has no tags, so each template is written as a placeholder first.
     let original = value.to_string();
     let mut placeholders = (0_u64..).map(|number| format!("unsafe{number}x"));
@@ -75,16 +75,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_strings_with_jinja_syntax_are_marked_unsafe() {
+    fn only_strings_with_jinja_syntax_are_marked_unsafe_for_ansible() {
         let variables = json!({"a": "{{ 1 }}", "b": ["{% x %}\n", "{ plain }"], "c": "unsafe0x"});
         let expected = json!({
             "a": {"__ansible_unsafe": "{{ 1 }}"},
             "b": [{"__ansible_unsafe": "{% x %}\n"}, "{ plain }"],
             "c": "unsafe0x",
         });
-        assert_eq!(mark_unsafe_json(variables.clone()), expected);
+        assert_eq!(
+            mark_jinja_strings_unsafe_in_json(variables.clone()),
+            expected
+        );
 
-        let yaml = mark_unsafe_yaml(variables).unwrap();
+        let yaml = mark_jinja_strings_unsafe_in_yaml(variables).unwrap();
         assert_eq!(yaml.matches("!unsafe").count(), 2, "{yaml}");
         for line in [
             r#"a: !unsafe "{{ 1 }}""#,

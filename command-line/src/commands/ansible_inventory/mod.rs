@@ -15,8 +15,8 @@ use maas_client::Machine;
 use sdk_transport::List;
 use serde_json::{Map, Value, json};
 
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::format::Format;
-use crate::session::{ExitReason, Session};
 use cluster_membership::ClusterMembership;
 use group_names::GroupNamer;
 use host_vars::Host;
@@ -53,19 +53,19 @@ enum HostNames {
 }
 
 pub(crate) async fn run(
-    session: &Session,
+    invocation: &Invocation,
     arguments: InventoryArguments,
 ) -> Result<(), ExitReason> {
-    let format = session
+    let format = invocation
         .output
         .format
         .filter(|format| format.includes_all_fields());
     let format = format.unwrap_or(Format::Json);
     if let Some(host) = &arguments.host {
-        let variables = fetch_host_variables(session, &arguments, host).await?;
-        return print_inventory(session, format, variables);
+        let variables = fetch_host_variables(invocation, &arguments, host).await?;
+        return print_inventory(invocation, format, variables);
     }
-    let servers = session.resolve_api_config()?;
+    let servers = invocation.resolve_api_config()?;
     let maas = servers.maas_client()?;
     let (list, filter) = (maas.machines(), arguments.selection.to_maas_filter());
     let (names, clusters, machines) = join3(
@@ -78,7 +78,7 @@ pub(crate) async fn run(
     arguments
         .selection
         .reject_unknown_filter_values(&names, &clusters)?;
-    let mut machines = drop_undecodable_or_unsafe_machines(machines?);
+    let mut machines = skip_unparsable_machines_and_jinja_hostnames(machines?);
     pool_membership::strip_pool_annotations_from_non_members(&maas, &mut machines).await?;
     let hosts = machines.iter().map(|machine| Host {
         machine,
@@ -96,13 +96,13 @@ pub(crate) async fn run(
     );
     let namer = HostNamer::new(&machines, arguments.names);
     let user = arguments.user.as_deref();
-    match session.output.format {
+    match invocation.output.format {
         Some(Format::Name) => {
             let names = hosts
                 .iter()
                 .map(|host| namer.inventory_hostname(host.machine));
             let names: BTreeSet<&str> = names.collect();
-            session
+            invocation
                 .output
                 .print_lines(names.into_iter().map(str::to_owned))
         }
@@ -112,10 +112,10 @@ pub(crate) async fn run(
                 row["name"] = namer.inventory_hostname(host.machine).into();
                 row
             });
-            session.output.print_table(COLUMNS, rows.collect())
+            invocation.output.print_table(COLUMNS, rows.collect())
         }
         _ => print_inventory(
-            session,
+            invocation,
             format,
             build_inventory(&hosts, &namer, &shared, user),
         ),
@@ -123,28 +123,30 @@ pub(crate) async fn run(
 }
 
 /// Writes data for Ansible, with every template marked as unsafe.
-fn print_inventory(session: &Session, format: Format, data: Value) -> Result<(), ExitReason> {
+fn print_inventory(invocation: &Invocation, format: Format, data: Value) -> Result<(), ExitReason> {
     match format {
-        Format::Yaml => session
+        Format::Yaml => invocation
             .output
-            .print_text(&jinja_escaping::mark_unsafe_yaml(data)?),
-        _ => session
-            .output
-            .print_serialized(format, &jinja_escaping::mark_unsafe_json(data)),
+            .print_text(&jinja_escaping::mark_jinja_strings_unsafe_in_yaml(data)?),
+        _ => invocation.output.print_serialized(
+            format,
+            &jinja_escaping::mark_jinja_strings_unsafe_in_json(data),
+        ),
     }
 }
 
 /// Returns the variables of one machine. Ansible expects an empty object for an unknown host.
 async fn fetch_host_variables(
-    session: &Session,
+    invocation: &Invocation,
     arguments: &InventoryArguments,
     host: &str,
 ) -> Result<Value, ExitReason> {
-    let servers = session.resolve_api_config()?;
+    let servers = invocation.resolve_api_config()?;
     let hostname = host.split('.').next().unwrap_or_default();
     let filter = arguments.selection.to_maas_filter().hostname([hostname]);
     let maas = servers.maas_client()?;
-    let mut machines = drop_undecodable_or_unsafe_machines(maas.machines().list(&filter).await?);
+    let mut machines =
+        skip_unparsable_machines_and_jinja_hostnames(maas.machines().list(&filter).await?);
     pool_membership::strip_pool_annotations_from_non_members(&maas, &mut machines).await?;
     let namer = HostNamer::new(&machines, arguments.names);
     let is_requested =
@@ -162,7 +164,7 @@ async fn fetch_host_variables(
 }
 
 /// Skips machines that cannot be decoded or whose hostname is a Jinja template, with a warning for each.
-fn drop_undecodable_or_unsafe_machines(machines: List<Machine>) -> Vec<Machine> {
+fn skip_unparsable_machines_and_jinja_hostnames(machines: List<Machine>) -> Vec<Machine> {
     for error in machines.unreadable() {
         log_missing_data_warning(&format!("a machine is left out: {error}"));
     }

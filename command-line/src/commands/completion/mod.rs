@@ -18,7 +18,7 @@ use tokio::time::Instant;
 
 use crate::api::{self, PartialCommand};
 use crate::args::Arguments;
-use crate::session::{ExitReason, Session};
+use crate::invocation::{ExitReason, Invocation};
 use object_names::{CompletionContext, LOOKUP_TIMEOUT};
 use shell_syntax::ShellLine;
 
@@ -31,10 +31,13 @@ pub(crate) struct CompletionArguments {
     typed: Vec<String>,
 }
 
-pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(), ExitReason> {
+pub(crate) fn run(
+    invocation: &Invocation,
+    arguments: CompletionArguments,
+) -> Result<(), ExitReason> {
     let CompletionArguments { shell, typed } = arguments;
     if typed.is_empty() {
-        return session.output.write(&completion_script(shell));
+        return invocation.output.write(&completion_script(shell));
     }
     let line = ShellLine::new(shell, typed);
     let lines = complete_last_word(&line.words)
@@ -49,7 +52,7 @@ pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(
             )
         });
     let text: String = lines.map(|line| line + "\n").collect();
-    session.output.write(text.as_bytes())
+    invocation.output.write(text.as_bytes())
 }
 
 /// Returns the completion script. Users save it in files, so later versions must keep supporting its requests.
@@ -176,7 +179,7 @@ fn build_command_with_api_completers<A: Api>(
                 keys: partial.keys.clone(),
                 uses_cluster_api: false,
             });
-            modify_subcommand(calls, &partial.path, &mut |call| {
+            modify_subcommand_at_path(calls, &partial.path, &mut |call| {
                 call.mut_args(
                     |argument| match partial.fields.get(argument.get_id().as_str()) {
                         Some(field) => value_completers::add_api_argument_completer(
@@ -200,15 +203,15 @@ fn build_command_with_api_completers<A: Api>(
 }
 
 /// Applies `change` to the subcommand at `path`.
-fn modify_subcommand(
+fn modify_subcommand_at_path(
     command: Command,
     path: &[String],
     change: &mut dyn FnMut(Command) -> Command,
 ) -> Command {
     match path {
         [] => change(command),
-        [first, rest @ ..] => {
-            command.mut_subcommand(first, |inner| modify_subcommand(inner, rest, change))
-        }
+        [first, rest @ ..] => command.mut_subcommand(first, |inner| {
+            modify_subcommand_at_path(inner, rest, change)
+        }),
     }
 }

@@ -48,11 +48,11 @@ pub(super) struct ObjectKind {
 
 impl ObjectKind {
     pub(super) fn new<T: Recorded>(server: ApiScope) -> Self {
-        Self::referenced_by_field(server, T::record, &Type::Text)
+        Self::for_api_argument(server, T::record, &Type::Text)
     }
 
     /// Returns the kind of object that an argument of type `key_type` refers to.
-    pub(super) fn referenced_by_field(server: ApiScope, kind: RecordOf, key_type: &Type) -> Self {
+    pub(super) fn for_api_argument(server: ApiScope, kind: RecordOf, key_type: &Type) -> Self {
         Self {
             server,
             kind,
@@ -61,7 +61,10 @@ impl ObjectKind {
     }
 
     /// Returns the object names, each with a short description.
-    pub(super) fn name_candidates(self, context: &CompletionContext) -> Vec<CompletionCandidate> {
+    pub(super) fn fetch_name_completions(
+        self,
+        context: &CompletionContext,
+    ) -> Vec<CompletionCandidate> {
         let columns = columns::default_columns(&Type::Record(self.kind)).unwrap_or_default();
         let help = |object: &Value| {
             let detail_columns = columns
@@ -75,7 +78,7 @@ impl ObjectKind {
                 .filter(|cell| !cell.is_empty());
             cells.take(2).collect::<Vec<_>>().join(", ")
         };
-        let listed = self.list_objects_or_empty(context);
+        let listed = self.fetch_objects_ignoring_errors(context);
         let named = listed.iter().filter_map(|object| {
             let key = || {
                 object
@@ -99,7 +102,7 @@ impl ObjectKind {
 
     /// Returns the names of the machine pool documents that own the listed machines.
     pub(super) fn machine_pool_names(self, context: &CompletionContext) -> Vec<String> {
-        let machines = self.list_objects_or_empty(context);
+        let machines = self.fetch_objects_ignoring_errors(context);
         let members = machines.iter().filter_map(|machine| {
             let member = machine
                 .get("workload_annotations")?
@@ -114,7 +117,7 @@ impl ObjectKind {
     }
 
     /// Lists the objects with one request. Returns nothing after an error or a timeout.
-    fn list_objects_or_empty(self, context: &CompletionContext) -> Vec<Value> {
+    fn fetch_objects_ignoring_errors(self, context: &CompletionContext) -> Vec<Value> {
         if context.uses_cluster_api && self.server != ApiScope::Maas {
             return Vec::new();
         }

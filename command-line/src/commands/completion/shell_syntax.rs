@@ -21,7 +21,7 @@ impl ShellLine {
         if shell != Shell::Bash {
             // Other shells split the line, and leave the quotes in the last word.
             if let Some(last) = typed.last_mut() {
-                *last = split_words(last).0.join(" ");
+                *last = split_into_shell_words(last).0.join(" ");
             }
             return Self {
                 words: typed,
@@ -30,8 +30,8 @@ impl ShellLine {
             };
         }
         let replaced = typed.drain(1..).next().unwrap_or_default();
-        let (words, quote) = split_words(&typed.remove(0));
-        let replaced = split_words(&replaced).0.join(" ");
+        let (words, quote) = split_into_shell_words(&typed.remove(0));
+        let replaced = split_into_shell_words(&replaced).0.join(" ");
         let last = words.last().map_or("", String::as_str);
         Self {
             prefix_len: last.strip_suffix(&*replaced).map_or(0, str::len),
@@ -57,13 +57,13 @@ impl ShellLine {
                 let value = value.get(self.prefix_len..).unwrap_or(value);
                 let is_whole = !value.ends_with(['/', '=']) && self.quote.is_none();
                 let value = match self.quote {
-                    Some(quote) => escape_in_quotes(quote, value)?,
-                    None => escape_unquoted(value),
+                    Some(quote) => escape_inside_open_quote(quote, value)?,
+                    None => escape_shell_metacharacters(value),
                 };
                 value + if is_whole { " " } else { "" }
             }
             // zsh normally quotes candidates itself, but it would also quote the `~`.
-            Shell::Zsh if value.starts_with('~') => escape_unquoted(value),
+            Shell::Zsh if value.starts_with('~') => escape_shell_metacharacters(value),
             _ => format!("{value}{tab}{help}"),
         })
     }
@@ -73,7 +73,7 @@ impl ShellLine {
 ///
 /// `'` in single quotes and `!` in double quotes have no escape. Closing the quote around them is not safe, because
 /// readline drops a quote at the start of a completion.
-fn escape_in_quotes(quote: char, value: &str) -> Option<String> {
+fn escape_inside_open_quote(quote: char, value: &str) -> Option<String> {
     let mut escaped = String::new();
     for character in value.chars() {
         match (quote, character) {
@@ -87,7 +87,7 @@ fn escape_in_quotes(quote: char, value: &str) -> Option<String> {
 }
 
 /// Splits a line into words without expanding them. Also returns the quote that is still open.
-fn split_words(line: &str) -> (Vec<String>, Option<char>) {
+fn split_into_shell_words(line: &str) -> (Vec<String>, Option<char>) {
     let (mut words, mut quote, mut is_between) = (vec![String::new()], None, true);
     let mut letters = line.chars();
     while let Some(character) = letters.next() {
@@ -118,7 +118,7 @@ fn split_words(line: &str) -> (Vec<String>, Option<char>) {
 }
 
 /// Escapes shell metacharacters with backslashes. A leading `~` keeps its meaning.
-fn escape_unquoted(value: &str) -> String {
+fn escape_shell_metacharacters(value: &str) -> String {
     let mut escaped = String::new();
     for character in value.chars() {
         let is_plain = character.is_alphanumeric() || "-_./:=@%+,~^".contains(character);
@@ -135,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bash_candidates_are_escaped_and_omit_the_unreplaced_prefix() {
+    fn bash_completion_candidates_are_escaped_to_fit_the_typed_word() {
         let line = |line: &str, replaced: &str| {
             ShellLine::new(Shell::Bash, vec![line.to_owned(), replaced.to_owned()])
         };

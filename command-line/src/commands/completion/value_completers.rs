@@ -10,7 +10,7 @@ use sdk_transport::definition::{Choice, Field, Type};
 
 use super::object_names::{ApiScope, CompletionContext, ObjectKind, kubeconfig_contexts};
 use crate::api::file_arguments;
-use crate::context::profiles::Profiles;
+use crate::context::login_profiles::Profiles;
 use crate::output::columns;
 use crate::output::format::Format;
 
@@ -41,10 +41,14 @@ type SupportsHtml = bool;
 
 impl ValueSource {
     /// Returns the candidates that start with `current`.
-    fn candidates(&self, context: &CompletionContext, current: &str) -> Vec<CompletionCandidate> {
+    fn list_completion_candidates(
+        &self,
+        context: &CompletionContext,
+        current: &str,
+    ) -> Vec<CompletionCandidate> {
         let plain = |values: Vec<String>| values.into_iter().map(CompletionCandidate::new);
         let mut candidates: Vec<CompletionCandidate> = match self {
-            Self::Names(objects) => objects.name_candidates(context),
+            Self::Names(objects) => objects.fetch_name_completions(context),
             Self::Pools(machines) => plain(machines.machine_pool_names(context)).collect(),
             Self::Profiles => {
                 let profiles = Profiles::read().ok();
@@ -146,7 +150,7 @@ fn attach_value_completer(
         let current = current.to_string_lossy();
         let candidates = sources
             .iter()
-            .flat_map(|source| source.candidates(&context, &current));
+            .flat_map(|source| source.list_completion_candidates(&context, &current));
         candidates.collect::<Vec<_>>()
     }))
 }
@@ -170,7 +174,7 @@ pub(super) fn add_api_argument_completer(
     let sources = match (field.name, kind) {
         (_, Type::Choice(choices)) => vec![ValueSource::Choices(choices().values)],
         (_, kind) if !field.of.is_empty() => {
-            vec![ValueSource::Names(ObjectKind::referenced_by_field(
+            vec![ValueSource::Names(ObjectKind::for_api_argument(
                 server,
                 field.of[0],
                 kind,
@@ -198,7 +202,7 @@ pub(super) fn add_api_argument_completer(
         ) => {
             vec![ValueSource::FileAfter("@")]
         }
-        (_, Type::Text) if file_arguments::is_usually_read_from_file(field) => {
+        (_, Type::Text) if file_arguments::argument_usually_comes_from_file(field) => {
             vec![ValueSource::FileAfter("@")]
         }
         _ => Vec::new(),

@@ -12,24 +12,27 @@ use serde_json::json;
 
 use crate::args::GatewayCommand;
 use crate::commands::init::write_new_file;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::progress::run_with_progress;
 use crate::output::prompt_for_confirmation;
 use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
-use crate::session::{ExitReason, Session};
-use prompts::prompt_for_reply;
+use prompts::prompt_for_wizard_answer;
 
-pub(crate) async fn run(session: &Session, command: GatewayCommand) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    command: GatewayCommand,
+) -> Result<(), ExitReason> {
     match command {
-        GatewayCommand::Init { write } => run_init_wizard(session, &write).await,
-        GatewayCommand::Status { watch } => print_gateway_status(session, watch).await,
-        GatewayCommand::Upgrade { name, yes } => upgrade_gateway(session, &name, yes).await,
-        GatewayCommand::Delete { name, yes } => delete_gateway(session, &name, yes).await,
+        GatewayCommand::Init { write } => run_init_wizard(invocation, &write).await,
+        GatewayCommand::Status { watch } => print_gateway_status(invocation, watch).await,
+        GatewayCommand::Upgrade { name, yes } => upgrade_gateway(invocation, &name, yes).await,
+        GatewayCommand::Delete { name, yes } => delete_gateway(invocation, &name, yes).await,
     }
 }
 
 pub(crate) async fn delete_gateway(
-    session: &Session,
+    invocation: &Invocation,
     name: &str,
     yes: bool,
 ) -> Result<(), ExitReason> {
@@ -37,50 +40,53 @@ pub(crate) async fn delete_gateway(
         let question = "Delete the gateway {}, and give its machines back to MAAS?";
         prompt_for_confirmation(&question.replace("{}", name)).await?;
     }
-    let driver = session.resolve_api_config()?.palette_driver()?;
-    let deleted = run_with_progress(session, driver.delete_gateway(name)).await?;
-    session.output.print_value(name, &deleted)
+    let driver = invocation.resolve_api_config()?.palette_driver()?;
+    let deleted = run_with_progress(invocation, driver.delete_gateway(name)).await?;
+    invocation.output.print_value(name, &deleted)
 }
 
-async fn run_init_wizard(session: &Session, file: &Path) -> Result<(), ExitReason> {
+async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), ExitReason> {
     if !std::io::stdin().is_terminal() {
         let error = Error::invalid_input("there is no terminal to ask on");
         return Err(error
             .with_hint("`palette-maas init gateway` writes a document without questions")
             .into());
     }
-    let driver = session.resolve_api_config()?.palette_driver()?;
+    let driver = invocation.resolve_api_config()?.palette_driver()?;
     log!("An empty line takes what stands in brackets, `<` goes back.");
-    let gateway = driver.guide_gateway(prompt_for_reply).await?;
-    write_new_file(session, file, &format!("---\n{}", write(&gateway)?))?;
+    let gateway = driver.guide_gateway(prompt_for_wizard_answer).await?;
+    write_new_file(invocation, file, &format!("---\n{}", write(&gateway)?))?;
     log!("Next: palette-maas apply {}", file.display());
     Ok(())
 }
 
-pub(crate) async fn print_gateway_status(session: &Session, watch: bool) -> Result<(), ExitReason> {
-    let palette = session.resolve_api_config()?.palette_client()?.tenant();
+pub(crate) async fn print_gateway_status(
+    invocation: &Invocation,
+    watch: bool,
+) -> Result<(), ExitReason> {
+    let palette = invocation.resolve_api_config()?.palette_client()?.tenant();
     let gateways = async || palette.gateways().list().await?.complete();
     if watch {
         let lines = async || {
             Ok(gateways()
                 .await?
                 .iter()
-                .map(gateway_to_watch_line)
+                .map(format_gateway_for_watch_output)
                 .collect())
         };
-        return watch_list_until_stdout_closes(session, palette.clock(), lines).await;
+        return watch_list_until_stdout_closes(invocation, palette.clock(), lines).await;
     }
     let gateways = gateways().await?;
-    if gateways.is_empty() && is_human_readable_format(session) {
+    if gateways.is_empty() && is_human_readable_format(invocation) {
         log!("There are no gateways. `palette-maas gateway init` begins with one.");
         return Ok(());
     }
     let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid";
     let rows = gateways.iter().map(|gateway| json!(gateway));
-    session.output.print_table(columns, rows.collect())
+    invocation.output.print_table(columns, rows.collect())
 }
 
-fn gateway_to_watch_line(gateway: &Gateway) -> WatchLine {
+fn format_gateway_for_watch_output(gateway: &Gateway) -> WatchLine {
     let status = &gateway.status;
     let is = |is: bool| if is { "" } else { "not " };
     let state = format!(
@@ -97,8 +103,8 @@ fn gateway_to_watch_line(gateway: &Gateway) -> WatchLine {
     WatchLine::new(name, state, &value)
 }
 
-async fn upgrade_gateway(session: &Session, name: &str, yes: bool) -> Result<(), ExitReason> {
-    let palette = session.resolve_api_config()?.palette_client()?.tenant();
+async fn upgrade_gateway(invocation: &Invocation, name: &str, yes: bool) -> Result<(), ExitReason> {
+    let palette = invocation.resolve_api_config()?.palette_client()?.tenant();
     let gateway = palette.gateways().find(name).await?;
     let handle = palette.gateway(&gateway.metadata.uid);
     let updates = handle.updates().await?;
@@ -114,7 +120,7 @@ async fn upgrade_gateway(session: &Session, name: &str, yes: bool) -> Result<(),
         prompt_for_confirmation("Install these? Palette may replace the gateway's nodes.").await?;
     }
     handle.apply_updates().await?;
-    session.set_interrupt_message_callback(|| {
+    invocation.set_interrupt_message_callback(|| {
         Some("Palette goes on with the upgrade by itself".to_owned())
     });
     match handle.wait_running(&WaitOptions::default()).await {

@@ -5,11 +5,11 @@ use sdk_transport::Error;
 use sdk_transport::text::OneLine;
 use serde_json::{Value, json};
 
-use crate::output::{escape_control_chars, prompt_line};
-use crate::session::ExitReason;
+use crate::invocation::ExitReason;
+use crate::output::{escape_control_chars, prompt_for_line};
 
 /// Shows a question and its choices, and reads the reply.
-pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply, Error> {
+pub(crate) async fn prompt_for_wizard_answer(question: GatewayQuestion) -> Result<Reply, Error> {
     log_lines!(
         "\n{}\n  {}",
         OneLine(&question.text),
@@ -35,7 +35,7 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
         "[{}] > ",
         escape_control_chars(&format_value_as_user_input(&question.proposal))
     );
-    let answer = match prompt_line(&prompt).await {
+    let answer = match prompt_for_line(&prompt).await {
         Ok(answer) => answer,
         Err(ExitReason::Failed(error)) => return Err(error),
         Err(ExitReason::Exit(_)) => String::new(),
@@ -45,7 +45,7 @@ pub(crate) async fn prompt_for_reply(question: GatewayQuestion) -> Result<Reply,
         let message = "the answers ended before the questions";
         return Err(Error::invalid_input(message));
     }
-    Ok(parse_reply(&question, answer.trim()))
+    Ok(parse_wizard_answer(&question, answer.trim()))
 }
 
 /// Whether choices can be selected by number. That would be ambiguous for free text, or if a choice is itself a number.
@@ -58,7 +58,7 @@ fn can_select_choice_by_number(question: &GatewayQuestion) -> bool {
     question.kind != AnswerKind::Text && !question.choices.iter().any(is_number)
 }
 
-fn parse_reply(question: &GatewayQuestion, answer: &str) -> Reply {
+fn parse_wizard_answer(question: &GatewayQuestion, answer: &str) -> Reply {
     match answer {
         "<" => return Reply::Back,
         "" => return Reply::Answer(question.proposal.clone()),
@@ -121,41 +121,53 @@ fn format_value_as_user_input(value: &Value) -> String {
 mod tests {
     use super::*;
 
-    fn parse_test_reply(kind: &str, choices: &Value, typed: &str) -> Value {
+    fn parse_answer_to_test_question(kind: &str, choices: &Value, typed: &str) -> Value {
         let choices = choices.as_array().unwrap().iter();
         let choices: Vec<Value> = choices.map(|value| json!({"value": value})).collect();
         let question =
             json!({"path": "/x", "text": "", "explanation": "", "kind": kind, "choices": choices});
-        match parse_reply(&serde_json::from_value(question).unwrap(), typed) {
+        match parse_wizard_answer(&serde_json::from_value(question).unwrap(), typed) {
             Reply::Answer(answer) => answer,
             Reply::Back => panic!("nobody goes back"),
         }
     }
 
     #[test]
-    fn menu_index_selects_a_choice_unless_the_choices_are_numbers() {
+    fn typed_number_selects_a_menu_entry_unless_the_entries_are_numbers() {
         let pools = json!(["default", "storage"]);
-        assert_eq!(parse_test_reply("one", &pools, "2"), "storage");
-        assert_eq!(parse_test_reply("one", &pools, "storage"), "storage");
-        assert_eq!(parse_test_reply("one", &pools, "3"), "3");
+        assert_eq!(parse_answer_to_test_question("one", &pools, "2"), "storage");
         assert_eq!(
-            parse_test_reply("several", &pools, "2, default"),
+            parse_answer_to_test_question("one", &pools, "storage"),
+            "storage"
+        );
+        assert_eq!(parse_answer_to_test_question("one", &pools, "3"), "3");
+        assert_eq!(
+            parse_answer_to_test_question("several", &pools, "2, default"),
             json!(["storage", "default"])
         );
-        assert_eq!(parse_test_reply("text", &json!([]), "2"), "2");
-        assert_eq!(parse_test_reply("yes_no", &json!([]), "Yes"), true);
+        assert_eq!(parse_answer_to_test_question("text", &json!([]), "2"), "2");
+        assert_eq!(
+            parse_answer_to_test_question("yes_no", &json!([]), "Yes"),
+            true
+        );
         let places = json!([{"env": "KEY"}, "prompt"]);
         assert_eq!(
-            parse_test_reply("secret", &places, "1"),
+            parse_answer_to_test_question("secret", &places, "1"),
             json!({"env": "KEY"})
         );
         assert_eq!(
-            parse_test_reply("secret", &places, "@key"),
+            parse_answer_to_test_question("secret", &places, "@key"),
             json!({"file": "key"})
         );
         // Sizes are numbers, and a pool can have a numeric name.
-        assert_eq!(parse_test_reply("one", &json!([1, 3]), "3"), 3);
-        assert_eq!(parse_test_reply("one", &json!([1, 3]), "2"), "2");
-        assert_eq!(parse_test_reply("one", &json!(["default", "1"]), "1"), "1");
+        assert_eq!(parse_answer_to_test_question("one", &json!([1, 3]), "3"), 3);
+        assert_eq!(
+            parse_answer_to_test_question("one", &json!([1, 3]), "2"),
+            "2"
+        );
+        assert_eq!(
+            parse_answer_to_test_question("one", &json!(["default", "1"]), "1"),
+            "1"
+        );
     }
 }

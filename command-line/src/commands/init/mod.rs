@@ -14,13 +14,16 @@ use sdk_transport::Error;
 
 use crate::args::{DocumentKind, InitArguments};
 use crate::context::api_clients::ApiConfig;
-use crate::session::{ExitReason, Session};
+use crate::invocation::{ExitReason, Invocation};
 use unique_name::{choose_unused_name, fetch_names_in_use};
 
 /// The candidates for each template placeholder, best first.
 type TemplateValues = BTreeMap<&'static str, Vec<String>>;
 
-pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: InitArguments,
+) -> Result<(), ExitReason> {
     let (template, name, file) = match arguments.kind {
         DocumentKind::Cluster => (include_str!("cluster.yaml"), "edge-lab", "cluster.yaml"),
         DocumentKind::Gateway => (include_str!("gateway.yaml"), "maas-gateway", "gateway.yaml"),
@@ -29,7 +32,7 @@ pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(
     let file = arguments.write.unwrap_or_else(|| PathBuf::from(file));
     let given = arguments.name.as_deref();
     let wanted = given.unwrap_or(name);
-    let known = match session.resolve_api_config() {
+    let known = match invocation.resolve_api_config() {
         Ok(servers) => {
             let fetched = tokio::try_join!(
                 fetch_template_values(&servers, arguments.kind),
@@ -52,7 +55,7 @@ pub(crate) async fn run(session: &Session, arguments: InitArguments) -> Result<(
     values.insert("name", vec![name]);
     let text = render_template(template, &values);
     validate_document_name(&text)?;
-    write_new_file(session, &file, &text)?;
+    write_new_file(invocation, &file, &text)?;
     if file.as_os_str() != "-" {
         log!("Wrote {0}. Next: palette-maas check {0}", file.display());
     }
@@ -76,9 +79,13 @@ fn validate_document_name(text: &str) -> Result<(), Error> {
 }
 
 /// Writes a new file, or standard output for `-`. Fails if the file exists.
-pub(crate) fn write_new_file(session: &Session, file: &Path, text: &str) -> Result<(), ExitReason> {
+pub(crate) fn write_new_file(
+    invocation: &Invocation,
+    file: &Path,
+    text: &str,
+) -> Result<(), ExitReason> {
     if file.as_os_str() == "-" {
-        return session.output.print_text(text);
+        return invocation.output.print_text(text);
     }
     stored_file::create(file, text.as_bytes()).map_err(|error| {
         let shown = file.display();
@@ -108,7 +115,7 @@ async fn fetch_template_values(
     let mut domains = domains;
     domains.sort_by_key(|domain| !domain.is_default);
     let mut subnets = subnets;
-    subnets.sort_by_key(subnet_preference_key);
+    subnets.sort_by_key(rank_subnet_as_template_default);
     let mut images: Vec<String> = images.iter().map(BootResource::deployed_as).collect();
     // Ubuntu release names are alphabetical, so reversing the order puts the newest first.
     images.sort_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
@@ -140,7 +147,7 @@ async fn fetch_template_values(
             ],
         ),
     ]);
-    if kind != DocumentKind::Pools && servers.has_palette() {
+    if kind != DocumentKind::Pools && servers.has_palette_url() {
         let palette = servers.palette_client()?;
         let filter = ClusterProfileFilter::new().clouds(["maas".to_owned()]);
         let tenant = palette.tenant();
@@ -180,7 +187,7 @@ async fn fetch_template_values(
 }
 
 /// Returns a sort key that prefers managed IPv4 subnets with a gateway, where machines usually are.
-fn subnet_preference_key(subnet: &Subnet) -> (bool, bool, bool) {
+fn rank_subnet_as_template_default(subnet: &Subnet) -> (bool, bool, bool) {
     (
         subnet.cidr.contains(':'),
         !subnet.managed,
@@ -227,14 +234,14 @@ fn render_template_line(line: &str, values: &TemplateValues) -> String {
     for part in parts {
         let is_other = |character: char| !character.is_ascii_lowercase() && character != '_';
         let (kind, rest) = part.split_at(part.find(is_other).unwrap_or(part.len()));
-        filled.push_str(&placeholder_value(kind, values));
+        filled.push_str(&render_template_placeholder(kind, values));
         filled.push_str(rest);
     }
     filled
 }
 
 /// Returns the value of a placeholder as YAML.
-fn placeholder_value(kind: &str, values: &TemplateValues) -> String {
+fn render_template_placeholder(kind: &str, values: &TemplateValues) -> String {
     match (kind, values.get(kind).and_then(|choices| choices.first())) {
         ("keys", Some(key)) => format!("[{}]", quote_yaml(key)),
         ("keys", None) => "[]".to_owned(),

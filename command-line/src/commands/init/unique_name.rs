@@ -21,7 +21,7 @@ pub(crate) async fn fetch_names_in_use(
     if kind == DocumentKind::Pools {
         return fetch_machine_pool_names_in_use(servers.maas_client()?, name).await;
     }
-    if !servers.has_palette() {
+    if !servers.has_palette_url() {
         return Ok(ExistingNames::new());
     }
     let palette = servers.palette_client()?;

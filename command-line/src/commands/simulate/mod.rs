@@ -1,6 +1,6 @@
 //! `palette-maas simulate`: starts and stops simulated MAAS and Palette servers.
 
-mod background;
+mod background_process;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -17,10 +17,10 @@ use testbed::{Testbed, TestbedError};
 use url::{Host, Url};
 
 use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
-use crate::output::shell::Shell;
-use crate::session::{ExitReason, Session};
-use background::BackgroundProcess;
+use crate::output::shell_exports_and_hooks::Shell;
+use background_process::BackgroundProcess;
 
 #[derive(Args, Debug)]
 pub(crate) struct SimulateArguments {
@@ -72,7 +72,7 @@ type StartupResult = Result<Variables, String>;
 
 /// Prints a line that clears the endpoint variables. It comes first, so that `eval` never leaves the previous endpoints
 /// active after a failed start.
-pub(crate) fn print_unset_endpoint_variables(
+pub(crate) fn print_command_to_unset_endpoint_variables(
     output: &Output,
     shell: Shell,
 ) -> Result<(), ExitReason> {
@@ -80,22 +80,22 @@ pub(crate) fn print_unset_endpoint_variables(
 }
 
 /// Whether a command line that clap has rejected was probably meant to start the simulator.
-pub(crate) fn invalid_args_look_like_simulator_start(
-    words: &[OsString],
-    error: &clap::Error,
-) -> bool {
+pub(crate) fn is_mistyped_simulator_start_command(words: &[OsString], error: &clap::Error) -> bool {
     let has_word = |wanted: &str| words.iter().any(|word| word == wanted);
     let similar = error.get(ContextKind::SuggestedSubcommand);
     let is_similar = similar.is_some_and(|names| names.to_string().contains("simulate"));
     error.use_stderr() && (has_word("simulate") || is_similar) && !has_word("--stop")
 }
 
-pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Result<(), ExitReason> {
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: SimulateArguments,
+) -> Result<(), ExitReason> {
     if arguments.stop {
         return stop_simulator().await;
     }
     if arguments.background {
-        return start_in_background(session, &arguments).await;
+        return start_in_background(invocation, &arguments).await;
     }
     let started = start_simulator(&arguments).await;
     if let Some(file) = &arguments.answer {
@@ -109,7 +109,7 @@ pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Resu
     }
     let (testbed, variables) = started?;
     let end = "Ctrl-C or `palette-maas simulate --stop` ends the servers";
-    session
+    invocation
         .output
         .print_text(&format_shell_exports(arguments.shell, &variables, end))?;
     testbed.asked_to_stop().await;
@@ -139,7 +139,7 @@ async fn start_simulator(arguments: &SimulateArguments) -> Result<(Testbed, Vari
 
 /// Formats the variables as shell assignments, followed by a comment.
 fn format_shell_exports(shell: Shell, variables: &Variables, comment: &str) -> String {
-    let set = |(name, value): &(String, String)| shell.format_export(name, value) + "\n";
+    let set = |(name, value): &(String, String)| shell.format_variable_export(name, value) + "\n";
     let lines: String = variables.iter().map(set).collect();
     format!("{lines}{} {comment}", shell.comment_prefix())
 }
@@ -172,10 +172,10 @@ fn read_region_snapshot(file: &Path) -> Result<SavedRegion, Error> {
 
 /// Runs this CLI as a child process, and detaches it once it has reported its endpoints.
 async fn start_in_background(
-    session: &Session,
+    invocation: &Invocation,
     arguments: &SimulateArguments,
 ) -> Result<(), ExitReason> {
-    let Some((program, first)) = session.self_command.split_first() else {
+    let Some((program, first)) = invocation.self_command.split_first() else {
         return Err(Error::invalid_input("nobody knows how this program starts").into());
     };
     let failed =
@@ -208,7 +208,7 @@ async fn start_in_background(
     let variables = startup.map_err(failed)?;
     servers.detach();
     let end = "`palette-maas simulate --stop` ends the servers";
-    session
+    invocation
         .output
         .print_text(&format_shell_exports(arguments.shell, &variables, end))
 }
@@ -220,7 +220,7 @@ async fn stop_simulator() -> Result<(), ExitReason> {
         Error::invalid_input("nothing says which servers")
             .with_hint("set the variables that `palette-maas simulate` has printed")
     })?;
-    let server = Url::parse(url.trim()).ok().filter(is_loopback);
+    let server = Url::parse(url.trim()).ok().filter(is_loopback_url);
     let mut server = server.ok_or_else(|| {
         Error::invalid_input(format!("{url} names no simulated servers"))
             .with_hint("set the variables that `palette-maas simulate` has printed")
@@ -232,7 +232,7 @@ async fn stop_simulator() -> Result<(), ExitReason> {
         ("PALETTE_API_KEY", "none"),
     ];
     let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let palette = ApiConfig::from_variables(variables.into())
+    let palette = ApiConfig::from_profile_variables(variables.into())
         .palette_client()?
         .tenant();
     palette
@@ -242,7 +242,7 @@ async fn stop_simulator() -> Result<(), ExitReason> {
 }
 
 /// The simulator listens on loopback only.
-fn is_loopback(url: &Url) -> bool {
+fn is_loopback_url(url: &Url) -> bool {
     match url.host() {
         Some(Host::Ipv4(address)) => address.is_loopback(),
         Some(Host::Ipv6(address)) => address.is_loopback(),

@@ -34,7 +34,7 @@ async fn assert_command_outputs(commands: &[(&str, &str)]) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn read_only_aliases_print_the_same_as_the_full_commands() {
+async fn read_only_aliases_print_the_same_output_as_the_full_commands() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let mut failures = Vec::new();
@@ -210,7 +210,7 @@ async fn machines_command_accepts_single_machine_subcommands() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn aliases_do_not_shadow_real_commands_or_hide_typos() {
+async fn alias_expansion_leaves_real_and_mistyped_commands_unchanged() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {

@@ -5,7 +5,7 @@ use testbed::Testbed;
 use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn api_commands_accept_hostnames_and_print_tables() {
+async fn api_commands_list_show_and_create_maas_objects() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
@@ -106,7 +106,7 @@ async fn maas_cli_resource_and_option_names_are_accepted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn batch_deploy_reads_hostnames_from_a_file_and_waits() {
+async fn batch_deploy_waits_for_the_machines_listed_in_a_file() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let machines = |words: &str| {
@@ -185,7 +185,7 @@ async fn mistyped_arguments_fail_with_a_suggestion() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn file_name_is_not_sent_in_place_of_its_content() {
+async fn file_path_given_without_at_sign_is_rejected_instead_of_being_uploaded() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));

@@ -5,7 +5,7 @@ use testbed::Testbed;
 use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn listed_hostnames_are_accepted_by_other_commands_with_few_requests() {
+async fn hundreds_of_hostnames_are_resolved_with_few_requests() {
     let testbed = Testbed::builder().machines(300).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &[&str]| run(cli_for(&testbed, folder.path(), words));

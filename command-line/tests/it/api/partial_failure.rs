@@ -5,7 +5,7 @@ use testbed::Testbed;
 use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn partial_failures_name_the_resource_and_exit_with_1() {
+async fn partial_failure_exits_with_an_error_that_names_the_failed_resource() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {

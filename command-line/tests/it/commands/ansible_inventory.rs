@@ -154,7 +154,7 @@ async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unknown_host_lookup_sends_one_filtered_request() {
+async fn looking_up_an_unknown_host_sends_a_single_maas_request() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let paths = || {
@@ -170,7 +170,7 @@ async fn unknown_host_lookup_sends_one_filtered_request() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn another_users_machine_cannot_join_the_groups_of_the_callers_pools() {
+async fn machine_pool_groups_exclude_machines_of_other_maas_users() {
     let testbed = Testbed::builder().start().await.unwrap();
     let (region, folder) = (testbed.region(), tempfile::tempdir().unwrap());
     // The first machine belongs to user1. It is listed for as long as the admin has no pools of that name.

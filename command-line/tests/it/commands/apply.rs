@@ -102,7 +102,7 @@ async fn force_delete_of_a_cluster_api_cluster_without_kubeconfig_fails_before_a
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn check_passes_before_during_and_after_cluster_creation() {
+async fn check_command_passes_at_every_stage_of_cluster_creation() {
     let testbed = Testbed::builder()
         .speed(200.0)
         .healthy(true)
@@ -209,7 +209,7 @@ async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn apply_watch_runs_hooks_and_stops_on_ctrl_c() {
+async fn apply_in_watch_mode_runs_deploy_hooks_until_interrupted() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
@@ -272,7 +272,7 @@ async fn send_signal_after_log_line(
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn ctrl_c_exits_immediately_and_lists_created_resources() {
+async fn ctrl_c_exits_with_a_list_of_the_created_resources() {
     let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     run(cli_for(
@@ -310,7 +310,7 @@ async fn ctrl_c_exits_immediately_and_lists_created_resources() {
 /// `--yes` approves the plan, but replacing nodes also needs `--approve-repave`.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn repave_needs_approval_and_interruption_does_not_suggest_releasing_nodes() {
+async fn repave_needs_approval_only_once_even_if_interrupted() {
     let testbed = Testbed::builder()
         .speed(1500.0)
         .healthy(true)
@@ -414,7 +414,7 @@ fn prefix_command_with_wrapper(program: &[&str], command: &Command) -> Command {
 
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
-async fn sighup_logs_created_resources_unless_ignored_by_nohup() {
+async fn sighup_interrupts_apply_except_under_nohup() {
     let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let pools =
@@ -440,7 +440,7 @@ async fn sighup_logs_created_resources_unless_ignored_by_nohup() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn progress_has_one_line_per_node_unless_verbose() {
+async fn progress_output_has_one_line_per_node_unless_verbose() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));

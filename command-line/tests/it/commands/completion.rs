@@ -131,7 +131,7 @@ async fn completion_is_empty_if_the_api_is_unreachable() {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn bash_script_completes_and_escapes_candidates() {
+async fn bash_completion_script_returns_escaped_candidates() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let zone = ["maas", "zones", "create", "up stairs"];

@@ -6,7 +6,7 @@ use testbed::{Fault, FaultKind, Testbed};
 use crate::support::{cli, cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn doctor_reports_each_api_call_and_changes_nothing() {
+async fn doctor_reports_the_result_of_each_read_only_api_call() {
     let testbed = Testbed::builder()
         .speed(3000.0)
         .healthy(true)

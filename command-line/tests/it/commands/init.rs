@@ -30,7 +30,7 @@ async fn concatenated_init_files_form_valid_multi_document_yaml() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn init_quotes_unusual_values_and_rejects_invalid_names() {
+async fn init_never_writes_an_invalid_document_for_unusual_input() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));

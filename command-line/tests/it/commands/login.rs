@@ -113,7 +113,7 @@ async fn login_preserves_profiles_written_by_other_cli_versions() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn login_stores_an_owner_only_profile_file_and_logout_removes_the_profile() {
+async fn login_profile_is_stored_in_a_private_file_until_logout() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
@@ -167,7 +167,7 @@ async fn concurrent_logins_are_all_stored() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn login_reports_the_stored_urls_and_their_source() {
+async fn login_reports_which_stored_urls_came_from_the_environment() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);

@@ -37,7 +37,7 @@ async fn endpoint_variables_after_eval(
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn failed_simulate_clears_the_previous_endpoints_in_the_shell() {
+async fn failed_simulator_start_unsets_the_previous_endpoint_variables() {
     let production = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for login in [&["login"][..], &["login", "--profile", "lab"]] {
@@ -85,7 +85,7 @@ async fn failed_simulate_clears_the_previous_endpoints_in_the_shell() {
 /// The line that clears the variables is printed before the simulator starts.
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn killed_simulate_clears_the_previous_endpoints_in_the_shell() {
+async fn killed_simulator_start_unsets_the_previous_endpoint_variables() {
     use std::io::{BufRead, BufReader};
     let folder = tempfile::tempdir().unwrap();
     let start = ["simulate", "--background", "--machines", "20000"];

@@ -134,7 +134,7 @@ async fn watching_idle_pools_sends_few_requests() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pools_are_listed_described_and_suggested_for_unknown_names() {
+async fn machine_pools_can_be_inspected_with_list_status_and_describe() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     // MAAS alone is enough.

@@ -211,7 +211,7 @@ async fn standard_input_can_hold_several_documents() {
 }
 
 #[test]
-fn options_that_apply_to_no_document_are_rejected() {
+fn flag_that_applies_to_none_of_the_given_documents_is_rejected() {
     let folder = tempfile::tempdir().unwrap();
     let cluster = cli(folder.path(), &["init", "cluster", "edge"]).output();
     let gateway = cli(folder.path(), &["init", "gateway"]).output();

@@ -12,7 +12,7 @@ use crate::support::{cli_for, run};
 const POOLS: &str = "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy}]}";
 
 #[tokio::test(flavor = "multi_thread")]
-async fn oversized_input_fails_and_names_the_limit() {
+async fn oversized_input_error_states_the_size_limit() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
@@ -66,7 +66,7 @@ async fn failed_write_leaves_no_partial_plan_file() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn saving_a_plan_preserves_symlinks_and_permissions_and_supports_stdout() {
+async fn saved_plan_is_written_through_symlinks_and_to_redirected_stdout() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();

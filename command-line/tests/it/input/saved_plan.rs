@@ -57,7 +57,7 @@ async fn apply_prompts_again_if_the_plan_changes_during_the_prompt() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn plan_with_out_flag_prints_and_saves_the_plan() {
+async fn out_flag_saves_the_printed_plan_to_a_file() {
     let (testbed, folder) = start_testbed_with_documents().await;
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();
@@ -83,7 +83,7 @@ async fn plan_with_out_flag_prints_and_saves_the_plan() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn apply_delete_and_service_do_no_more_than_the_saved_plan() {
+async fn commands_given_a_saved_plan_make_no_unplanned_changes() {
     let (testbed, folder) = start_testbed_with_documents().await;
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let written = async |file: &str, arguments: &[&str]| {

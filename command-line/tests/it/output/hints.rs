@@ -73,7 +73,7 @@ async fn error_quotes_an_unknown_hostname_verbatim() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn failed_machine_output_suggests_diagnose() {
+async fn output_for_a_failed_machine_suggests_the_diagnose_command() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let read = |name: &str| {

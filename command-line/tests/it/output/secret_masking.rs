@@ -52,7 +52,7 @@ async fn errors_do_not_echo_secrets_from_malformed_arguments() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn service_resumes_without_storing_a_test_script_password() {
+async fn hardware_test_script_password_is_never_stored() {
     const SCRIPT: &str = "#!/bin/sh\n# --- Start MAAS 1.0 script metadata ---\n# name: fw\n# script_type: testing\n\
                           # parameters: {login: {type: password}}\n# --- End MAAS 1.0 script metadata ---\ntrue\n";
     let testbed = Testbed::builder().speed(3000.0).healthy(true);

@@ -8,8 +8,8 @@ use sdk_transport::definition::{Api, Field, Type};
 use serde_json::{Map, Value};
 
 use super::{
-    build_api_command_tree, find_selected_subcommand, index_api_commands, list_api_call_arguments,
-    parse_global_args,
+    build_api_command_tree, find_selected_subcommand, group_api_calls_by_resource,
+    list_api_call_arguments, parse_global_args,
 };
 use crate::api::normalize_args::canonicalize_subcommand_names;
 
@@ -31,7 +31,7 @@ impl PartialCommand {
         name: &'static str,
         words: Vec<OsString>,
     ) -> (Option<Self>, Vec<OsString>) {
-        let known = index_api_commands::<A>();
+        let known = group_api_calls_by_resource::<A>();
         let (words, _) = canonicalize_subcommand_names(words, &known);
         let typed = std::iter::once(OsString::from(name)).chain(words.iter().cloned());
         let matches = build_api_command_tree::<A>(name)

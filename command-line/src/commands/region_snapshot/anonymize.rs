@@ -8,9 +8,9 @@ use lifecycle_driver::pools;
 use serde_json::{Map, Value, json};
 use testbed::maas::{SavedObject, SavedRegion};
 
-use super::add_agent_name_to_pool_machine;
 use super::non_identifying_names::{self, is_architecture_or_kernel_name};
 use super::pseudonyms::Pseudonyms;
+use super::restore_maas_agent_name_from_annotations;
 
 /// How to anonymize a field. A value of an unexpected type becomes null.
 enum Rule {
@@ -311,7 +311,8 @@ pub(super) fn anonymize(region: &SavedRegion) -> SavedRegion {
     let networks: Vec<Value> = subnets
         .map(|subnet| subnet.fields()["cidr"].clone())
         .collect();
-    let mut pseudonyms = Pseudonyms::for_networks(networks.iter().filter_map(Value::as_str));
+    let mut pseudonyms =
+        Pseudonyms::with_remapped_subnets(networks.iter().filter_map(Value::as_str));
     let mut other = SavedRegion::default();
     for (path, fields) in LISTS {
         if let Some(objects) = region.list(path) {
@@ -321,7 +322,7 @@ pub(super) fn anonymize(region: &SavedRegion) -> SavedRegion {
                     "resource_uri".to_owned(),
                     build_resource_uri(path, &anonymized).into(),
                 );
-                add_agent_name_to_pool_machine(&mut anonymized);
+                restore_maas_agent_name_from_annotations(&mut anonymized);
                 SavedObject::from(anonymized)
             });
             other.insert(path, objects.collect());
@@ -351,25 +352,25 @@ fn anonymize_fields(
     object: &Map<String, Value>,
 ) -> Map<String, Value> {
     let fields = fields.iter().filter_map(|(name, rule)| {
-        let value = rule.apply(pseudonyms, object.get(*name)?);
+        let value = rule.anonymize_value(pseudonyms, object.get(*name)?);
         Some(((*name).to_owned(), value))
     });
     fields.collect()
 }
 
 impl Rule {
-    fn apply(&self, pseudonyms: &mut Pseudonyms, value: &Value) -> Value {
+    fn anonymize_value(&self, pseudonyms: &mut Pseudonyms, value: &Value) -> Value {
         match (self, value) {
             (Plain, Value::Number(_) | Value::Bool(_)) | (Id, Value::Number(_)) => value.clone(),
             (Id, Value::Object(object)) => {
-                Plain.apply(pseudonyms, object.get("id").unwrap_or(&Value::Null))
+                Plain.anonymize_value(pseudonyms, object.get("id").unwrap_or(&Value::Null))
             }
             (Fields(fields), Value::Object(object)) => {
                 anonymize_fields(pseudonyms, fields, object).into()
             }
             (Each(rule), Value::Array(items)) => items
                 .iter()
-                .map(|item| rule.apply(pseudonyms, item))
+                .map(|item| rule.anonymize_value(pseudonyms, item))
                 .collect(),
             (Annotations, Value::Object(annotations)) => {
                 let annotations = annotations
@@ -379,12 +380,12 @@ impl Rule {
                 json!(pools::rename_notes(&annotations, |name| pseudonyms
                     .pseudonym_for("machine-pool", name)))
             }
-            (_, Value::String(text)) => self.apply_to_text(pseudonyms, text),
+            (_, Value::String(text)) => self.anonymize_text(pseudonyms, text),
             _ => Value::Null,
         }
     }
 
-    fn apply_to_text(&self, pseudonyms: &mut Pseudonyms, text: &str) -> Value {
+    fn anonymize_text(&self, pseudonyms: &mut Pseudonyms, text: &str) -> Value {
         match self {
             Word(words) => json!(words.iter().find(|word| **word == text).or(words.first())),
             Name(kind) => pseudonyms.pseudonym_for(kind, text).into(),
@@ -464,32 +465,37 @@ mod tests {
         region
     }
 
-    fn anonymized_json(region: Map<String, Value>) -> String {
+    fn anonymize_to_json_text(region: Map<String, Value>) -> String {
         anonymize(&region.into()).write()
     }
 
-    fn collect_strings(value: &Value, found: &mut BTreeSet<String>) {
+    fn collect_all_json_strings(value: &Value, found: &mut BTreeSet<String>) {
         match value {
             Value::String(text) => drop(found.insert(text.clone())),
-            Value::Array(items) => items.iter().for_each(|item| collect_strings(item, found)),
+            Value::Array(items) => items
+                .iter()
+                .for_each(|item| collect_all_json_strings(item, found)),
             Value::Object(fields) => fields
                 .values()
-                .for_each(|field| collect_strings(field, found)),
+                .for_each(|field| collect_all_json_strings(field, found)),
             _ => {}
         }
     }
 
     /// Rewrites every string with `write`, and adds an unknown field to every object.
-    fn inject_marker_text(value: &mut Value, write: &mut impl FnMut(&str) -> String) {
+    fn replace_strings_with_test_markers(
+        value: &mut Value,
+        write: &mut impl FnMut(&str) -> String,
+    ) {
         match value {
             Value::String(text) => *text = write(text),
             Value::Array(items) => items
                 .iter_mut()
-                .for_each(|item| inject_marker_text(item, write)),
+                .for_each(|item| replace_strings_with_test_markers(item, write)),
             Value::Object(fields) => {
                 fields
                     .values_mut()
-                    .for_each(|field| inject_marker_text(field, write));
+                    .for_each(|field| replace_strings_with_test_markers(field, write));
                 fields.insert(write("later"), write("").into());
             }
             _ => {}
@@ -522,7 +528,7 @@ mod tests {
         ] {
             let mut region = Value::Object(load_recorded_maas_region());
             let mut number = 0;
-            inject_marker_text(&mut region, &mut |text| {
+            replace_strings_with_test_markers(&mut region, &mut |text| {
                 number += 1;
                 form.replace('_', &format!("secret{number}"))
                     .replace('~', text)
@@ -531,7 +537,7 @@ mod tests {
             let Value::Object(seeded) = region else {
                 unreachable!();
             };
-            let text = anonymized_json(seeded);
+            let text = anonymize_to_json_text(seeded);
             let found = text
                 .find("secret")
                 .map(|at| &text[at.saturating_sub(80)..at + 20]);
@@ -541,12 +547,12 @@ mod tests {
     }
 
     #[test]
-    fn anonymization_keeps_only_generic_names() {
+    fn anonymization_keeps_only_non_identifying_names() {
         let region = load_recorded_maas_region();
         let (mut before, mut after) = (BTreeSet::new(), BTreeSet::new());
-        collect_strings(&Value::Object(region.clone()), &mut before);
-        collect_strings(
-            &serde_json::from_str(&anonymized_json(region)).unwrap(),
+        collect_all_json_strings(&Value::Object(region.clone()), &mut before);
+        collect_all_json_strings(
+            &serde_json::from_str(&anonymize_to_json_text(region)).unwrap(),
             &mut after,
         );
         let stayed: Vec<&String> = before.intersection(&after).collect();
@@ -609,7 +615,7 @@ mod tests {
 
     #[test]
     fn anonymization_preserves_references_between_objects() {
-        let text = anonymized_json(load_recorded_maas_region());
+        let text = anonymize_to_json_text(load_recorded_maas_region());
         let region: Value = serde_json::from_str(&text).unwrap();
         let ids = |path: &str| {
             let objects = region[path].as_array().unwrap().iter();

@@ -29,13 +29,13 @@ impl Shell {
     }
 
     /// Reads `--shell` from a command line that clap has rejected.
-    pub(crate) fn from_raw_args(words: &[OsString]) -> Self {
+    pub(crate) fn from_unparsed_command_line(words: &[OsString]) -> Self {
         let named = words.iter().skip_while(|word| *word != "--shell").nth(1);
         let named = named.and_then(|name| Self::from_str(name.to_str()?, true).ok());
         named.unwrap_or_else(Self::platform_default)
     }
 
-    pub(crate) fn format_export(self, name: &str, value: &str) -> String {
+    pub(crate) fn format_variable_export(self, name: &str, value: &str) -> String {
         match self {
             Self::Sh => format!("export {name}='{}'", value.replace('\'', r"'\''")),
             Self::Powershell => format!("$env:{name} = '{}'", value.replace('\'', "''")),
@@ -49,7 +49,7 @@ impl Shell {
         let blank = |between: &str| {
             let blank: Vec<String> = emptied
                 .iter()
-                .map(|name| self.format_export(name, " "))
+                .map(|name| self.format_variable_export(name, " "))
                 .collect();
             blank.join(between)
         };
@@ -62,7 +62,11 @@ impl Shell {
                 format!("export {}; {unset}", empty.join(" "))
             }
             Self::Powershell => format!("{}; $env:{removed} = $null", blank("; ")),
-            Self::Cmd => format!("{} & {}", blank(" & "), self.format_export(removed, "")),
+            Self::Cmd => format!(
+                "{} & {}",
+                blank(" & "),
+                self.format_variable_export(removed, "")
+            ),
         }
     }
 
@@ -132,7 +136,7 @@ mod tests {
     fn variable_assignments_use_the_syntax_of_each_shell() {
         let lines = |shell: Shell| {
             [
-                shell.format_export("A", "it's $x"),
+                shell.format_variable_export("A", "it's $x"),
                 shell.format_unset_variables(&["A"], "B"),
             ]
         };
@@ -145,6 +149,6 @@ mod tests {
             ["set \"A=it's $x\"", "set \"A= \" & set \"B=\""]
         );
         let words = ["simulate", "--shell", "pwsh", "--speeed"].map(OsString::from);
-        assert_eq!(Shell::from_raw_args(&words), Shell::Powershell);
+        assert_eq!(Shell::from_unparsed_command_line(&words), Shell::Powershell);
     }
 }

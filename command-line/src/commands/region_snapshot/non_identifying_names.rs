@@ -153,7 +153,7 @@ const GENERIC_PATTERNS: [&str; 24] = [
 ];
 
 /// Whether any region could have this name for an object of this kind.
-pub(super) fn is_generic_name(kind: &str, name: &str) -> bool {
+pub(super) fn is_non_identifying_name(kind: &str, name: &str) -> bool {
     match kind {
         "zone" | "pool" => name == "default",
         "domain" => name == "maas",
@@ -163,7 +163,7 @@ pub(super) fn is_generic_name(kind: &str, name: &str) -> bool {
         "disk-tag" => DISK_TAGS.contains(&name),
         "system" => ["ubuntu", "centos", "custom"].contains(&name),
         "image" => SERIES.contains(&name),
-        "nic" | "disk" => matches_generic_pattern(name) || is_disk_name(name),
+        "nic" | "disk" => matches_non_identifying_name_pattern(name) || is_disk_name(name),
         _ => false,
     }
 }
@@ -172,7 +172,7 @@ pub(super) fn is_generic_name(kind: &str, name: &str) -> bool {
 pub(super) fn is_architecture_or_kernel_name(word: &str) -> bool {
     let character = word.strip_prefix("hwe-").unwrap_or_default();
     let is_old = character.len() == 1 && character.bytes().all(|it| it.is_ascii_lowercase());
-    ARCHITECTURES.contains(&word) || is_old || matches_generic_pattern(word)
+    ARCHITECTURES.contains(&word) || is_old || matches_non_identifying_name_pattern(word)
 }
 
 /// Matches names such as `sda` and `vdb`.
@@ -185,7 +185,7 @@ fn is_disk_name(name: &str) -> bool {
     })
 }
 
-fn matches_generic_pattern(name: &str) -> bool {
+fn matches_non_identifying_name_pattern(name: &str) -> bool {
     let mut shape = String::new();
     let mut digits = 0;
     for character in name.chars() {

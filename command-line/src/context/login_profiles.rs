@@ -90,7 +90,10 @@ impl Profiles {
 
     /// Stores a profile, or deletes it for `None`, and returns the updated profiles. A file lock serializes concurrent
     /// updates.
-    pub(crate) fn save_or_delete(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
+    pub(crate) fn save_or_delete_profile(
+        name: &str,
+        variables: Option<Variables>,
+    ) -> Result<Self, Error> {
         let file = profiles_path()?;
         let write_error = |error: std::io::Error| {
             Error::invalid_input(format!("cannot write {}: {error}", file.display()))

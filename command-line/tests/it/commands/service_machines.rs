@@ -5,7 +5,7 @@ use testbed::Testbed;
 use crate::support::{cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn service_stops_at_a_failed_hardware_test_and_can_be_resumed() {
+async fn service_command_can_be_resumed_after_a_failed_hardware_test() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &str| {

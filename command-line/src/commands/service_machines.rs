@@ -13,12 +13,12 @@ use crate::api::argument_values::parse_duration;
 use crate::commands::pools::run_shell_hook;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::input::documents::resolve_name_or_file;
+use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::saved_plan::PlanFileArgs;
+use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
-use crate::session::{ExitReason, Session};
 
 #[derive(Args, Debug)]
 #[command(group(ArgGroup::new("what").required(true).args(["reboot", "test"])))]
@@ -114,32 +114,35 @@ impl ServiceArguments {
 
 /// Returns the endpoints and the Palette project for the heading and the prompt.
 async fn resolve_target_endpoints(
-    session: &Session,
+    invocation: &Invocation,
     backend: &BackendArgs,
     driver: &AnyDriver,
     name: &str,
 ) -> Result<TargetEndpoints, Error> {
     let mut targets = TargetEndpoints::default();
-    targets.add_driver_endpoints(session, backend, driver, None)?;
+    targets.add_driver_endpoints(invocation, backend, driver, None)?;
     if let AnyDriver::Clusters(driver) = driver {
         // The API key may not be allowed to see the project.
-        targets.add_project(driver.place_of(name).await.ok().flatten());
+        targets.add_palette_project(driver.place_of(name).await.ok().flatten());
     }
     Ok(targets)
 }
 
-pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Result<(), ExitReason> {
-    let (name, document) = resolve_name_or_file(&arguments.name)?;
+pub(crate) async fn run(
+    invocation: &Invocation,
+    arguments: ServiceArguments,
+) -> Result<(), ExitReason> {
+    let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
     let (backend, options) = (&arguments.backend, arguments.to_service_options());
     let document = document.as_ref();
     let preview = async |driver: &AnyDriver| {
         let servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
         servers.preview_service(&options).await
     };
-    let (driver, preview) = session
-        .resolve_driver_and_run(backend, (&name, document), preview)
+    let (driver, preview) = invocation
+        .run_with_matching_driver(backend, (&name, document), preview)
         .await?;
-    let targets = resolve_target_endpoints(session, backend, &driver, &name).await?;
+    let targets = resolve_target_endpoints(invocation, backend, &driver, &name).await?;
     let mut servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
     if let Some(command) = arguments.before.clone() {
         servers = servers.before_service(move |machine| run_shell_hook(command.clone(), machine));
@@ -148,10 +151,10 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
         servers = servers.after_service(move |machine| run_shell_hook(command.clone(), machine));
     }
     if arguments.dry_run {
-        if is_human_readable_format(session) {
-            session.output.print_text(&targets.format_heading())?;
+        if is_human_readable_format(invocation) {
+            invocation.output.print_text(&targets.format_heading())?;
         }
-        session.output.print_value(&preview.name, &preview)?;
+        invocation.output.print_value(&preview.name, &preview)?;
         return match preview.feasible() {
             true => Ok(()),
             false => Err(ExitReason::Exit(1)),
@@ -160,13 +163,13 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
     log!("{}", targets.format_heading());
     if let Some(plans) = arguments.plan.read_saved_plans(&[&name])? {
         let servers = plans.iter().fold(servers, Servers::agreed);
-        let serviced = run_with_progress(session, servers.service(&options)).await?;
-        return session.output.print_value(&serviced.name, &serviced);
+        let serviced = run_with_progress(invocation, servers.service(&options)).await?;
+        return invocation.output.print_value(&serviced.name, &serviced);
     }
     let (mut preview, mut is_repeat) = (preview, false);
     loop {
-        let text = session.output.format_as_text(&preview);
-        session.mark_warnings_as_printed(&preview.warnings);
+        let text = invocation.output.format_as_text(&preview);
+        invocation.remember_printed_plan_warnings(&preview.warnings);
         log_lines!("{}", text.trim_end());
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
@@ -178,7 +181,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
             let question = format!("Service these servers {targets}?");
             prompt_for_plan_approval(&question, is_repeat).await?;
         }
-        match run_with_progress(session, agreed.service(&options)).await {
+        match run_with_progress(invocation, agreed.service(&options)).await {
             Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
                 log_lines!("✗ {error}\n\nThis is how it is now.");
                 preview = servers.preview_service(&options).await?;
@@ -186,7 +189,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
             }
             serviced => {
                 let serviced = serviced?;
-                return session.output.print_value(&serviced.name, &serviced);
+                return invocation.output.print_value(&serviced.name, &serviced);
             }
         }
     }

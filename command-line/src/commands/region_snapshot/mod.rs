@@ -17,7 +17,7 @@ use serde_json::{Map, Value, json};
 use testbed::maas::{SavedObject, SavedRegion};
 
 use crate::commands::init::write_new_file;
-use crate::session::{ExitReason, Session};
+use crate::invocation::{ExitReason, Invocation};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum TwinCommand {
@@ -51,7 +51,7 @@ const LIST_ENDPOINTS: [&str; 12] = [
 /// The number of machines between two progress messages.
 const PROGRESS_INTERVAL: usize = 1000;
 
-pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), ExitReason> {
+pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result<(), ExitReason> {
     let TwinCommand::Save { file, anonymous } = command;
     // Fail now, because fetching the region can take minutes.
     if file.exists() {
@@ -60,7 +60,7 @@ pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), E
             .with_hint("name another file, or remove this one")
             .into());
     }
-    let maas = session.resolve_api_config()?.maas_client()?;
+    let maas = invocation.resolve_api_config()?.maas_client()?;
     let mut region = SavedRegion::default();
     for path in LIST_ENDPOINTS {
         let response = maas.call(Method::GET, path, &Fields::new(), None).await?;
@@ -80,7 +80,7 @@ pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), E
     if anonymous {
         region = anonymize::anonymize(&region);
     }
-    write_new_file(session, &file, &region.write())?;
+    write_new_file(invocation, &file, &region.write())?;
     log!(
         "Saved {count} machines. Next: palette-maas simulate --like {}",
         file.display()
@@ -109,7 +109,7 @@ struct SnapshotMachine {
 impl From<Map<String, Value>> for SnapshotMachine {
     fn from(mut fields: Map<String, Value>) -> Self {
         field_allowlist::retain_allowed_fields(&mut fields);
-        add_agent_name_to_pool_machine(&mut fields);
+        restore_maas_agent_name_from_annotations(&mut fields);
         let interfaces = fields.get("interface_set").and_then(Value::as_array);
         let numbers = interfaces.into_iter().flatten();
         let first = numbers
@@ -160,7 +160,7 @@ async fn fetch_machines(maas: &Client, region: &SavedRegion) -> Result<Vec<Saved
 }
 
 /// Adds the agent name of a pool machine. MAAS can filter by agent name but does not return it.
-fn add_agent_name_to_pool_machine(fields: &mut Map<String, Value>) {
+fn restore_maas_agent_name_from_annotations(fields: &mut Map<String, Value>) {
     let [annotations, status] = ["owner_data", "status"].map(|name| fields.get(name));
     let machine = json!({"workload_annotations": annotations, "status": status});
     let machine = serde_json::from_value(machine).ok();

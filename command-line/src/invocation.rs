@@ -32,7 +32,7 @@ impl From<Error> for ExitReason {
 /// Describes what remains if the command is interrupted now, or returns `None` if nothing does.
 type InterruptReport = Box<dyn Fn() -> Option<String> + Send>;
 
-pub(crate) struct Session {
+pub(crate) struct Invocation {
     pub(crate) output: Output,
     pub(crate) global_args: GlobalArgs,
     /// The command that starts this CLI.
@@ -44,7 +44,7 @@ pub(crate) struct Session {
     printed_warnings: Mutex<BTreeSet<String>>,
 }
 
-impl Session {
+impl Invocation {
     pub(crate) fn new(
         self_command: Vec<OsString>,
         global_args: GlobalArgs,
@@ -62,7 +62,7 @@ impl Session {
     }
 
     /// Records the warnings of a plan that was just printed, so that its run does not repeat them.
-    pub(crate) fn mark_warnings_as_printed(&self, warnings: &[Problem]) {
+    pub(crate) fn remember_printed_plan_warnings(&self, warnings: &[Problem]) {
         let mut printed = self
             .printed_warnings
             .lock()
@@ -71,7 +71,7 @@ impl Session {
     }
 
     /// Whether a plan has printed this warning. A later occurrence counts as new.
-    pub(crate) fn take_already_printed_warning(&self, warning: &Problem) -> bool {
+    pub(crate) fn take_duplicate_of_plan_warning(&self, warning: &Problem) -> bool {
         let mut printed = self
             .printed_warnings
             .lock()

@@ -87,7 +87,7 @@ async fn snapshot_preserves_machine_pools() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn old_snapshots_are_read_and_newer_or_oversized_ones_rejected() {
+async fn snapshot_is_loaded_only_if_its_version_and_size_are_supported() {
     let folder = tempfile::tempdir().unwrap();
     let simulate = |region: Value| {
         std::fs::write(folder.path().join("region.json"), region.to_string()).unwrap();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use super::non_identifying_names::is_generic_name;
+use super::non_identifying_names::is_non_identifying_name;
 
 /// The characters for system IDs. There are no vowels, so that no ID looks like a word.
 const ID_LETTERS: &[u8] = b"34678bcdfghkmnpqrstwxyz";
@@ -19,7 +19,7 @@ pub(super) struct Pseudonyms {
 
 impl Pseudonyms {
     /// Assigns a replacement to each of the region's subnets.
-    pub(super) fn for_networks<'a>(networks: impl Iterator<Item = &'a str>) -> Self {
+    pub(super) fn with_remapped_subnets<'a>(networks: impl Iterator<Item = &'a str>) -> Self {
         // A `/0` network reveals nothing.
         let old = networks
             .filter_map(Network::parse)
@@ -45,7 +45,7 @@ impl Pseudonyms {
         }
     }
 
-    fn get_or_assign_number(&mut self, kind: &'static str, name: &str) -> usize {
+    fn get_or_assign_pseudonym_number(&mut self, kind: &'static str, name: &str) -> usize {
         let count = self.counts.entry(kind).or_default();
         let known = self.names.entry((kind, name.to_owned()));
         *known.or_insert_with(|| {
@@ -55,17 +55,20 @@ impl Pseudonyms {
     }
 
     pub(super) fn pseudonym_for(&mut self, kind: &'static str, name: &str) -> String {
-        if name.is_empty() || is_generic_name(kind, name) {
+        if name.is_empty() || is_non_identifying_name(kind, name) {
             return name.to_owned();
         }
-        format!("anon-{kind}{:04}", self.get_or_assign_number(kind, name))
+        format!(
+            "anon-{kind}{:04}",
+            self.get_or_assign_pseudonym_number(kind, name)
+        )
     }
 
     pub(super) fn anonymize_system_id(&mut self, id: &str) -> String {
         // Consecutive IDs are hard to tell apart. This multiplication spreads them out without collisions.
         let base = ID_LETTERS.len() as u64;
         let mut number =
-            self.get_or_assign_number("system id", id) as u64 * 61_803_399 % base.pow(6);
+            self.get_or_assign_pseudonym_number("system id", id) as u64 * 61_803_399 % base.pow(6);
         let letters = (0..6).map(|_| {
             let character = ID_LETTERS[(number % base) as usize];
             number /= base;
@@ -76,13 +79,13 @@ impl Pseudonyms {
 
     /// Returns a locally administered MAC address.
     pub(super) fn anonymize_mac(&mut self, mac: &str) -> String {
-        let number = self.get_or_assign_number("MAC address", mac);
+        let number = self.get_or_assign_pseudonym_number("MAC address", mac);
         let [.., a, b, c, d] = number.to_be_bytes();
         format!("0a:00:{a:02x}:{b:02x}:{c:02x}:{d:02x}")
     }
 
     pub(super) fn anonymize_uuid(&mut self, uuid: &str) -> String {
-        let number = self.get_or_assign_number("UUID", uuid);
+        let number = self.get_or_assign_pseudonym_number("UUID", uuid);
         format!("00000000-0000-4000-8000-{number:012x}")
     }
 
@@ -104,14 +107,14 @@ impl Pseudonyms {
         let mut known = self.networks.iter();
         let containing = known.find(|(old, _)| old.contains(parsed)).copied();
         let network = containing.map_or_else(
-            || Network::fallback_for_unknown_subnet(parsed),
+            || Network::for_address_outside_known_subnets(parsed),
             |(_, new)| new,
         );
         let offset = containing.map(|(old, _)| ip_address_to_u128(parsed) - old.start);
         let offset = match offset.filter(|offset| *offset <= u128::from(u32::MAX)) {
             Some(offset) => offset,
             None => {
-                let number = self.get_or_assign_number("address", address) as u128;
+                let number = self.get_or_assign_pseudonym_number("address", address) as u128;
                 let is_far = containing.is_some();
                 number + if is_far { 1 << 32 } else { 0 }
             }
@@ -179,7 +182,7 @@ impl Network {
 
     /// Returns the network for addresses outside all subnets: the IPv4 benchmarking range, or a unique local IPv6
     /// network.
-    fn fallback_for_unknown_subnet(address: IpAddr) -> Self {
+    fn for_address_outside_known_subnets(address: IpAddr) -> Self {
         let is_v6 = address.is_ipv6();
         let tests = u128::from(Ipv4Addr::new(198, 18, 0, 0).to_bits());
         Self {
@@ -219,7 +222,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn remapped_addresses_stay_in_their_subnets_without_overlapping_the_originals() {
+    fn subnets_are_anonymized_to_unused_ranges_together_with_their_addresses() {
         let old = [
             "10.0.0.0/24",
             "10.0.1.0/30",
@@ -228,7 +231,7 @@ mod tests {
             "fd00::/48",
             "0.0.0.0/0",
         ];
-        let mut pseudonyms = Pseudonyms::for_networks(old.into_iter());
+        let mut pseudonyms = Pseudonyms::with_remapped_subnets(old.into_iter());
         let new = old.map(|cidr| pseudonyms.anonymize_cidr(cidr).unwrap());
         assert_eq!(new[0], "10.0.2.0/24");
         assert_eq!(new[5], "0.0.0.0/0");

@@ -74,8 +74,8 @@ pub(super) fn retain_allowed_fields(object: &mut Map<String, Value>) {
                 let annotations = BTreeMap::deserialize(&*value).unwrap_or_default();
                 *value = json!(pools::snapshot_annotations(&annotations));
             }
-            "kernel_opts" => retain_allowed_options_in_string(value, " ", KERNEL_OPTIONS),
-            "mount_options" => retain_allowed_options_in_string(value, ",", MOUNT_OPTIONS),
+            "kernel_opts" => filter_option_string_by_allowlist(value, " ", KERNEL_OPTIONS),
+            "mount_options" => filter_option_string_by_allowlist(value, ",", MOUNT_OPTIONS),
             name if FIELDS.contains(name) => retain_allowed_nested_fields(value),
             _ => return false,
         }
@@ -96,7 +96,7 @@ fn retain_allowed_nested_fields(value: &mut Value) {
     }
 }
 
-fn retain_allowed_options_in_string(value: &mut Value, separator: &str, allowed: &str) {
+fn filter_option_string_by_allowlist(value: &mut Value, separator: &str, allowed: &str) {
     let Some(text) = value.as_str() else {
         *value = Value::Null;
         return;
@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn unlisted_fields_annotations_and_options_are_dropped() {
+    fn snapshot_drops_everything_that_is_not_on_the_allowlist() {
         let service = |password: &str| {
             let parameters = json!({"fw": {"login": password}});
             json!({"tests": ["fw"], "parameters": parameters, "phase": "working", "since_ms": 1, "by": "a", "renewed_ms": 2})

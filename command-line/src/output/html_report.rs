@@ -309,7 +309,7 @@ pub(crate) fn render_page(sections: &[Section]) -> String {
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n<style>\n{}</style>\n{}</html>\n",
         escape_html(&titles.join(", ")),
-        include_str!("html.css"),
+        include_str!("html_report.css"),
         sections.concat(),
     )
 }
@@ -344,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn page_counts_ready_nodes_and_escapes_html() {
+    fn html_report_renders_the_node_timeline_with_escaped_names() {
         let events = [
             build_test_node_event(0, "old", "Running", true),
             build_test_node_event(60_000, "<new>", "Provisioning", false),
